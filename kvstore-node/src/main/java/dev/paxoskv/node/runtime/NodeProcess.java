@@ -34,6 +34,8 @@ public final class NodeProcess {
     /** The timeout of the leadership transfer. */
     private static final Duration TRANSFER_LIMIT = Duration.ofSeconds(2);
 
+    private static final Duration GC_INTERVAL = Duration.ofMinutes(5);
+
     private static volatile @Nullable NodeProcess current;
 
     private final NodeConfig config;
@@ -48,6 +50,7 @@ public final class NodeProcess {
     private final EtcdServer etcd;
     private final PeerServer peers;
     private final Node node;
+    private final PeriodicGc gc = new PeriodicGc();
     private volatile boolean failed;
 
     private NodeProcess(NodeConfig config, NodeTls tls, AuditLog audit) {
@@ -103,6 +106,7 @@ public final class NodeProcess {
             started.leases.start();
             started.peers.start();
             started.etcd.start(clients.host(), clients.port());
+            started.gc.start(GC_INTERVAL);
         } catch (IOException | RuntimeException e) {
             started.stop();
             throw e;
@@ -188,6 +192,7 @@ public final class NodeProcess {
     /** Stops everything. Requests that are in progress get a few seconds. */
     void stop() {
         current = null;
+        gc.close();
         watches.close();
         etcd.stop(PATIENCE);
         leases.close();

@@ -119,7 +119,8 @@ class LauncherTest {
         assertThat(local).endsWith("node").contains("-Xmx1g");
         assertThat(local).containsAll(image.subList(0, image.indexOf("-jar")));
         assertThat(image)
-                .contains(G1, "-ea:dev.paxoskv...", "-XX:MaxRAMPercentage=50", "-XX:InitialHeapSize=64m")
+                .contains(G1, "-XX:+ExplicitGCInvokesConcurrent")
+                .contains("-ea:dev.paxoskv...", "-XX:MaxRAMPercentage=50", "-XX:InitialHeapSize=64m")
                 .doesNotContain("-XX:TieredStopAtLevel=1", "-Xmx1g");
     }
 
