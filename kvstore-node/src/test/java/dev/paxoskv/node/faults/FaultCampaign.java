@@ -6,6 +6,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.ZoneId;
+import java.time.ZonedDateTime;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -21,7 +23,8 @@ import java.util.stream.Stream;
  * Injects faults into a cluster of real processes, one {@link Round} after another. Ends when the time is over and every
  * kind of fault has occurred. {@code src/bench/fault-check} starts it.
  *
- * <p>The first violation ends the run and keeps the data, logs and history.
+ * <p>The first violation ends the run and keeps the data, logs and history. Other runs keep only the logs, which explain
+ * long times without a write.
  */
 public final class FaultCampaign {
     /** A node has a heap of 512 MiB here. The other half is for buffers outside of the heap and for the JVM itself. */
@@ -70,10 +73,11 @@ public final class FaultCampaign {
         System.out.print(campaign.table());
         campaign.violations.forEach(System.out::println);
         System.out.println(
-                passed ? "No violation." : "FAILED. Logs, history and images of the disks are in " + directory);
+                (passed ? "No violation. The logs are in " : "FAILED. Logs, history and images of the disks are in ")
+                        + directory);
         campaign.cluster.close();
         if (passed) {
-            delete(directory);
+            keepOnlyLogs(directory);
         }
         System.exit(passed ? 0 : 1);
     }
@@ -110,7 +114,7 @@ public final class FaultCampaign {
 
     private void play(int number, Step step) {
         Round round = new Round(number, cluster, injector, step);
-        System.out.print(number + " " + step + ": ");
+        System.out.printf("%tT %d %s: ", ZonedDateTime.now(ZoneId.systemDefault()), number, step);
         boolean complete = false;
         try {
             Round.Result result = round.run();
@@ -177,10 +181,13 @@ public final class FaultCampaign {
         return table + "locks acquired: " + locks.count() + "\n";
     }
 
-    private static void delete(Path directory) throws IOException {
+    private static void keepOnlyLogs(Path directory) throws IOException {
         try (Stream<Path> files = Files.walk(directory)) {
             for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-                Files.delete(file);
+                boolean isLog = directory.equals(file.getParent()) && file.toString().endsWith(".log");
+                if (!isLog && !file.equals(directory)) {
+                    Files.delete(file);
+                }
             }
         }
     }
