@@ -184,7 +184,8 @@ public final class FaultCampaign {
     private static void keepOnlyLogs(Path directory) throws IOException {
         try (Stream<Path> files = Files.walk(directory)) {
             for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-                boolean isLog = directory.equals(file.getParent()) && file.toString().endsWith(".log");
+                boolean isLog =
+                        directory.equals(file.getParent()) && file.toString().endsWith(".log");
                 if (!isLog && !file.equals(directory)) {
                     Files.delete(file);
                 }

@@ -28,7 +28,8 @@ final class MalformedRequests {
 
     void register(@Observes Router router) {
         router.route().order(Integer.MIN_VALUE).failureHandler(this::check);
-        router.errorHandler(400, routing -> reject(routing, "the request is not valid; write each % in the path as %25"));
+        router.errorHandler(
+                400, routing -> reject(routing, "the request is not valid; write each % in the path as %25"));
     }
 
     private void check(RoutingContext routing) {

@@ -1,7 +1,7 @@
-package dev.paxoskv.node.runtime;
+package dev.paxoskv.node.api.limits;
 
-import static dev.paxoskv.node.runtime.LogRateLimit.MESSAGES;
-import static dev.paxoskv.node.runtime.LogRateLimit.PERIOD;
+import static dev.paxoskv.node.api.limits.LogRateLimit.MESSAGES;
+import static dev.paxoskv.node.api.limits.LogRateLimit.PERIOD;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;

@@ -1,4 +1,4 @@
-package dev.paxoskv.node.runtime;
+package dev.paxoskv.node.api.limits;
 
 import io.quarkus.logging.LoggingFilter;
 import java.time.Duration;
