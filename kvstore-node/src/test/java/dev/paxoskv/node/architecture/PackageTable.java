@@ -164,7 +164,7 @@ final class PackageTable {
             "com.google.protobuf.", Set.of("codec", "transport", "api.etcd", "cli", "snapshot.etcd"),
             "io.grpc.", Set.of("codec", "tls", "transport", "api.etcd", "cli"),
             "io.etcd.", Set.of("api.etcd", "cli", "snapshot.etcd"),
-            "io.quarkus.", Set.of("replica", "runtime", "api.rest", "api.etcd", "api.admin", "cli"),
+            "io.quarkus.", Set.of("replica", "runtime", "api.limits", "api.rest", "api.etcd", "api.admin", "cli"),
             "jakarta.",
                     Set.of(
                             "transport",
