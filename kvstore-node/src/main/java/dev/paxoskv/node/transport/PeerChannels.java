@@ -1,5 +1,6 @@
 package dev.paxoskv.node.transport;
 
+import dev.paxoskv.node.network.FastRetransmission;
 import dev.paxoskv.node.network.Sockets;
 import dev.paxoskv.node.tls.NodeTls;
 import io.grpc.ManagedChannel;
@@ -49,6 +50,7 @@ public final class PeerChannels implements AutoCloseable {
                 .disableRetry()
                 .disableServiceConfigLookUp()
                 .maxInboundMessageSize(maxReplyBytes);
+        FastRetransmission.options().forEach(channel::withOption);
         return tls.connect(channel, address);
     }
 

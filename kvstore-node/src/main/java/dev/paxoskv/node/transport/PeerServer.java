@@ -1,5 +1,6 @@
 package dev.paxoskv.node.transport;
 
+import dev.paxoskv.node.network.FastRetransmission;
 import dev.paxoskv.node.network.Sockets;
 import dev.paxoskv.node.tls.NodeTls;
 import io.grpc.Server;
@@ -45,7 +46,9 @@ public final class PeerServer {
     /** @param firstMessageBytes the memory limit for the incomplete first messages of all calls */
     PeerServer(String host, int port, PeerEndpoint endpoint, int maxFrameBytes, NodeTls tls, int firstMessageBytes) {
         PeerConnections connections = new PeerConnections(endpoint::isMember);
-        server = tls.secure(NettyServerBuilder.forAddress(new InetSocketAddress(host, port)))
+        NettyServerBuilder builder = NettyServerBuilder.forAddress(new InetSocketAddress(host, port));
+        FastRetransmission.options().forEach(builder::withChildOption);
+        server = tls.secure(builder)
                 .channelFactory(() -> port(connections))
                 .bossEventLoopGroup(threads)
                 .workerEventLoopGroup(threads)

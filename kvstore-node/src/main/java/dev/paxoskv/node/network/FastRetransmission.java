@@ -1,0 +1,56 @@
+package dev.paxoskv.node.network;
+
+import io.netty.channel.ChannelException;
+import io.netty.channel.ChannelOption;
+import io.netty.channel.epoll.Epoll;
+import io.netty.channel.epoll.EpollSocketChannel;
+import io.netty.channel.unix.IntegerUnixChannelOption;
+import java.io.Closeable;
+import java.io.IOException;
+import java.util.HashMap;
+import java.util.Map;
+
+/**
+ * Socket options with which TCP retransmits lost packets early. By default, Linux waits at least 200 ms, and twice as long
+ * after each further loss. So a packet that is lost twice would silence a member for longer than an election timeout.
+ */
+public final class FastRetransmission {
+    private static final int IPPROTO_TCP = 6;
+
+    /** The timeout does not double while only a few packets are in flight. */
+    static final ChannelOption<Integer> LINEAR_TIMEOUTS =
+            new IntegerUnixChannelOption("TCP_THIN_LINEAR_TIMEOUTS", IPPROTO_TCP, 16);
+
+    /** The lowest timeout in microseconds, since Linux 6.15. The kernel adds the round-trip time. */
+    private static final ChannelOption<Integer> MIN_TIMEOUT =
+            new IntegerUnixChannelOption("TCP_RTO_MIN_US", IPPROTO_TCP, 45);
+
+    /** More than the 40 ms by which a peer without this option delays its acknowledgments. */
+    private static final int MIN_TIMEOUT_MICROS = 50_000;
+
+    private static final Map<ChannelOption<Integer>, Integer> OPTIONS =
+            supported(Map.of(LINEAR_TIMEOUTS, 1, MIN_TIMEOUT, MIN_TIMEOUT_MICROS));
+
+    private FastRetransmission() {}
+
+    /** Returns the options that this system supports; none without epoll. */
+    public static Map<ChannelOption<Integer>, Integer> options() {
+        return OPTIONS;
+    }
+
+    /** Netty would close each connection with an option that the kernel rejects. */
+    static Map<ChannelOption<Integer>, Integer> supported(Map<ChannelOption<Integer>, Integer> wanted) {
+        Map<ChannelOption<Integer>, Integer> supported = new HashMap<>(wanted);
+        supported.entrySet().removeIf(option -> !Epoll.isAvailable() || !works(option.getKey(), option.getValue()));
+        return Map.copyOf(supported);
+    }
+
+    private static boolean works(ChannelOption<Integer> option, int value) {
+        EpollSocketChannel trial = new EpollSocketChannel();
+        try (Closeable _ = trial.fd()::close) {
+            return trial.config().setOption(option, value);
+        } catch (ChannelException | IOException rejected) {
+            return false;
+        }
+    }
+}
