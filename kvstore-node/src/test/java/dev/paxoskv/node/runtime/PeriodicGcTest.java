@@ -2,6 +2,7 @@ package dev.paxoskv.node.runtime;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.paxoskv.node.cluster.Await;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.lang.management.GarbageCollectorMXBean;
@@ -49,14 +50,14 @@ class PeriodicGcTest {
         /** A concurrent cycle has three pauses. */
         private static final int PAUSES = 9;
 
+        private static final Duration PATIENCE = Duration.ofMinutes(1);
+
         private Program() {}
 
-        static void main() throws InterruptedException {
+        static void main() {
             try (PeriodicGc gc = new PeriodicGc()) {
                 gc.start(Duration.ofMillis(10));
-                while (!gc.isStopped() && pauses() < PAUSES) {
-                    Thread.sleep(10);
-                }
+                Await.until("the timer stops or collects", PATIENCE, () -> gc.isStopped() || pauses() >= PAUSES);
             }
         }
 
