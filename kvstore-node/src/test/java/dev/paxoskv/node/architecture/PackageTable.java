@@ -43,7 +43,8 @@ final class PackageTable {
                             "codec")),
             entry("watch", Set.of("statemachine")),
             entry("codec", Set.of("paxos.model", "paxos.message", "paxos.formation", "statemachine")),
-            entry("tls", Set.of()),
+            entry("input", Set.of()),
+            entry("tls", Set.of("input")),
             entry("network", Set.of()),
             entry(
                     "transport",
@@ -68,11 +69,12 @@ final class PackageTable {
             entry("api.lock", Set.of("statemachine", "watch", "replica")),
             // only to create files that other users cannot read
             entry("api.audit", Set.of("storage")),
-            entry("api.auth", Set.of("api.audit", "statemachine", "replica", "tls")),
+            entry("api.auth", Set.of("api.audit", "statemachine", "replica", "tls", "input")),
             // responses contain IDs of the model and the node's role in the core
             entry(
                     "api.rest",
                     Set.of(
+                            "input",
                             "api.metrics",
                             "api.limits",
                             "api.sites",
@@ -91,6 +93,7 @@ final class PackageTable {
             entry(
                     "api.etcd",
                     Set.of(
+                            "input",
                             "codec",
                             "api.metrics",
                             "api.limits",
@@ -110,6 +113,7 @@ final class PackageTable {
             entry(
                     "config",
                     Set.of(
+                            "input",
                             "paxos",
                             "paxos.formation",
                             "statemachine",
@@ -122,6 +126,7 @@ final class PackageTable {
             entry(
                     "runtime",
                     Set.of(
+                            "input",
                             "paxos.model",
                             "paxos",
                             "paxos.formation",
@@ -143,6 +148,7 @@ final class PackageTable {
             entry(
                     "cli",
                     Set.of(
+                            "input",
                             "paxos.model",
                             "paxos",
                             "statemachine",
