@@ -36,11 +36,12 @@ import http.client
 import itertools
 import json
 import math
+import random
 import ssl
 import threading
 import time
 import urllib.parse
-from collections.abc import Iterable, Iterator, MutableMapping
+from collections.abc import ItemsView, Iterable, Iterator, MutableMapping, ValuesView
 from contextlib import closing, contextmanager
 from dataclasses import dataclass
 from typing import Any, Callable, Optional, TypeVar, Union
@@ -56,10 +57,12 @@ __all__ = [
     "Lock",
     "LockTimeout",
     "OutcomeUnknown",
+    "TokenConflict",
     "Unavailable",
 ]
 
 DEFAULT_ENDPOINT = "http://localhost:4000"
+DEFAULT_URL = DEFAULT_ENDPOINT  # deprecated
 
 # A member sends something on each watch every 15 seconds.
 WATCH_TIMEOUT = 45.0
@@ -71,6 +74,7 @@ RETRY_PAUSE = 0.5
 LOCK_WAIT = 10
 
 Text = Union[str, bytes]
+Value = Text  # deprecated
 Result = TypeVar("Result")
 
 
@@ -85,6 +89,10 @@ class KVError(Exception):
 
 class ConditionFailed(KVError):
     """The key is not in the expected state. Nothing was written."""
+
+
+class TokenConflict(ConditionFailed):
+    """Deprecated. Another write has used the token of `Client.set`, or `KVStore` has used all of its `attempts`."""
 
 
 class Compacted(KVError):
@@ -197,19 +205,24 @@ class Client:
     def __init__(
         self,
         endpoints: Union[str, Iterable[str]] = DEFAULT_ENDPOINT,
-        *,
         timeout: float = 30.0,
+        *,
         ssl_context: Optional[ssl.SSLContext] = None,
         user: Optional[str] = None,
         password: str = "",
         token: Optional[str] = None,
+        url: Optional[str] = None,
     ) -> None:
         """Creates a client. It connects when the first request is sent.
 
         `endpoints` are HTTP addresses of members, as a list or separated by commas. `timeout`, in seconds, limits each step
         of a request. `ssl_context` holds the CA and the client certificate for https endpoints. `user` and `password`, or a
-        `token`, log in to clusters with authentication.
+        `token`, log in to clusters with authentication. `url` is a deprecated name for one endpoint.
         """
+        if url is not None:
+            if endpoints != DEFAULT_ENDPOINT:
+                raise TypeError("endpoints and url exclude each other")
+            endpoints = [url]
         urls = endpoints.split(",") if isinstance(endpoints, str) else endpoints
         self._endpoints = [_Endpoint(url.strip()) for url in urls]
         if not self._endpoints:
@@ -430,6 +443,49 @@ class Client:
                 if _now() >= deadline:
                     raise LockTimeout(str(error), error.status, error.code) from None
 
+    # --- deprecated: the token routes
+
+    @property
+    def url(self) -> str:
+        """Deprecated: use `endpoints`."""
+        return self._endpoints[0].url
+
+    def get_bytes(self, key: Text) -> Optional[bytes]:
+        """Deprecated: use `get`. Returns the value of a key, or None if it does not exist."""
+        answer = self._token_route("GET", "/kvstore/" + urllib.parse.quote(_bytes(key), safe=""))
+        return None if answer.status == 404 and answer.body.strip() == b"key not found" else _checked(answer).body
+
+    def keys(self) -> list[str]:
+        """Deprecated: use `entries`. Returns all keys that are UTF-8."""
+        keys = _checked(self._token_route("GET", "/kvstore_keys")).json()
+        if not isinstance(keys, list) or not all(isinstance(key, str) for key in keys):
+            raise KVError("the answer is not a list of keys; is this the HTTP address of a PaxosKV node?")
+        return keys
+
+    def next_token(self) -> int:
+        """Deprecated: use `put` with `if_revision`. Returns the token for the next `set`."""
+        body = _checked(self._token_route("GET", "/kvstore_next")).body
+        try:
+            return int(body)
+        except ValueError:
+            raise KVError("the answer is no token; is this the HTTP address of a PaxosKV node?") from None
+
+    def set(self, key: Text, value: Text, token: int) -> None:
+        """Deprecated: use `put`. Writes a key, or deletes it if the value is empty. Raises `TokenConflict`."""
+        path = f"/kvstore/{urllib.parse.quote(_bytes(key), safe='')}?token={token:d}"
+        try:
+            answer = self._token_route("PUT", path, _bytes(value))
+        except OutcomeUnknown as error:
+            if error.status == 503:  # on these routes, it means that nothing was done
+                raise Unavailable(str(error).removesuffix("; the write may have been applied"), 503) from None
+            raise
+        if answer.status == 409:
+            raise TokenConflict(_reason_of(answer), answer.status)
+        _checked(answer)
+
+    def _token_route(self, method: str, path: str, body: Optional[bytes] = None) -> _Answer:
+        return self._first_served(lambda endpoint: self._send(endpoint, method, path, body, {}, self._timeout))
+
     # --- requests
 
     def _json(
@@ -549,11 +605,53 @@ class KVStore(MutableMapping[str, str]):
     """A store as a dict of text.
 
     Each lookup is a linearizable read. Each write of a key is atomic, including `pop`, `popitem` and `setdefault`.
-    An iteration shows the store as it was when the iteration started, without keys that are not UTF-8.
+    An iteration has the keys that existed when it started, except those that are not UTF-8. `items` and `values` read
+    each value when they reach it, and skip keys that were deleted in the meantime.
     """
 
-    def __init__(self, endpoints: Union[str, Iterable[str], Client] = DEFAULT_ENDPOINT) -> None:
-        self.client = endpoints if isinstance(endpoints, Client) else Client(endpoints)
+    def __init__(
+        self,
+        endpoints: Union[str, Iterable[str], Client] = DEFAULT_ENDPOINT,
+        timeout: float = 30.0,
+        *,
+        url: Optional[str] = None,
+        attempts: Optional[int] = None,
+        first_pause: Optional[float] = None,
+        longest_pause: Optional[float] = None,
+        sleep: Optional[Callable[[float], object]] = None,
+    ) -> None:
+        """Uses a client, or creates one with these `endpoints` and this `timeout`.
+
+        The other arguments are deprecated. With any of the last four, `pop` and `setdefault` raise `TokenConflict` after
+        `attempts` (100) conflicts with other writers. Between them, they `sleep` for a random time. Its limit doubles from
+        `first_pause` (0.01) up to `longest_pause` (0.5) seconds.
+        """
+        if attempts is not None and attempts < 1:
+            raise ValueError(f"attempts must be 1 or more (got {attempts})")
+        if isinstance(endpoints, Client) and (url is not None or timeout != 30.0):
+            raise TypeError("a client has its own endpoints and timeout: pass them to Client")
+        self.client = endpoints if isinstance(endpoints, Client) else Client(endpoints, timeout, url=url)
+        self._limited = any(given is not None for given in (attempts, first_pause, longest_pause, sleep))
+        self._attempts = attempts or 100
+        self._first_pause = 0.01 if first_pause is None else first_pause
+        self._longest_pause = 0.5 if longest_pause is None else longest_pause
+        self._sleep = time.sleep if sleep is None else sleep
+
+    def _tries(self) -> Iterator[None]:
+        """Yields before each attempt of a conditional write."""
+        for attempt in itertools.count(1):
+            yield
+            if not self._limited:
+                continue
+            if attempt >= self._attempts:
+                raise TokenConflict(f"gave up after {attempt} attempts: other clients wrote the key first", 409)
+            self._sleep(random.uniform(0, min(self._longest_pause, self._first_pause * 2 ** min(attempt - 1, 30))))
+
+    def items(self) -> ItemsView[str, str]:
+        return _Items(self)
+
+    def values(self) -> ValuesView[str]:
+        return _Values(self)
 
     def __getitem__(self, key: str) -> str:
         entry = self.client.get(key)
@@ -587,7 +685,9 @@ class KVStore(MutableMapping[str, str]):
         """Deletes a key and returns its value. Without the key, returns `default`, or raises KeyError if there is none."""
         if len(default) > 1:
             raise TypeError(f"pop accepts a key and one default (got {len(default)} defaults)")
+        tries = self._tries()
         while True:
+            next(tries)
             entry = self.client.get(key)
             if entry is None:
                 if default:
@@ -620,7 +720,9 @@ class KVStore(MutableMapping[str, str]):
         """Returns the value of a key. If the key does not exist, sets it to `default` first."""
         if default is None:
             raise TypeError("setdefault requires a default of type str or bytes")
+        tries = self._tries()
         while True:
+            next(tries)
             entry = self.client.get(key)
             if entry is not None:
                 return entry.text
@@ -629,6 +731,26 @@ class KVStore(MutableMapping[str, str]):
                 return _bytes(default).decode("utf-8")
             except ConditionFailed:
                 pass  # another client created the key: read it
+
+
+class _Items(ItemsView[str, str]):
+    _mapping: KVStore
+
+    def __iter__(self) -> Iterator[tuple[str, str]]:
+        for key in self._mapping:
+            value = self._mapping.get(key)
+            if value is not None:
+                yield key, value
+
+
+class _Values(ValuesView[str]):
+    _mapping: KVStore
+
+    def __iter__(self) -> Iterator[str]:
+        return (value for _, value in self._mapping.items())
+
+    def __contains__(self, value: object) -> bool:
+        return any(value == each for each in self)
 
 
 def _now() -> float:
