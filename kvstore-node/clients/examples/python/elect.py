@@ -1,0 +1,30 @@
+"""Works while this process is the leader, and campaigns again when it loses the leadership."""
+
+import sys
+import time
+
+from paxoskv import Client, KVError
+
+from connection import connect
+
+
+def lead(client: Client) -> None:
+    with client.lock("elections/scheduler", ttl=10) as leadership:
+        print("leading with fencing token", leadership.revision)
+        while leadership.is_held():
+            # Do one step of the work here. Send the token with its writes, as in lock.py.
+            time.sleep(1)
+
+
+def main() -> None:
+    client = connect()
+    while True:
+        try:
+            lead(client)
+        except KVError as error:
+            print("starting again:", error, file=sys.stderr)
+            time.sleep(1)
+
+
+if __name__ == "__main__":
+    main()
