@@ -34,7 +34,7 @@ final class Session implements AutoCloseable {
         try {
             Recipes.await(client.getLeaseClient().revoke(lease));
         } catch (ExecutionException | TimeoutException e) {
-            System.err.println("the lease was not revoked, and ends with its TTL: " + e);
+            System.err.println("cannot revoke the lease: " + e);
         }
     }
 }
