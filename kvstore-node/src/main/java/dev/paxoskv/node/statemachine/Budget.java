@@ -1,10 +1,11 @@
 package dev.paxoskv.node.statemachine;
 
-/** The remaining limits of a command or read: the size of its reply, the keys to examine, and the values to copy. */
+/** The remaining limits of a command or read: the size of its reply, the keys and values to examine, and the values to copy. */
 final class Budget {
 
     private long bytes;
     private long keys;
+    private long values;
     private long copies;
     private final long mostForHistory;
 
@@ -13,13 +14,15 @@ final class Budget {
      *
      * @param bytes the size of the reply
      * @param keys the number of keys to examine
+     * @param values the size of the stored values to examine; {@link Long#MAX_VALUE} for no limit
      * @param copies the size of the stored values that the command may write again
      * @param mostForHistory how many of them one range at an older revision takes at most, in addition to the keys that it
      *     finds
      */
-    Budget(long bytes, long keys, long copies, long mostForHistory) {
+    Budget(long bytes, long keys, long values, long copies, long mostForHistory) {
         this.bytes = bytes;
         this.keys = keys;
+        this.values = values;
         this.copies = copies;
         this.mostForHistory = mostForHistory;
     }
@@ -39,6 +42,22 @@ final class Budget {
     /** Subtracts an examined key. Returns false if the limit is exceeded. */
     boolean examine() {
         return examine(1);
+    }
+
+    /** Subtracts the key at a cursor and the size of its value. Returns false if a limit is exceeded. */
+    boolean examine(VersionCursor at) {
+        return examine() && (values == Long.MAX_VALUE || examineValue(at.info()));
+    }
+
+    /**
+     * Subtracts the size of a value. The store reads a value together with its revisions, so the size counts even if only
+     * they are needed. Returns false if the limit is exceeded.
+     */
+    boolean examineValue(VersionInfo version) {
+        if (values != Long.MAX_VALUE) {
+            values -= version.valueBytes();
+        }
+        return values >= 0;
     }
 
     /** Subtracts examined keys. Returns false if the limit is exceeded. */

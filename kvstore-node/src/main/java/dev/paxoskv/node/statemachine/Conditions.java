@@ -22,7 +22,7 @@ final class Conditions {
     /** Returns whether all conditions hold. */
     boolean hold(List<Compare> compares) {
         for (Compare compare : compares) {
-            if (!holds(compare)) {
+            if (exhausted || !holds(compare)) {
                 return false;
             }
         }
@@ -39,7 +39,7 @@ final class Conditions {
             return compare.holdsForMissingKey();
         }
         do {
-            if (!budget.examine()) {
+            if (!budget.examine(cursor)) {
                 exhausted = true;
                 return false;
             }
@@ -53,9 +53,14 @@ final class Conditions {
     private boolean holdsForKey(Compare compare) {
         if (compare.target() == Compare.Target.VALUE) {
             Version version = view.get(compare.key());
-            return version != null && compare.holdsFor(version);
+            return version != null && examine(version.info()) && compare.holdsFor(version);
         }
         VersionInfo info = view.info(compare.key());
-        return info == null ? compare.holdsForMissingKey() : compare.holdsFor(info);
+        return info == null ? compare.holdsForMissingKey() : examine(info) && compare.holdsFor(info);
+    }
+
+    private boolean examine(VersionInfo version) {
+        exhausted = !budget.examineValue(version);
+        return !exhausted;
     }
 }

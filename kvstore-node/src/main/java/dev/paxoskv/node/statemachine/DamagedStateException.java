@@ -1,6 +1,6 @@
 package dev.paxoskv.node.statemachine;
 
-/** Stored data failed its checksum. Other members have a good copy. */
+/** Stored data failed its checksum, or is being replaced by a snapshot. Other members have a good copy. */
 public final class DamagedStateException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 

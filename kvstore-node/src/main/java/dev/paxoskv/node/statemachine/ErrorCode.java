@@ -46,10 +46,11 @@ public enum ErrorCode {
     REPLY_TOO_LARGE(
             Status.RESOURCE_EXHAUSTED,
             "reply is too large: request fewer keys, with a limit or a narrower range, or only the keys"),
-    /** The command would examine more keys than {@link Limits#maxExaminedKeys()}; nothing was changed. */
+    /** The command would examine more than {@link Limits#maxExaminedKeys()} or {@link Limits#MAX_EXAMINED_BYTES}; nothing was changed. */
     TOO_MANY_KEYS(
             Status.RESOURCE_EXHAUSTED,
-            "request examines too many keys: use narrower ranges, fewer conditions, or separate requests"),
+            "request examines too many keys: use narrower ranges, fewer conditions, or separate requests."
+                    + " A write may examine 100,000 keys and 256 MiB of values"),
     /** The token is not the next revision: another write came first. */
     TOKEN_CONFLICT(Status.FAILED_PRECONDITION, "token conflict"),
     /** A member of the cluster runs a build without users. */

@@ -59,6 +59,18 @@ public record Limits(
     /** The first feature level that ignores a lease time which a former leader measured. */
     public static final int LEASE_TIME_LEVEL = 9;
 
+    /** The first feature level with {@link #MAX_EXAMINED_BYTES}. */
+    static final int EXAMINED_BYTES_LEVEL = 10;
+
+    /**
+     * The total size of the stored values that the conditions and ranges of a command may examine. It is enough for 128
+     * conditions on values of the largest size.
+     */
+    static final long MAX_EXAMINED_BYTES = 256L << 20;
+
+    /** A read-only transaction of a view may examine more bytes by this factor. */
+    private static final int READ_BYTES_FACTOR = 16;
+
     /** The limits for replies are divided by this from {@link #SMALL_REPLIES_LEVEL} on. */
     private static final int REPLY_DIVISOR = 8;
 
@@ -126,13 +138,14 @@ public record Limits(
         return new Budget(
                 replyLimit(maxReplyBytes, featureLevel),
                 featureLevel < EXAMINED_KEYS_LEVEL ? Long.MAX_VALUE : maxExaminedKeys,
+                featureLevel < EXAMINED_BYTES_LEVEL ? Long.MAX_VALUE : MAX_EXAMINED_BYTES,
                 featureLevel < COMMAND_COST_LEVEL ? Long.MAX_VALUE : maxRequestBytes,
                 featureLevel < COMMAND_COST_LEVEL ? 0 : Long.MAX_VALUE);
     }
 
     /** Returns the limits of a range delete outside a transaction. */
     Budget rangeDeleteBudget(int featureLevel) {
-        return new Budget(replyLimit(maxReplyBytes, featureLevel), Long.MAX_VALUE, 0, 0);
+        return new Budget(replyLimit(maxReplyBytes, featureLevel), Long.MAX_VALUE, Long.MAX_VALUE, 0, 0);
     }
 
     /** Returns the size of a session's kept replies above which further commands fail, at a feature level of the cluster. */
@@ -144,10 +157,19 @@ public record Limits(
         return featureLevel < SMALL_REPLIES_LEVEL ? bytes : bytes / REPLY_DIVISOR;
     }
 
-    /** Returns the limits of a read of a view. */
+    /** Returns the limits of a range of a view. It reads each value once, so the size of the store limits their bytes. */
     Budget readBudget() {
+        return readBudget(Long.MAX_VALUE);
+    }
+
+    /** Returns the limits of a read-only transaction of a view. */
+    Budget readTxnBudget() {
+        return readBudget(MAX_EXAMINED_BYTES * READ_BYTES_FACTOR);
+    }
+
+    private Budget readBudget(long values) {
         long keys = maxExaminedKeys * READ_FACTOR;
-        return new Budget(maxReadBytes, keys, 0, keys / PAST_RANGES_OF_READ);
+        return new Budget(maxReadBytes, keys, values, 0, keys / PAST_RANGES_OF_READ);
     }
 
     /**

@@ -77,6 +77,9 @@ final class RangeReader {
         if (info == null) {
             return new RangeReply(revision, List.of(), 0, false);
         }
+        if (!budget.examineValue(info)) {
+            return failure(ErrorCode.TOO_MANY_KEYS);
+        }
         if (range.countOnly() || !passes(range, info)) {
             return new RangeReply(revision, List.of(), 1, false);
         }
@@ -106,7 +109,7 @@ final class RangeReader {
         boolean left = cursor.next();
         for (; left && entries.size() < wanted; left = cursor.next()) {
             examined++;
-            if (!budget.examine()) {
+            if (!budget.examine(cursor)) {
                 return failure(ErrorCode.TOO_MANY_KEYS);
             }
             if (passes(range, cursor)) {
@@ -139,6 +142,11 @@ final class RangeReader {
         boolean unsorted = range.sortOrder() == SortOrder.NONE && !isFiltered(range);
         boolean limited = range.limit() > 0 && range.limit() < Long.MAX_VALUE;
         return limited && (inKeyOrder || unsorted) ? range.limit() + 1 : Long.MAX_VALUE;
+    }
+
+    /** The number of keys that a request examines at most, however many its range has. */
+    static long mostExamined(Range range) {
+        return isFiltered(range) ? Long.MAX_VALUE : entriesToRead(range);
     }
 
     private static boolean isFiltered(Range range) {

@@ -207,6 +207,16 @@ public final class ReadView {
         }
     }
 
+    /**
+     * Returns whether a read is known to examine no more than a number of keys. It reads no values and checks no
+     * permissions, so use it only to schedule the read.
+     */
+    public boolean examinesAtMost(Operation read, int keys) {
+        try (Hold _ = hold()) {
+            return ReadCost.keys(view, read) <= keys;
+        }
+    }
+
     private @Nullable ErrorCode check(Operation operation) {
         ErrorCode error = Requests.check(operation, limits);
         return error == null ? authorization().check(operation) : error;
@@ -226,7 +236,7 @@ public final class ReadView {
             return new Reply.Failure(error, revision);
         }
         try (Hold _ = hold()) {
-            return new TxnReader(view, revision, compactRevision, limits.readBudget()).run(txn);
+            return new TxnReader(view, revision, compactRevision, limits.readTxnBudget()).run(txn);
         }
     }
 

@@ -32,7 +32,7 @@ record TxnPlan(boolean succeeded, List<TxnOperation> branch, List<TxnPlan> inner
         long revision();
     }
 
-    /** Returns the plan of a transaction, or null if its conditions examine too many keys. */
+    /** Returns the plan of a transaction, or null if its conditions examine too many keys or bytes. */
     static @Nullable TxnPlan of(StateView view, Txn txn, Budget budget) {
         Conditions conditions = new Conditions(view, budget);
         TxnPlan plan = of(conditions, txn);
@@ -52,7 +52,8 @@ record TxnPlan(boolean succeeded, List<TxnOperation> branch, List<TxnPlan> inner
     }
 
     /** Returns the error of the selected puts, for the state before the transaction; null if there is none. */
-    @Nullable ErrorCode checkPuts(StateView view, LeaseTable leases) {
+    @Nullable
+    ErrorCode checkPuts(StateView view, LeaseTable leases) {
         int next = 0;
         for (TxnOperation operation : branch) {
             ErrorCode error = switch (operation) {
@@ -68,7 +69,8 @@ record TxnPlan(boolean succeeded, List<TxnOperation> branch, List<TxnPlan> inner
     }
 
     /** Returns the error of the revisions of the selected ranges; null if there is none. */
-    @Nullable ErrorCode checkRanges(long revision, long compactRevision) {
+    @Nullable
+    ErrorCode checkRanges(long revision, long compactRevision) {
         int next = 0;
         for (TxnOperation operation : branch) {
             ErrorCode error = switch (operation) {

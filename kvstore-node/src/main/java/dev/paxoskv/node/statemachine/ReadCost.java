@@ -1,0 +1,54 @@
+package dev.paxoskv.node.statemachine;
+
+import dev.paxoskv.node.statemachine.Operation.Range;
+import dev.paxoskv.node.statemachine.Operation.Txn;
+import dev.paxoskv.node.statemachine.Operation.TxnOperation;
+import java.util.List;
+
+/** Estimates the number of keys that a read examines, from the index alone. */
+final class ReadCost {
+    /** Each range costs a search in the index, so a transaction with more parts is not estimated. */
+    private static final int MAX_PARTS = 16;
+
+    private static final long UNKNOWN = Integer.MAX_VALUE;
+
+    private ReadCost() {}
+
+    static long keys(StateView view, Operation read) {
+        return switch (read) {
+            case Range range -> keys(view, range);
+            case Txn txn -> keys(view, txn);
+            default -> UNKNOWN;
+        };
+    }
+
+    private static long keys(StateView view, Txn txn) {
+        if (txn.compare().size() + txn.success().size() + txn.failure().size() > MAX_PARTS) {
+            return UNKNOWN;
+        }
+        long keys = 0;
+        for (Compare compare : txn.compare()) {
+            keys += count(view, compare.key(), compare.rangeEnd());
+        }
+        return keys + Math.max(keys(view, txn.success()), keys(view, txn.failure()));
+    }
+
+    private static long keys(StateView view, List<TxnOperation> branch) {
+        return branch.stream()
+                .mapToLong(operation -> operation instanceof Range range ? keys(view, range) : UNKNOWN)
+                .sum();
+    }
+
+    private static long keys(StateView view, Range range) {
+        if (range.revision() > 0 && !KeyRange.isSingle(range.rangeEnd())) {
+            return UNKNOWN; // the keys of that revision may be deleted by now
+        }
+        return Math.min(count(view, range.key(), range.rangeEnd()), RangeReader.mostExamined(range));
+    }
+
+    private static long count(StateView view, byte[] key, byte[] rangeEnd) {
+        return KeyRange.isSingle(rangeEnd)
+                ? 1
+                : view.count(key, KeyRange.of(key, rangeEnd).to());
+    }
+}
