@@ -157,9 +157,14 @@ final class EtcdRequests {
                 .asRuntimeException();
     }
 
-    /** Returns whether all reads of a read-only transaction may use this node's state, which may be stale. */
+    /**
+     * Returns whether a read-only transaction may use this node's state, which may be stale. Only ranges can ask for that,
+     * so a transaction that has nothing but comparisons is linearizable.
+     */
     static boolean isSerializable(TxnRequest request) {
-        return areSerializable(request.getSuccessList()) && areSerializable(request.getFailureList());
+        return request.getSuccessCount() + request.getFailureCount() > 0
+                && areSerializable(request.getSuccessList())
+                && areSerializable(request.getFailureList());
     }
 
     private static boolean areSerializable(List<RequestOp> operations) {

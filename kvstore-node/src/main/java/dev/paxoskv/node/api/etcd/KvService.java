@@ -184,6 +184,8 @@ final class KvService extends KVGrpc.KVImplBase {
             };
             if (small) {
                 part.run();
+            } else if (view.examinesAtMost(operation, LargeReads.SHORT_READ_KEYS)) {
+                largeReads.runShort(call, part);
             } else {
                 largeReads.run(call, part);
             }

@@ -4,13 +4,22 @@ import dev.paxoskv.node.api.limits.ReadThreads;
 import dev.paxoskv.node.replica.RequestException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.function.Consumer;
 
-/** Runs reads of many keys on {@link ReadThreads}, and rejects those that do not fit in the queue. */
+/**
+ * Runs reads of several keys on {@link ReadThreads}, and rejects those that do not fit in the queue. Few long reads may wait.
+ * Many short ones may, because clients send them in bursts and do not retry them.
+ */
 final class LargeReads implements Executor {
+    /** A short read examines at most this number of keys. */
+    static final int SHORT_READ_KEYS = 256;
+
+    private static final int QUEUED = 16_384;
 
     private final ThreadPoolExecutor threads;
+    private final Semaphore longPlaces = new Semaphore(ReadThreads.QUEUED);
 
     /**
      * Creates the threads.
@@ -19,7 +28,7 @@ final class LargeReads implements Executor {
      * @param count how many reads run at the same time
      */
     LargeReads(String name, int count) {
-        threads = ReadThreads.create(name, count);
+        threads = ReadThreads.create(name, count, QUEUED);
     }
 
     /** Runs a step of a call on one of the threads, or fails the call if the queue is full. */
@@ -27,15 +36,28 @@ final class LargeReads implements Executor {
         run(() -> call.attempt(part), call::fail);
     }
 
+    /** Like {@link #run(Call, Runnable)}, for a read of at most {@link #SHORT_READ_KEYS} keys. */
+    void runShort(Call<?> call, Runnable part) {
+        try {
+            threads.execute(() -> call.attempt(part));
+        } catch (RejectedExecutionException _) {
+            call.fail(rejection());
+        }
+    }
+
     /** Runs a task that handles its own failures; calls {@code rejected} if the queue is full. */
     void run(Runnable part, Consumer<RequestException> rejected) {
         try {
-            threads.execute(part);
+            execute(part);
         } catch (RejectedExecutionException _) {
-            rejected.accept(new RequestException(
-                    threads.isShutdown() ? RequestException.Kind.NOT_SERVING : RequestException.Kind.OVERLOADED,
-                    "too many pending reads of many keys"));
+            rejected.accept(rejection());
         }
+    }
+
+    private RequestException rejection() {
+        return new RequestException(
+                threads.isShutdown() ? RequestException.Kind.NOT_SERVING : RequestException.Kind.OVERLOADED,
+                "too many pending reads of many keys");
     }
 
     /**
@@ -45,7 +67,18 @@ final class LargeReads implements Executor {
      */
     @Override
     public void execute(Runnable part) {
-        threads.execute(part);
+        if (!longPlaces.tryAcquire()) {
+            throw new RejectedExecutionException();
+        }
+        try {
+            threads.execute(() -> {
+                longPlaces.release();
+                part.run();
+            });
+        } catch (RejectedExecutionException full) {
+            longPlaces.release();
+            throw full;
+        }
     }
 
     /** Accepts no more reads; current reads continue. */

@@ -1,0 +1,109 @@
+package dev.paxoskv.node.api.etcd;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.common.util.concurrent.Uninterruptibles;
+import com.google.protobuf.ByteString;
+import com.google.protobuf.InvalidProtocolBufferException;
+import dev.paxoskv.etcd.Newer.RangeStreamResponse;
+import dev.paxoskv.node.api.LocalKeyValueService;
+import dev.paxoskv.node.api.limits.ReadThreads;
+import dev.paxoskv.node.cluster.Await;
+import dev.paxoskv.node.replica.KeyValueService.Consistency;
+import dev.paxoskv.node.statemachine.Operation.Compact;
+import dev.paxoskv.node.statemachine.Operation.Put;
+import dev.paxoskv.node.statemachine.Operation.Range;
+import dev.paxoskv.node.statemachine.Operation.Txn;
+import dev.paxoskv.node.statemachine.ReadView;
+import io.etcd.jetcd.api.KVGrpc;
+import io.etcd.jetcd.api.KeyValue;
+import io.etcd.jetcd.api.RangeRequest;
+import io.etcd.jetcd.api.RangeResponse;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Future;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** Reads of ranges that have to wait: for a thread, or for their client. */
+@Timeout(120)
+class RangeReadsTest {
+    private static final int VALUE_BYTES = 100_000;
+
+    private static void fill(LocalKeyValueService store, int keys) {
+        for (int i = 0; i < keys; i++) {
+            store.write(Put.of(("k" + i).getBytes(UTF_8), new byte[VALUE_BYTES]))
+                    .join();
+        }
+    }
+
+    @Test
+    void aBurstOfShortReadsWaitsForTheThreads() throws Exception {
+        int calls = 2 * ReadThreads.QUEUED;
+        CountDownLatch disk = new CountDownLatch(1);
+        try (LocalEtcd etcd = new LocalEtcd(0);
+                EtcdConnection connection = new EtcdConnection(etcd.port)) {
+            fill(etcd.store, 3);
+            etcd.store.beforeReads(() -> Uninterruptibles.awaitUninterruptibly(disk));
+            RangeRequest prefix = RangeRequest.newBuilder()
+                    .setKey(ByteString.copyFromUtf8("k"))
+                    .setRangeEnd(ByteString.copyFromUtf8("l"))
+                    .setKeysOnly(true)
+                    .build();
+            var kv = KVGrpc.newFutureStub(connection.channel());
+            var reads = Stream.generate(() -> kv.range(prefix)).limit(calls).toList();
+            while (etcd.store.reads().size() < calls) {
+                Await.nextCheck();
+            }
+            connection.status(); // the server has queued the reads before
+            disk.countDown();
+            for (Future<RangeResponse> read : reads) {
+                assertThat(read.get().getCount()).isEqualTo(3);
+            }
+        }
+    }
+
+    @Test
+    void aReadIsShortIfItsRangeOrItsLimitIsSmall() {
+        LocalKeyValueService store = new LocalKeyValueService();
+        fill(store, 5);
+        ReadView view = store.read(Consistency.STALE).join();
+        Range all = Range.of(new byte[] {'k'}, new byte[] {'l'});
+        assertThat(view.examinesAtMost(all, 5)).isTrue();
+        assertThat(view.examinesAtMost(all, 4)).isFalse();
+        assertThat(view.examinesAtMost(all.withLimit(2), 4)).isTrue();
+        assertThat(view.examinesAtMost(all.withLimit(2).withCreateRevisions(9, 0), 4))
+                .isFalse();
+        assertThat(view.examinesAtMost(all.withRevision(2), 5)).isFalse();
+        Txn twice = new Txn(List.of(), List.of(all, all), List.of());
+        assertThat(view.examinesAtMost(twice, 10)).isTrue();
+        assertThat(view.examinesAtMost(twice, 9)).isFalse();
+        store.watches().close();
+    }
+
+    @Test
+    void aStreamContinuesAfterALongPauseOfItsClient() throws InvalidProtocolBufferException {
+        LocalKeyValueService store = new LocalKeyValueService();
+        fill(store, 40);
+        Range all = Range.of(new byte[] {'k'}, new byte[] {'l'});
+        List<KeyValue> entries = new ArrayList<>();
+        try (RangeParts parts =
+                new RangeParts(store.read(Consistency.STALE).join(), all, new EtcdReplies(new Headers(store)))) {
+            for (RangeStreamResponse part = parts.next(); part != null; part = parts.next()) {
+                entries.addAll(RangeResponse.parseFrom(part.getRangeResponse()).getKvsList());
+                for (int minute = 0; minute < 2; minute++) {
+                    store.write(new Compact(store.write(Put.of("k9".getBytes(UTF_8), new byte[1]))
+                                    .join()
+                                    .revision()))
+                            .join();
+                    store.compact();
+                }
+            }
+        }
+        assertThat(entries).hasSize(40).allMatch(entry -> entry.getValue().size() == VALUE_BYTES);
+        store.watches().close();
+    }
+}
