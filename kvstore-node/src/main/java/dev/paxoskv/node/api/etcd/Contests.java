@@ -80,6 +80,7 @@ final class Contests {
             return waits.handle((revision, failure) -> {
                 // an earlier call of the lease may have won this place
                 if (revision != null && (claim.found() != null || !isCancelled())) {
+                    queues.grant(claim);
                     return new Won(claim, revision);
                 }
                 var _ = queues.leave(claim);

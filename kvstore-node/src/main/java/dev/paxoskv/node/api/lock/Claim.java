@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
  * @param key the key
  * @param lease its lease
  * @param createRevision the revision that created the key; the oldest key owns the lock, or leads
+ * @param modRevision the revision of the last write of the key that this call knows
  * @param revision the revision at which the place was taken or found
  * @param owner the oldest key at that revision
  * @param found the previous value of the key, if the lease already had this place
@@ -20,6 +21,7 @@ public record Claim(
         byte[] key,
         long lease,
         long createRevision,
+        long modRevision,
         long revision,
         @Nullable KeyValue owner,
         @Nullable KeyValue found) {
@@ -27,5 +29,10 @@ public record Claim(
     /** Whether it was first when the place was taken. */
     public boolean isFirst() {
         return owner == null || Arrays.equals(owner.key(), key);
+    }
+
+    /** The same place after its key was written again. */
+    Claim rewrittenAt(long newRevision) {
+        return new Claim(prefix, key, lease, createRevision, newRevision, newRevision, owner, found);
     }
 }

@@ -28,12 +28,17 @@ import org.jspecify.annotations.Nullable;
  * Queues for locks and elections. Each contender has a key under the name of the queue, attached to its lease. The oldest key
  * owns the lock, or leads. The client libraries of etcd use the same keys, so their locks and these exclude each other.
  *
+ * <p>The calls of one lease share a place, and a node can notice that a call was canceled long after the client has repeated it
+ * at another node. The canceled call must not delete a key with which the other call owns the lock. Therefore a repeated call
+ * writes the key again, and a call only {@linkplain #leave(Claim) leaves} if the key is unchanged.
+ *
  * <p>Any thread may call; no call blocks.
  */
 public final class Queues {
     private final KeyValueService service;
     private final Watches watches;
     private final Executor readers;
+    private final Grants grants;
 
     /**
      * Creates queues in a store.
@@ -43,6 +48,11 @@ public final class Queues {
      * @param readers runs reads of whole queues; a read that it rejects is repeated later
      */
     public Queues(KeyValueService service, Watches watches, Executor readers) {
+        this(service, watches, readers, new Grants());
+    }
+
+    private Queues(KeyValueService service, Watches watches, Executor readers, Grants grants) {
+        this.grants = grants;
         this.service = service;
         this.watches = watches;
         this.readers = readers;
@@ -50,7 +60,7 @@ public final class Queues {
 
     /** The same queues with the rights of another store. */
     public Queues of(KeyValueService other) {
-        return new Queues(other, watches, readers);
+        return new Queues(other, watches, readers, grants);
     }
 
     /**
@@ -68,7 +78,29 @@ public final class Queues {
                 List.of(Compare.number(key, Compare.Target.CREATE_REVISION, Compare.Result.EQUAL, 0)),
                 List.of(new Put(key, value, lease, false, false, false), owner),
                 List.of(Range.of(key), owner));
-        return service.write(txn).thenApply(reply -> claim(prefix, key, lease, done(reply)));
+        return service.write(txn).thenCompose(reply -> {
+            Claim claim = claim(prefix, key, lease, done(reply));
+            return claim.found() == null || grants.contains(claim)
+                    ? CompletableFuture.completedFuture(claim)
+                    : rewrite(claim, name, value);
+        });
+    }
+
+    /** Protects a place from earlier calls of its lease, or joins again if one of them has just left. */
+    private CompletableFuture<Claim> rewrite(Claim claim, byte[] name, byte[] value) {
+        Put unchanged = new Put(claim.key(), new byte[0], 0, false, true, true);
+        return ifOwned(claim.key(), claim.createRevision(), unchanged)
+                .thenCompose(reply -> reply.succeeded()
+                        ? CompletableFuture.completedFuture(claim.rewrittenAt(reply.revision()))
+                        : join(name, claim.lease(), value));
+    }
+
+    /**
+     * Records that a call answers its client as the owner, and will not leave. No other call can delete the key from then on,
+     * so a later call at this node need not write it again. Like in etcd, that call creates no revision.
+     */
+    public void grant(Claim claim) {
+        grants.add(claim);
     }
 
     private static Claim claim(byte[] prefix, byte[] key, long lease, TxnReply reply) {
@@ -79,6 +111,7 @@ public final class Queues {
                 key,
                 lease,
                 created,
+                found == null ? created : found.modRevision(),
                 reply.revision(),
                 first(reply.responses().getLast()),
                 found);
@@ -93,9 +126,25 @@ public final class Queues {
         return new Turn(service, watches, readers, claim).start();
     }
 
-    /** Gives up a place, if the lease still has it. */
+    /**
+     * Gives up a place, unless a later call of the lease has taken it over. A repeated call also keeps a place that is first,
+     * because an earlier call may have won it.
+     */
     public CompletableFuture<TxnReply> leave(Claim claim) {
-        return leave(claim.key(), claim.createRevision());
+        Compare unchanged =
+                Compare.number(claim.key(), Compare.Target.MOD_REVISION, Compare.Result.EQUAL, claim.modRevision());
+        TxnOperation delete = DeleteRange.of(claim.key());
+        if (claim.found() != null) {
+            Compare isFirst = Compare.number(
+                            claim.prefix(),
+                            Compare.Target.CREATE_REVISION,
+                            Compare.Result.GREATER,
+                            claim.createRevision() - 1)
+                    .withRangeEnd(Keys.prefixEnd(claim.prefix()));
+            delete = new Txn(List.of(isFirst), List.of(), List.of(delete));
+        }
+        return service.write(new Txn(List.of(unchanged), List.of(delete), List.of()))
+                .thenApply(Queues::done);
     }
 
     /** Deletes a key if it was created at this revision. */
@@ -147,6 +196,11 @@ public final class Queues {
         if (reply instanceof Reply.Failure failure) {
             throw new StoreException(failure);
         }
+    }
+
+    /** Whether an entry below the name of a queue is the key of a contender. Other keys there block the queue too. */
+    public static boolean isContender(byte[] name, KeyValue entry) {
+        return entry.lease() != 0 && Arrays.equals(entry.key(), key(name, entry.lease()));
     }
 
     /** The key of a contender. */

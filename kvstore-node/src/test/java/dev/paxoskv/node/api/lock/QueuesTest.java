@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.paxoskv.node.api.LocalKeyValueService;
+import dev.paxoskv.node.replica.KeyValueService.Consistency;
 import dev.paxoskv.node.statemachine.Operation.GrantLease;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -37,5 +38,63 @@ class QueuesTest {
         CompletableFuture<Long> turn = queues.awaitTurn(second);
         queues.leave(owner).join();
         assertThat(turn.get(60, TimeUnit.SECONDS)).isGreaterThan(second.createRevision());
+    }
+
+    private Queues node() {
+        return new Queues(store, store.watches(), Runnable::run);
+    }
+
+    private boolean exists(Claim claim) {
+        return store.read(Consistency.STALE).join().get(claim.key()) != null;
+    }
+
+    @Test
+    void aCanceledCallKeepsThePlaceOfItsRepetitionAtAnotherNode() {
+        Queues paused = node();
+        Queues other = node();
+        Claim owner = join(other, 1);
+        Claim canceled = join(paused, 2);
+        Claim repeated = join(other, 2);
+        assertThat(repeated.createRevision()).isEqualTo(canceled.createRevision());
+        other.leave(owner).join();
+        other.awaitTurn(repeated).join();
+
+        paused.leave(canceled).join();
+        assertThat(exists(repeated)).isTrue();
+        assertThat(join(other, 3).isFirst()).isFalse();
+    }
+
+    @Test
+    void aCanceledCallKeepsALockThatItsRepetitionFoundFree() {
+        Queues paused = node();
+        Claim canceled = join(paused, 1);
+        assertThat(join(node(), 1).isFirst()).isTrue();
+        paused.leave(canceled).join();
+        assertThat(exists(canceled)).isTrue();
+    }
+
+    @Test
+    void aCanceledRepetitionKeepsALockThatTheFirstCallHasWon() {
+        Queues queues = node();
+        Queues paused = node();
+        Claim owner = join(queues, 1);
+        Claim first = join(queues, 2);
+        Claim canceled = join(paused, 2);
+        queues.leave(owner).join();
+        queues.awaitTurn(first).join();
+        paused.leave(canceled).join();
+        assertThat(exists(first)).isTrue();
+    }
+
+    @Test
+    void theLastCallOfAWaitingLeaseLeavesTheQueue() {
+        Queues queues = node();
+        join(queues, 1);
+        Claim first = join(queues, 2);
+        Claim last = join(queues, 2);
+        queues.leave(first).join();
+        assertThat(exists(last)).isTrue();
+        queues.leave(last).join();
+        assertThat(exists(last)).isFalse();
     }
 }
