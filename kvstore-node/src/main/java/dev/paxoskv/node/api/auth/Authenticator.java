@@ -14,10 +14,12 @@ import dev.paxoskv.node.statemachine.User;
 import java.security.GeneralSecurityException;
 import java.security.SecureRandom;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongSupplier;
 import javax.crypto.Mac;
@@ -25,14 +27,17 @@ import javax.crypto.spec.SecretKeySpec;
 
 /** Finds out who a client is, from a password or a token. Any thread may call; no call blocks. */
 public final class Authenticator implements AutoCloseable {
-    /** The lifetime of a token. */
+    /** How long a token is valid after it was issued, or used at this node. */
     public static final Duration TOKEN_LIFE = Tokens.LIFE;
 
     private static final String MAC = "HmacSHA256";
     private static final int MAC_KEY_BYTES = 32;
 
-    /** A client that sends its password with each request pays for its hash once in this time. */
-    private static final Duration REMEMBERED = Duration.ofMinutes(1);
+    /** A correct password is hashed again only if it was not used for this time. A change of the password ends that at once. */
+    private static final Duration REMEMBERED = Duration.ofHours(1);
+
+    /** The number of colons in a user name up to which {@link #authenticate(String)} finds the user. */
+    private static final int MAX_COLONS = 8;
 
     private static final int MAX_REMEMBERED = 10_000;
 
@@ -49,6 +54,9 @@ public final class Authenticator implements AutoCloseable {
 
     /** Logins that succeeded, by a digest of user, credential and password, and when they are forgotten. */
     private final Map<String, Long> remembered = new ConcurrentHashMap<>();
+
+    /** Checks in progress, by the same digest: equal logins share one. The queue of {@link Passwords} limits their number. */
+    private final Map<String, CompletableFuture<Boolean>> checking = new ConcurrentHashMap<>();
 
     /**
      * An authenticator for the users of a store.
@@ -82,6 +90,16 @@ public final class Authenticator implements AutoCloseable {
     /** The hash of a new password, for the log. */
     public CompletableFuture<byte[]> hash(String password) {
         return passwords.hash(password);
+    }
+
+    /** A hash that no password has. Unlike an empty hash, it allows the user to get a password later. */
+    public static byte[] hashOfNoPassword() {
+        return new byte[] {0};
+    }
+
+    /** Whether this is a bcrypt hash that logins can be checked against. */
+    public static boolean isHashOfEtcd(byte[] hash) {
+        return EtcdPassword.isHash(hash);
     }
 
     /** Returns the principal of a token, or {@link Principal#INVALID} if the token is not valid. */
@@ -132,43 +150,99 @@ public final class Authenticator implements AutoCloseable {
                 : node.read(Consistency.LINEARIZABLE).thenCompose(view -> check(view.auth(), user, password));
     }
 
+    /**
+     * Returns the principal for {@code USER:PASSWORD}, which must contain a colon. Both parts may contain more, so each existing
+     * user that the text starts with is tried, the shortest name first.
+     */
+    public CompletableFuture<Principal> authenticate(String credentials) {
+        for (User user : usersIn(node.auth(), credentials)) {
+            if (isRemembered(user, passwordIn(credentials, user.name()))) {
+                return CompletableFuture.completedFuture(new Principal(user.name(), user.credential()));
+            }
+        }
+        return node.read(Consistency.LINEARIZABLE).thenCompose(view -> {
+            List<String> names =
+                    usersIn(view.auth(), credentials).stream().map(User::name).toList();
+            return checkEach(
+                    view.auth(),
+                    names.isEmpty() ? List.of(credentials.substring(0, credentials.indexOf(':'))) : names,
+                    credentials);
+        });
+    }
+
+    private static List<User> usersIn(AuthState auth, String credentials) {
+        List<User> users = new ArrayList<>();
+        int colon = credentials.indexOf(':');
+        for (int i = 0; i <= MAX_COLONS && colon >= 0; i++) {
+            User user = auth.user(credentials.substring(0, colon));
+            if (user != null) {
+                users.add(user);
+            }
+            colon = credentials.indexOf(':', colon + 1);
+        }
+        return users;
+    }
+
+    private static String passwordIn(String credentials, String user) {
+        return credentials.substring(user.length() + 1);
+    }
+
+    private CompletableFuture<Principal> checkEach(AuthState auth, List<String> names, String credentials) {
+        CompletableFuture<Principal> first = check(auth, names.getFirst(), passwordIn(credentials, names.getFirst()));
+        return first.exceptionallyCompose(failure -> names.size() > 1 && failure.getCause() instanceof DeniedException
+                ? checkEach(auth, names.subList(1, names.size()), credentials)
+                : first);
+    }
+
     private CompletableFuture<Principal> check(AuthState auth, String name, String password) {
         User user = auth.user(name);
         if (user != null && isRemembered(user, password)) {
             return CompletableFuture.completedFuture(new Principal(name, user.credential()));
         }
         if (user != null && user.password().length == 0) {
-            throw new DeniedException(ErrorCode.USER_WITHOUT_PASSWORD);
+            return CompletableFuture.failedFuture(
+                    new CompletionException(new DeniedException(ErrorCode.USER_WITHOUT_PASSWORD)));
         }
         // an unknown user takes as long as a wrong password, so the time does not tell who is there
-        return passwords
-                .matches(password, user == null ? new byte[0] : user.password())
+        String digest = digest(name, user == null ? 0 : user.credential(), password);
+        CompletableFuture<Boolean> check = checking.computeIfAbsent(
+                digest, _ -> passwords.matches(password, user == null ? new byte[0] : user.password()));
+        return check.whenComplete((matches, failure) -> {
+                    if (failure == null && matches) {
+                        remember(digest);
+                    }
+                    checking.remove(digest, check);
+                })
                 .thenApply(matches -> {
                     if (user == null || !matches) {
                         throw new DeniedException(ErrorCode.LOGIN_FAILED);
                     }
-                    remember(user, password);
                     return new Principal(name, user.credential());
                 });
     }
 
+    /** Also extends the time for which the password is remembered. */
     private boolean isRemembered(User user, String password) {
-        Long end = remembered.isEmpty() ? null : remembered.get(digest(user, password));
-        return end != null && millis.getAsLong() < end;
+        long now = millis.getAsLong();
+        return !remembered.isEmpty()
+                && remembered.computeIfPresent(
+                                digest(user.name(), user.credential(), password),
+                                (_, end) -> now < end ? now + REMEMBERED.toMillis() : null)
+                        != null;
     }
 
-    private void remember(User user, String password) {
+    private void remember(String digest) {
         if (remembered.size() >= MAX_REMEMBERED) {
             remembered.clear();
         }
-        remembered.put(digest(user, password), millis.getAsLong() + REMEMBERED.toMillis());
+        remembered.put(digest, millis.getAsLong() + REMEMBERED.toMillis());
     }
 
-    private String digest(User user, String password) {
+    private String digest(String user, long credential, String password) {
         try {
             Mac mac = Mac.getInstance(MAC);
             mac.init(macKey);
-            mac.update((user.name() + '\0' + user.credential() + '\0').getBytes(UTF_8));
+            mac.update((user.length() + ":" + user + ':' + credential + ':').getBytes(UTF_8));
             return Base64.getEncoder().encodeToString(mac.doFinal(password.getBytes(UTF_8)));
         } catch (GeneralSecurityException e) {
             throw new IllegalStateException("this Java does not support " + MAC, e);

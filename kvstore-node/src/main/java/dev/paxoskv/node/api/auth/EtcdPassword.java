@@ -10,8 +10,8 @@ import java.util.regex.Pattern;
 
 /** Checks passwords that etcd has hashed with bcrypt. New passwords have another hash: see {@link Passwords}. */
 final class EtcdPassword {
-    /** The format of etcd's bcrypt hashes. A cost above 16 is rejected: one login would take a minute or more. */
-    private static final Pattern HASH = Pattern.compile("\\$2a\\$(0[4-9]|1[0-6])\\$[./A-Za-z0-9]{53}");
+    /** The format of bcrypt hashes. A cost above 16 is rejected: one login would take a minute or more. */
+    private static final Pattern HASH = Pattern.compile("\\$2[aby]\\$(0[4-9]|1[0-6])\\$[./A-Za-z0-9]{53}");
 
     /** Like etcd, it ignores what follows the first 72 bytes of a password. */
     private static final BCrypt.Verifyer VERIFIER =

@@ -1,10 +1,10 @@
 package dev.paxoskv.node.api.auth;
 
+import dev.paxoskv.node.input.TextReader;
 import dev.paxoskv.node.tls.ClientTls;
 import io.vertx.core.json.DecodeException;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
-import java.io.InputStream;
 import java.net.ConnectException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -37,8 +37,9 @@ final class KeySource {
     JsonObject read() throws IOException, InterruptedException {
         String location = options.keys();
         if (location != null && !isUrl(location)) {
-            try (InputStream file = Files.newInputStream(Path.of(location))) {
-                return json(file.readNBytes(MAX_BYTES), location);
+            try {
+                return json(
+                        TextReader.readString(Path.of(location), MAX_BYTES).getBytes(StandardCharsets.UTF_8), location);
             } catch (NoSuchFileException missing) {
                 throw new IOException(location + " does not exist", missing);
             }

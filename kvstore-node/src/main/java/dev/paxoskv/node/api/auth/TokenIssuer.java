@@ -42,6 +42,12 @@ final class TokenIssuer {
         this.options = options;
         this.millis = millis;
         source = new KeySource(options);
+        if (options.groupsClaim() != null && options.userPrefix().equals(options.groupsPrefix())) {
+            LOG.warnf(
+                    "users and groups of the token issuer %s have the same prefix, so a group can log in as the user of its"
+                            + " name, and the reverse; set --oidc-groups-prefix to another prefix, such as oidc-group:",
+                    options.issuer());
+        }
     }
 
     /**
@@ -57,7 +63,8 @@ final class TokenIssuer {
     }
 
     /** Verifies a token. Returns null if it is not valid, or not for this cluster. */
-    @Nullable Login verify(JsonObject header, JsonObject claims, String token) {
+    @Nullable
+    Login verify(JsonObject header, JsonObject claims, String token) {
         long now = millis.getAsLong();
         String key = header.getValue("kid") instanceof String id ? id : "";
         if (now - lastRead > REFRESH.toMillis() || !keys.has(key)) {
@@ -77,7 +84,8 @@ final class TokenIssuer {
                 || !(claims.getValue("nbf", 0) instanceof Number start)
                 || !(claims.getValue(options.userClaim()) instanceof String user)
                 || user.isEmpty()
-                || (options.userClaim().equals("email") && Boolean.FALSE.equals(claims.getValue("email_verified")))) {
+                || (options.userClaim().equals("email") && !isEmailVerified(claims))
+                || posesAs(options.groupsPrefix(), options.userPrefix(), user)) {
             return null;
         }
         long expiry = Math.clamp(end.longValue(), 0, Long.MAX_VALUE / 2000) * 1000 + LEEWAY_SECONDS * 1000;
@@ -87,8 +95,28 @@ final class TokenIssuer {
         }
         List<String> users = new ArrayList<>();
         users.add(options.userPrefix() + user);
-        groups(claims).map(group -> options.groupsPrefix() + group).sorted().forEach(users::add);
+        groups(claims)
+                .filter(group -> !posesAs(options.userPrefix(), options.groupsPrefix(), group))
+                .map(group -> options.groupsPrefix() + group)
+                .sorted()
+                .forEach(users::add);
         return new Login(List.copyOf(users), expiry);
+    }
+
+    /** Some providers send the claim as a string. Those that verify every address may omit it. */
+    private static boolean isEmailVerified(JsonObject claims) {
+        return !claims.containsKey("email_verified")
+                || String.valueOf(claims.getValue("email_verified")).equalsIgnoreCase("true");
+    }
+
+    /**
+     * Whether the name of a user would get the prefix of groups, or the reverse. If one prefix starts with the other, the names
+     * with the longer prefix belong to its kind.
+     */
+    private boolean posesAs(String otherPrefix, String prefix, String name) {
+        return options.groupsClaim() != null
+                && otherPrefix.length() > prefix.length()
+                && (prefix + name).startsWith(otherPrefix);
     }
 
     private Stream<String> groups(JsonObject claims) {

@@ -17,6 +17,7 @@ import java.util.Arrays;
 import java.util.Base64;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -24,7 +25,9 @@ import org.jspecify.annotations.Nullable;
  * Login tokens. A node signs them with a key pair that it never stores. All members know the public key from the log, so each node
  * accepts the tokens of all nodes. Any thread may call.
  *
- * <p>A token is the user, the credential, the expiry and the signature, in base64.
+ * <p>A token is the user, the credential, the expiry and the signature, in base64. Each use extends its life at the node that
+ * sees it, because some client libraries log in only once. A node forgets these uses when it stops, so its start counts as a use
+ * of every token.
  */
 final class Tokens {
     static final Duration LIFE = Duration.ofMinutes(5);
@@ -36,19 +39,28 @@ final class Tokens {
     private static final int MAX_VERIFIED = 10_000;
 
     private final LongSupplier millis;
+    private final long started;
+    private final int capacity;
 
     /** Null until a client logs in: creating keys would delay the start of each node. */
     private volatile @Nullable KeyPair keys;
 
-    /** Signatures that were verified, since that takes longer than most requests. */
+    /** The tokens that this node has seen. Verifying a signature takes longer than most requests. */
     private final Map<String, Verified> verified = new ConcurrentHashMap<>();
 
     /** Tokens that expire by this clock. */
     Tokens(LongSupplier millis) {
-        this.millis = millis;
+        this(millis, MAX_VERIFIED);
     }
 
-    private record Verified(Principal principal, long expiry) {}
+    /** The same with another number of tokens to remember. */
+    Tokens(LongSupplier millis, int capacity) {
+        this.capacity = capacity;
+        this.millis = millis;
+        started = millis.getAsLong();
+    }
+
+    private record Verified(Principal principal, AtomicLong expiry) {}
 
     private synchronized KeyPair keys() {
         KeyPair created = keys;
@@ -116,15 +128,35 @@ final class Tokens {
             if (known == null) {
                 return Principal.INVALID;
             }
-            if (verified.size() >= MAX_VERIFIED) {
-                verified.clear();
+            if (verified.size() >= capacity) {
+                forgetTheOlderHalf();
             }
             verified.put(token, known);
         }
-        return known.expiry() < millis.getAsLong() ? Principal.INVALID : known.principal();
+        long now = millis.getAsLong();
+        long expiry = known.expiry().get();
+        if (expiry < now) {
+            return Principal.INVALID;
+        }
+        if (expiry < now + LIFE.toMillis()) {
+            known.expiry().set(now + LIFE.toMillis());
+        }
+        return known.principal();
     }
 
-    private static @Nullable Verified read(String text, AuthState auth) {
+    /** Keeps the tokens that were used last, because their own expiry may have passed. */
+    private void forgetTheOlderHalf() {
+        long[] expiries = verified.values().stream()
+                .mapToLong(known -> known.expiry().get())
+                .sorted()
+                .toArray();
+        if (expiries.length > 0) {
+            long median = expiries[(expiries.length - 1) / 2];
+            verified.values().removeIf(known -> known.expiry().get() <= median);
+        }
+    }
+
+    private @Nullable Verified read(String text, AuthState auth) {
         byte[] token;
         try {
             token = Base64.getUrlDecoder().decode(text);
@@ -141,7 +173,7 @@ final class Tokens {
         Principal principal =
                 new Principal(new String(token, FIXED_BYTES, length - FIXED_BYTES, UTF_8), content.getLong());
         return auth.tokenKeys().stream().anyMatch(known -> idOf(known) == key && isSignedWith(known, token, length))
-                ? new Verified(principal, expiry)
+                ? new Verified(principal, new AtomicLong(Math.max(expiry, started + LIFE.toMillis())))
                 : null;
     }
 

@@ -63,8 +63,10 @@ import io.etcd.jetcd.api.Permission;
 import io.etcd.jetcd.api.ResponseHeader;
 import io.grpc.ServerServiceDefinition;
 import io.grpc.stub.StreamObserver;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /** etcd's service {@code Auth}: users, roles, and logins. */
 final class AuthService extends AuthGrpc.AuthImplBase {
@@ -72,12 +74,14 @@ final class AuthService extends AuthGrpc.AuthImplBase {
 
     private final ClientStore service;
     private final Authenticator authenticator;
+    private final NewPasswords passwords;
     private final Headers headers;
     private final Recorder requests;
 
     AuthService(ClientStore service, Authenticator authenticator, RequestMetrics metrics) {
         this.service = service;
         this.authenticator = authenticator;
+        passwords = new NewPasswords(authenticator);
         headers = new Headers(service);
         requests = metrics.recorder("etcd", "auth");
     }
@@ -139,7 +143,7 @@ final class AuthService extends AuthGrpc.AuthImplBase {
         if (isWithoutPassword(request)) {
             write(observer, new AddUser(request.getName(), NO_PASSWORD), answer);
         } else {
-            writeHashed(observer, request.getPassword(), hash -> new AddUser(request.getName(), hash), answer);
+            writeHashed(observer, () -> passwords.of(request), hash -> new AddUser(request.getName(), hash), answer);
         }
     }
 
@@ -193,7 +197,7 @@ final class AuthService extends AuthGrpc.AuthImplBase {
             AuthUserChangePasswordRequest request, StreamObserver<AuthUserChangePasswordResponse> observer) {
         writeHashed(
                 observer,
-                request.getPassword(),
+                () -> passwords.of(request),
                 hash -> new ChangePassword(request.getName(), hash),
                 header -> AuthUserChangePasswordResponse.newBuilder()
                         .setHeader(header)
@@ -340,13 +344,13 @@ final class AuthService extends AuthGrpc.AuthImplBase {
     /** Hashes a password after the check of permissions, because hashing takes long. */
     private <T extends Message> void writeHashed(
             StreamObserver<T> observer,
-            String password,
+            Supplier<CompletableFuture<byte[]>> hashed,
             Function<byte[], AuthOperation> operation,
             Function<ResponseHeader, T> message) {
         Call<T> call = new Call<>(observer, requests);
         call.attempt(() -> {
             service.requireClusterAdministrator();
-            call.when(authenticator.hash(password), hash -> write(call, operation.apply(hash), message));
+            call.when(hashed.get(), hash -> write(call, operation.apply(hash), message));
         });
     }
 }

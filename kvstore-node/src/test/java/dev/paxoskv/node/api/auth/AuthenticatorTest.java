@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import dev.paxoskv.node.api.LocalKeyValueService;
+import dev.paxoskv.node.statemachine.Authorization;
 import dev.paxoskv.node.statemachine.DeniedException;
 import dev.paxoskv.node.statemachine.ErrorCode;
 import dev.paxoskv.node.statemachine.Operation;
@@ -21,6 +22,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.LongSupplier;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -65,11 +67,77 @@ class AuthenticatorTest {
         Principal alice = otherNode.ofToken(token);
         assertThat(alice.user()).isEqualTo("alice");
         assertThat(node.ofToken(token)).isEqualTo(alice);
-        millis.addAndGet(Authenticator.TOKEN_LIFE.toMillis());
-        assertThat(otherNode.ofToken(token)).isEqualTo(alice);
-        millis.incrementAndGet();
+        millis.addAndGet(Authenticator.TOKEN_LIFE.toMillis() + 1);
         assertThat(otherNode.ofToken(token)).isEqualTo(Principal.INVALID);
         assertThat(node.ofToken(token)).isEqualTo(Principal.INVALID);
+    }
+
+    @Test
+    void aTokenInUseStaysValidUntilThePasswordChanges() {
+        String token = node.login("alice", "päss:word").join();
+        Principal alice = node.ofToken(token);
+        for (int i = 0; i < 100; i++) {
+            millis.addAndGet(Authenticator.TOKEN_LIFE.toMillis());
+            assertThat(node.ofToken(token)).isEqualTo(alice);
+        }
+        assertThat(otherNode.ofToken(token)).as("a node that saw no use").isEqualTo(Principal.INVALID);
+        try (Authenticator restarted = new Authenticator(store, 10, millis::get, List.of())) {
+            assertThat(restarted.ofToken(token)).isEqualTo(alice);
+        }
+        Authorization.of(store.auth(), node.ofToken(token)).requireLogin();
+        write(new ChangePassword("alice", node.hash("new").join()));
+        assertThatExceptionOfType(DeniedException.class)
+                .isThrownBy(() ->
+                        Authorization.of(store.auth(), node.ofToken(token)).requireLogin());
+    }
+
+    @Test
+    void aTokenInUseOutlastsManyOthers() {
+        Tokens tokens = new Tokens(millis::get, 4);
+        write(new Operation.AddTokenKey(tokens.publicKey()));
+        Principal alice = new Principal("alice", 1);
+        String used = tokens.issue(alice);
+        for (int i = 0; i < 20; i++) {
+            assertThat(tokens.verify(used, store.auth())).isEqualTo(alice);
+            millis.addAndGet(60_000);
+            assertThat(tokens.verify(used, store.auth())).isEqualTo(alice);
+            assertThat(tokens.verify(tokens.issue(alice), store.auth())).isEqualTo(alice);
+        }
+    }
+
+    @Test
+    void aBurstOfEqualLoginsIsNotRejected() {
+        try (Authenticator slow = new Authenticator(store, 50_000, millis::get, List.of())) {
+            write(new AddUser("bob", slow.hash("secret").join()));
+            var logins = Stream.generate(() -> slow.authenticate("bob", "secret"))
+                    .limit(200)
+                    .toList();
+            assertThat(logins).allMatch(login -> login.join().user().equals("bob"));
+        }
+    }
+
+    @Test
+    void aPasswordInUseIsHashedOnce() {
+        node.authenticate("alice", "päss:word").join();
+        node.close(); // no more passwords can be hashed
+        for (int i = 0; i < 100; i++) {
+            millis.addAndGet(Authenticator.TOKEN_LIFE.toMillis());
+            assertThat(node.authenticate("alice", "päss:word").join().user()).isEqualTo("alice");
+        }
+    }
+
+    @Test
+    void userNamesAndPasswordsMayContainColons() {
+        write(new AddUser("alice:ci", node.hash("a:b").join()));
+        write(new AddUser("machine:1", node.hash("c").join()));
+        for (int i = 0; i < 2; i++) {
+            assertThat(node.authenticate("alice:ci:a:b").join().user()).isEqualTo("alice:ci");
+            assertThat(node.authenticate("alice:päss:word").join().user()).isEqualTo("alice");
+            assertThat(node.authenticate("machine:1:c").join().user()).isEqualTo("machine:1");
+        }
+        assertDenied(node.authenticate("alice:ci:päss:word"), ErrorCode.LOGIN_FAILED);
+        assertDenied(node.authenticate("alice:a:b"), ErrorCode.LOGIN_FAILED);
+        assertDenied(node.authenticate("unknown:a:b"), ErrorCode.LOGIN_FAILED);
     }
 
     @Test

@@ -85,6 +85,51 @@ class IssuedTokensTest {
         assertThat(node.ofToken(token)).isEqualTo(ALICE);
     }
 
+    private Authenticator nodeWith(String userClaim, String userPrefix, String groupsPrefix) {
+        IssuerOptions options = new IssuerOptions(
+                issuer.url(), TestIssuer.AUDIENCE, userClaim, userPrefix, "groups", groupsPrefix, null, null, null);
+        Authenticator other = new Authenticator(store, 10, millis::get, List.of(options));
+        String token = issuer.sign(claims().put("email", "a@example.org"));
+        while (other.ofToken(token).equals(Principal.INVALID)) {
+            Await.nextCheck();
+        }
+        return other;
+    }
+
+    @Test
+    void anUnverifiedAddressDoesNotLogIn() {
+        try (Authenticator byAddress = nodeWith("email", "oidc:", "oidc-group:")) {
+            JsonObject claims = claims().put("email", "a@example.org");
+            for (Object verified : List.<Object>of(true, "true")) {
+                assertThat(byAddress
+                                .ofToken(issuer.sign(claims.put("email_verified", verified)))
+                                .user())
+                        .isEqualTo("oidc:a@example.org");
+            }
+            for (Object verified : List.<Object>of(false, "false", "False", 0, "")) {
+                assertThat(byAddress.ofToken(issuer.sign(claims.put("email_verified", verified))))
+                        .isEqualTo(Principal.INVALID);
+            }
+        }
+    }
+
+    @Test
+    void usersAndGroupsWithDifferentPrefixesCannotPoseAsEachOther() {
+        store.write(new AddUser("oidc:group:staff", new byte[0])).join();
+        store.write(new AddUser("oidc:bob", new byte[0])).join();
+        try (Authenticator nested = nodeWith("sub", "oidc:", "oidc:group:")) {
+            assertThat(nested.ofToken(issuer.sign(claims().put("groups", "staff")))
+                            .user())
+                    .isEqualTo("oidc:group:staff");
+            assertThat(nested.ofToken(issuer.sign(claims().put("sub", "group:staff"))))
+                    .isEqualTo(Principal.INVALID);
+        }
+        try (Authenticator bareGroups = nodeWith("sub", "oidc:", "")) {
+            assertThat(bareGroups.ofToken(issuer.sign(claims().put("groups", "oidc:bob"))))
+                    .isEqualTo(ALICE);
+        }
+    }
+
     @Test
     void tokensExpire() {
         String token = issuer.sign(claims());
@@ -153,8 +198,8 @@ class IssuedTokensTest {
 
     @Test
     void theKeysCanBeInAFile(@TempDir Path directory) throws IOException {
-        Path file =
-                Files.writeString(directory.resolve("keys.json"), issuer.keys().encode());
+        Path file = Files.writeString(
+                directory.resolve("keys.json"), "\uFEFF" + issuer.keys().encode());
         IssuerOptions kubernetes =
                 new IssuerOptions(issuer.url(), TestIssuer.AUDIENCE, "sub", "", null, "", file.toString(), null, null);
         try (Authenticator other = new Authenticator(store, 10, millis::get, List.of(kubernetes))) {
