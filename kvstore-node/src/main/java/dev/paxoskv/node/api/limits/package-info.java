@@ -1,4 +1,4 @@
-/** Limits for the memory that clients can use, and for the log messages that they can cause. */
+/** Limits for what clients can send, for the memory that they can use, and for the log messages that they can cause. */
 @NullMarked
 package dev.paxoskv.node.api.limits;
 

@@ -138,11 +138,109 @@ class HttpOnGrpcPortTest {
     @CsvSource(
             delimiter = '|',
             quoteCharacter = '^',
-            value = {"{\"key\":", "[]", "{\"key\":\"!!\"}", "{\"limit\":\"x\"}", "x"})
+            value = {
+                "{\"key\":",
+                "[]",
+                "{\"key\":\"!!\"}",
+                "{\"limit\":\"x\"}",
+                "x",
+                "{\"key\":{}}",
+                "{\"key\":[1,2]}",
+                "{\"limit\":{}}",
+                "{\"keys_only\":[]}",
+                "{\"key\" 1}",
+                "{\"key\":\"\\ud83d\"}"
+            })
     void rejectsInvalidMessages(String json) {
         HttpResponse<String> answer = post("/v3/kv/range", json);
-        assertThat(answer.body()).startsWith("{\"code\":3,\"message\":");
+        assertThat(answer.body())
+                .startsWith("{\"code\":3,\"message\":")
+                .doesNotContain("Exception", "java", "gson", "Json");
         assertThat(answer.statusCode()).isEqualTo(400);
+    }
+
+    @Test
+    void servesThePathOfOlderClients() {
+        assertThat(post("/v3beta/kv/put", "\uFEFF{\"key\":\"YQ==\",\"value\":\"MQ==\"}")
+                        .statusCode())
+                .isEqualTo(200);
+        assertThat(post("/v3beta/kv/range", "{\"key\":\"YQ==\"}").body()).contains("\"value\":\"MQ==\"");
+    }
+
+    @Test
+    void rejectsANameThatIsNotUtf8() {
+        byte[] latin = "{\"name\":\"caf\u00e9\"}".getBytes(ISO_8859_1);
+        assertThat(send(request("/v3/auth/role/add").POST(HttpRequest.BodyPublishers.ofByteArray(latin)))
+                        .body())
+                .contains("not valid UTF-8");
+        assertThat(etcd.store.auth().roles()).isEmpty();
+    }
+
+    @Test
+    void aStreamingCallHandlesEachMessageOfTheBody() {
+        post("/v3/lease/grant", "{\"ID\":11,\"TTL\":600}");
+        post("/v3/lease/grant", "{\"ID\":12,\"TTL\":700}");
+        assertThat(post("/v3/lease/keepalive", "{\"ID\":\"11\"}\n{\"ID\":12}\n").body())
+                .hasLineCount(2)
+                .contains("\"ID\":\"11\",\"TTL\":\"600\"", "\"ID\":\"12\",\"TTL\":\"700\"");
+        assertThat(post("/v3/lease/keepalive", "{\"ID\":\"11\"}".repeat(1100)).body())
+                .hasLineCount(1100);
+        assertThat(post("/v3/lease/keepalive", "{\"ID\":\"11\"}\n{\"ID\":").body())
+                .contains("not valid JSON at line 2");
+        assertThat(post("/v3/lease/keepalive", "{}".repeat(10_001)).body()).contains("more than 10000 messages");
+    }
+
+    @Test
+    void anErrorInAStreamHasAnHttpCode() throws Exception {
+        HttpRequest.Builder watch = request("/v3/watch")
+                .POST(HttpRequest.BodyPublishers.ofString("{\"create_request\":{\"key\":\"YQ==\"}}".repeat(2)));
+        try (Stream<String> answers =
+                client.send(watch.build(), BodyHandlers.ofLines()).body()) {
+            Iterator<String> lines = answers.iterator();
+            assertThat(lines.next()).contains("\"created\":true");
+            assertThat(lines.next()).contains("\"created\":true");
+            etcd.store.watches().close();
+            assertThat(lines.next())
+                    .startsWith("{\"error\":{\"code\":14,")
+                    .contains("\"grpc_code\":14", "\"http_code\":503");
+        }
+    }
+
+    @Test
+    void aChangeOfThePasswordNeverMakesTheEmptyOneValid() {
+        String hash = base64("$2b$05$1fir.VaVXSqGTdF9TR2BzuQ83bHRTK/5EzNfOjXe6iFIZwrnC8sSG"); // of "secret"
+        for (String user : List.of("root", "empty", "hashed", "again")) {
+            post("/v3/auth/user/add", "{\"name\":\"" + user + "\",\"password\":\"old\"}");
+        }
+        post("/v3/auth/user/add", "{\"name\":\"added\",\"hashedPassword\":\"" + hash + "\"}");
+        post("/v3/auth/user/changepw", "{\"name\":\"empty\",\"password\":\"\"}");
+        post("/v3/auth/user/changepw", "{\"name\":\"hashed\",\"hashedPassword\":\"" + hash + "\"}");
+        post("/v3/auth/user/changepw", "{\"name\":\"again\"}");
+        post("/v3/auth/user/changepw", "{\"name\":\"again\",\"password\":\"secret\"}");
+        assertThat(post("/v3/auth/user/changepw", "{\"name\":\"root\",\"hashedPassword\":\"YQ==\"}")
+                        .body())
+                .contains("invalid hashedPassword");
+        post("/v3/auth/user/grant", "{\"user\":\"root\",\"role\":\"root\"}");
+        post("/v3/auth/enable", "{}");
+
+        List<String> users = List.of("root", "empty", "hashed", "again", "added");
+        assertThat(users).filteredOn(user -> logsIn(user, "")).isEmpty();
+        assertThat(users).filteredOn(user -> logsIn(user, "old")).containsExactly("root");
+        assertThat(users).filteredOn(user -> logsIn(user, "secret")).containsExactly("hashed", "again", "added");
+    }
+
+    private boolean logsIn(String user, String password) {
+        return post("/v3/auth/authenticate", "{\"name\":\"" + user + "\",\"password\":\"" + password + "\"}")
+                        .statusCode()
+                == 200;
+    }
+
+    @Test
+    void aTransactionWithOnlyComparisonsNeedsAQuorum() {
+        etcd.store.failWith(Kind.NO_LEADER);
+        assertThat(post("/v3/kv/txn", "{\"compare\":[{\"key\":\"YQ==\",\"version\":\"0\"}]}")
+                        .body())
+                .contains("etcdserver: no leader");
     }
 
     @Test

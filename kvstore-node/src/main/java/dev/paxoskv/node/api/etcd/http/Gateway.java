@@ -7,6 +7,7 @@ import com.google.gson.JsonObject;
 import io.grpc.ServerMethodDefinition;
 import io.grpc.ServerServiceDefinition;
 import io.grpc.Status;
+import io.netty.handler.codec.http.HttpResponseStatus;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -126,7 +127,17 @@ final class Gateway {
         answer.send(httpStatus(status), HttpAnswer.JSON, error.toString().getBytes(UTF_8));
     }
 
-    static JsonObject json(Status status) {
+    /** An error that ends a stream also has the fields of older gateways, because APISIX fails without {@code http_code}. */
+    static JsonObject jsonInStream(Status status) {
+        JsonObject json = json(status);
+        json.addProperty("grpc_code", status.getCode().value());
+        json.addProperty("http_code", httpStatus(status));
+        json.addProperty(
+                "http_status", HttpResponseStatus.valueOf(httpStatus(status)).reasonPhrase());
+        return json;
+    }
+
+    private static JsonObject json(Status status) {
         JsonObject json = new JsonObject();
         json.addProperty("code", status.getCode().value());
         json.addProperty("message", String.valueOf(status.getDescription()));

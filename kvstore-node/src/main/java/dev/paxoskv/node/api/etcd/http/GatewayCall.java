@@ -10,14 +10,16 @@ import io.grpc.ServerCall;
 import io.grpc.ServerMethodDefinition;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
+import java.util.Collections;
+import java.util.Iterator;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A call of a service with JSON messages. The client sends one message. A streaming method sends one line per message, until
- * the client closes the connection.
+ * A call of a service with JSON messages. All messages of the client are in the body. A streaming method sends one line per
+ * message, until the client closes the connection.
  *
  * <p>The service is called on the event loop of the connection, as by gRPC. Its responses may come from any thread.
  */
@@ -29,9 +31,10 @@ final class GatewayCall extends ServerCall<Object, Object> {
     private final CallHeaders headers;
     private final HttpAnswer answer;
     private final boolean streams;
-    private final AtomicBoolean requested = new AtomicBoolean();
+
     private final AtomicBoolean closed = new AtomicBoolean();
-    private @Nullable Object request;
+    private Iterator<Object> requests = Collections.emptyIterator();
+    private boolean delivering;
     private ServerCall.@Nullable Listener<Object> service;
     private byte[] only = {};
     private boolean begun;
@@ -51,7 +54,7 @@ final class GatewayCall extends ServerCall<Object, Object> {
 
     void start(byte[] body) {
         try {
-            request = messages.request(body);
+            requests = messages.requests(body).iterator();
             service = method.getServerCallHandler().startCall(this, headers.metadata());
             answer.onChange(() -> tell(this::ready), this::cancel);
         } catch (RuntimeException e) {
@@ -61,17 +64,20 @@ final class GatewayCall extends ServerCall<Object, Object> {
 
     @Override
     public void request(int count) {
-        if (requested.compareAndSet(false, true)) {
-            answer.execute(() -> tell(this::deliver));
-        }
+        answer.execute(() -> tell(listener -> deliver(listener, count)));
     }
 
-    /** A service may reject a call before it has received the message. */
-    private void deliver(Listener<Object> listener) {
-        if (!closed.get()) {
-            listener.onReady();
-            listener.onMessage(request);
-            listener.onHalfClose();
+    /** A service may reject a call before it has received the messages. */
+    private void deliver(Listener<Object> listener, int count) {
+        if (!delivering) {
+            delivering = true;
+            ready(listener);
+        }
+        for (int i = 0; i < count && requests.hasNext() && !closed.get(); i++) {
+            listener.onMessage(requests.next());
+            if (!requests.hasNext()) {
+                listener.onHalfClose();
+            }
         }
     }
 
@@ -149,7 +155,7 @@ final class GatewayCall extends ServerCall<Object, Object> {
         } else {
             if (!status.isOk()) {
                 JsonObject error = new JsonObject();
-                error.add("error", Gateway.json(status));
+                error.add("error", Gateway.jsonInStream(status));
                 answer.sendPart((error + "\n").getBytes(UTF_8));
             }
             answer.end();

@@ -13,9 +13,10 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Supplier;
 
-/** Routes requests to the gateway under {@code /v3/}, and to probes and metrics. */
+/** Routes requests to the gateway under {@code /v3/} and {@code /v3beta/}, and to probes and metrics. */
 final class HttpRequests {
     private static final String GATEWAY = "/v3/";
+    private static final String BETA_GATEWAY = "/v3beta/";
     private static final String METRICS = "/metrics";
     private static final String PROMETHEUS_TEXT = "text/plain; version=0.0.4; charset=utf-8";
 
@@ -48,11 +49,11 @@ final class HttpRequests {
         String uri = request.uri();
         int query = uri.indexOf('?');
         String path = query < 0 ? uri : uri.substring(0, query);
-        boolean call = path.startsWith(GATEWAY);
+        boolean call = path.startsWith(GATEWAY) || path.startsWith(BETA_GATEWAY);
         if (call && !request.method().equals(HttpMethod.POST)) {
             Gateway.reject(answer, Status.UNIMPLEMENTED.withDescription("Method Not Allowed"));
         } else if (call) {
-            gateway.answer(path.substring(GATEWAY.length()), body, new CallHeaders(request, channel), answer);
+            gateway.answer(path.substring(path.indexOf('/', 1) + 1), body, new CallHeaders(request, channel), answer);
         } else if (!request.method().equals(HttpMethod.GET)) {
             answer.sendText(405, "Method Not Allowed\n");
         } else if (path.equals(METRICS)) {

@@ -1,26 +1,34 @@
 package dev.paxoskv.node.api.etcd.http;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
+import com.google.gson.JsonParseException;
+import com.google.gson.JsonStreamParser;
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.DynamicMessage;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
 import com.google.protobuf.MessageLite;
 import com.google.protobuf.util.JsonFormat;
+import dev.paxoskv.node.api.limits.JsonText;
 import io.grpc.MethodDescriptor;
 import io.grpc.MethodDescriptor.Marshaller;
 import io.grpc.MethodDescriptor.PrototypeMarshaller;
 import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * Converts the messages of a method to and from JSON, in the format of etcd's gateway. Bytes are base64, and 64-bit
  * numbers are strings. Fields with default values are omitted, and unknown fields of requests are ignored.
  */
 final class JsonMessages {
+    private static final int MAX_MESSAGES = 10_000;
+    private static final Pattern POSITION = Pattern.compile("at line (\\d+) column (\\d+)");
     private static final JsonFormat.Parser PARSER = JsonFormat.parser().ignoringUnknownFields();
     private static final JsonFormat.Printer PRINTER =
             JsonFormat.printer().preservingProtoFieldNames().omittingInsignificantWhitespace();
@@ -47,22 +55,66 @@ final class JsonMessages {
     }
 
     /**
-     * Parses a request.
+     * Parses the messages in a body: one, or several if the client of the method streams.
      *
-     * @throws io.grpc.StatusRuntimeException if it is invalid
+     * @throws io.grpc.StatusRuntimeException if any of them is invalid
      */
-    Object request(byte[] json) {
-        DynamicMessage.Builder message = DynamicMessage.newBuilder(request);
-        if (json.length > 0) {
-            try {
-                PARSER.merge(new String(json, UTF_8), message);
-            } catch (InvalidProtocolBufferException malformed) {
-                throw Status.INVALID_ARGUMENT
-                        .withDescription(String.valueOf(malformed.getMessage()))
-                        .asRuntimeException();
+    List<Object> requests(byte[] body) {
+        String text;
+        try {
+            text = JsonText.decode(body);
+        } catch (JsonText.InvalidException invalid) {
+            throw invalid(String.valueOf(invalid.getMessage()));
+        }
+        if (text.isBlank()) {
+            return List.of(request("{}"));
+        }
+        return method.getType().clientSendsOneMessage() ? List.of(request(text)) : stream(text);
+    }
+
+    private List<Object> stream(String text) {
+        List<Object> requests = new ArrayList<>();
+        JsonStreamParser messages = new JsonStreamParser(text);
+        try {
+            while (messages.hasNext()) {
+                if (requests.size() == MAX_MESSAGES) {
+                    throw invalid("the body has more than " + MAX_MESSAGES + " messages; send several requests");
+                }
+                requests.add(request(messages.next().toString()));
             }
+        } catch (JsonParseException malformed) {
+            throw invalid(describe(malformed));
+        }
+        return requests;
+    }
+
+    private Object request(String json) {
+        DynamicMessage.Builder message = DynamicMessage.newBuilder(request);
+        try {
+            PARSER.merge(json, message);
+        } catch (InvalidProtocolBufferException malformed) {
+            throw invalid(describe(malformed));
         }
         return method.parseRequest(message.build().toByteString().newInput());
+    }
+
+    /** The messages of wrapped exceptions name Java classes, so only their position is used. */
+    private static String describe(Exception malformed) {
+        String message = String.valueOf(malformed.getMessage());
+        if (malformed.getCause() == null) {
+            return message;
+        }
+        Matcher position = POSITION.matcher(message);
+        if (position.find()) {
+            return "the body is not valid JSON at line " + position.group(1) + ", column " + position.group(2);
+        }
+        return message.startsWith("Failed to parse") || message.contains("Exception")
+                ? "a field of the body has the wrong type"
+                : message;
+    }
+
+    private static StatusRuntimeException invalid(String description) {
+        return Status.INVALID_ARGUMENT.withDescription(description).asRuntimeException();
     }
 
     /**

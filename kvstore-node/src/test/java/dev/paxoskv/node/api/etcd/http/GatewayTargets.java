@@ -24,6 +24,9 @@ public final class GatewayTargets {
         JsonMessages messages =
                 new JsonMessages((MethodDescriptor<Object, Object>) (MethodDescriptor<?, ?>) KVGrpc.getTxnMethod(), 0);
         return List.of(new FuzzTarget(
-                "JSON gateway", List.of(TXN.getBytes(UTF_8)), Set.of(StatusRuntimeException.class), messages::request));
+                "JSON gateway",
+                List.of(TXN.getBytes(UTF_8)),
+                Set.of(StatusRuntimeException.class),
+                messages::requests));
     }
 }
