@@ -193,6 +193,12 @@ paths:
     parameters:
       - $ref: '#/components/parameters/Key'
       - $ref: '#/components/parameters/KeyBase64'
+      - name: key_b64
+        in: query
+        deprecated: true
+        description: An alias of `key_base64`
+        schema:
+          type: string
     get:
       tags:
         - Keys
@@ -654,8 +660,8 @@ paths:
                 type: string
                 examples:
                   - |
-                    id: 42
                     data: {"revision":"42","changes":[{"type":"put","key":"a","value":"1","create_revision":"42","mod_revision":"42","version":"1"}]}
+                    id: 42
         '400':
           $ref: '#/components/responses/BadRequest'
         '410':
@@ -694,8 +700,10 @@ paths:
                 - ttl
               properties:
                 ttl:
-                  type: string
-                  description: Seconds until the lease expires without a renewal
+                  oneOf:
+                    - type: string
+                    - type: integer
+                  description: Seconds until the lease expires without a renewal, or a duration such as `5m`
                 id:
                   type: string
                   description: 'The id (default: a random one)'
@@ -1306,6 +1314,10 @@ paths:
                     type: string
                   config_committed:
                     type: boolean
+                  settled:
+                    type: boolean
+                    deprecated: true
+                    description: An alias of `config_committed`
                   members:
                     type: array
                     items:
@@ -1354,6 +1366,22 @@ paths:
                 grpc_address:
                   type: string
                   description: host:port for gRPC clients
+                peer:
+                  type: string
+                  deprecated: true
+                  description: An alias of `peer_address`
+                http:
+                  type: string
+                  deprecated: true
+                  description: An alias of `http_address`
+                grpc:
+                  type: string
+                  deprecated: true
+                  description: An alias of `grpc_address`
+                expected_epoch:
+                  type: string
+                  deprecated: true
+                  description: An alias of the parameter `expected_epoch`
       responses:
         '201':
           description: Added
@@ -1429,6 +1457,18 @@ paths:
                   type: string
                 grpc_address:
                   type: string
+                peer:
+                  type: string
+                  deprecated: true
+                  description: An alias of `peer_address`
+                http:
+                  type: string
+                  deprecated: true
+                  description: An alias of `http_address`
+                grpc:
+                  type: string
+                  deprecated: true
+                  description: An alias of `grpc_address`
       responses:
         '200':
           description: Success
@@ -2312,7 +2352,7 @@ components:
           type: string
         expires_in:
           type: string
-          description: Seconds until the token expires
+          description: Seconds until the token expires, unless it is used
     UserList:
       type: object
       required:
@@ -2647,10 +2687,22 @@ components:
             connected:
               type: boolean
               description: Whether the leader receives messages from the member
+            heard:
+              type: boolean
+              deprecated: true
+              description: An alias of `connected`
             commit_index:
               type: string
+            chosen_slot:
+              type: string
+              deprecated: true
+              description: An alias of `commit_index`
             durable_index:
               type: string
+            durable_slot:
+              type: string
+              deprecated: true
+              description: An alias of `durable_index`
             lag:
               type: string
               description: The commit index of the leader minus the commit index of the member
@@ -2668,6 +2720,10 @@ components:
         log_index:
           type: string
           description: The log index of that configuration
+        slot:
+          type: string
+          deprecated: true
+          description: An alias of `log_index`
     AdminStatus:
       type: object
       properties:
@@ -2708,14 +2764,26 @@ components:
           type: string
         commit_index:
           type: string
+        chosen_slot:
+          type: string
+          deprecated: true
+          description: An alias of `commit_index`
         applied_index:
           type: string
+        applied_slot:
+          type: string
+          deprecated: true
+          description: An alias of `applied_index`
         revision:
           type: string
         config_epoch:
           type: string
         config_committed:
           type: boolean
+        settled:
+          type: boolean
+          deprecated: true
+          description: An alias of `config_committed`
         feature_level:
           type: integer
         members:
@@ -2764,8 +2832,16 @@ components:
               type: string
         commit_index:
           type: string
+        chosen_slot:
+          type: string
+          deprecated: true
+          description: An alias of `commit_index`
         applied_index:
           type: string
+        applied_slot:
+          type: string
+          deprecated: true
+          description: An alias of `applied_index`
         revision:
           type: string
         config_epoch:
@@ -2774,6 +2850,10 @@ components:
         config_committed:
           type: boolean
           description: Whether the newest configuration is in force, so that the next change can start
+        settled:
+          type: boolean
+          deprecated: true
+          description: An alias of `config_committed`
         feature_level:
           type: integer
           description: The version of the log format, which all members support

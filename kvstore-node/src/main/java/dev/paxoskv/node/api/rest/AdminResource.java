@@ -56,7 +56,7 @@ public class AdminResource {
         ClusterView view = admin.view();
         NodeStatus known = view.node();
         NodeIdentity identity = node.identity();
-        return new JsonObject()
+        return DeprecatedNames.addTo(new JsonObject()
                 .put("state", ClusterJson.lowerCase(known.state()))
                 .put("detail", known.detail())
                 .put("member_id", known.member().toString())
@@ -80,7 +80,7 @@ public class AdminResource {
                 .put("feature_level", view.featureLevel())
                 .put("members", ClusterJson.members(view))
                 .put("removed", ClusterJson.removed(view))
-                .put("version", version);
+                .put("version", version));
     }
 
     /** Returns this node's role in the newest configuration that it knows, unless it has learned of its removal. */
@@ -108,7 +108,7 @@ public class AdminResource {
     @POST
     @Path("/bootstrap")
     @Consumes(MediaType.APPLICATION_JSON)
-    public JsonObject bootstrap(String body) {
+    public JsonObject bootstrap(byte[] body) {
         clients.administerNode("form a cluster");
         return Recorded.by(bootstraps, () -> CompletableFuture.completedFuture(formed(body)))
                 .join();
@@ -123,7 +123,7 @@ public class AdminResource {
         return Response.accepted(new JsonObject().put("started", true)).build();
     }
 
-    private JsonObject formed(String body) {
+    private JsonObject formed(byte[] body) {
         JsonBody json = JsonBody.of(body, "cluster_id", "member_id");
         ClusterId cluster = Parameters.clusterId("cluster_id", json.text("cluster_id"));
         MemberId member = Parameters.memberId("member_id", json.text("member_id"));

@@ -32,7 +32,7 @@ final class ClusterJson {
                 .put("name", node.name())
                 .put("role", role(node));
         node.leaderMember().ifPresent(leader -> json.put("leader", named(leader)));
-        return json.put("ballot", ballot(node.promised()))
+        json.put("ballot", ballot(node.promised()))
                 .put("commit_index", Long.toString(node.commitIndex()))
                 .put("applied_index", Long.toString(node.appliedIndex()))
                 .put("revision", Long.toString(node.revision()))
@@ -46,6 +46,7 @@ final class ClusterJson {
                 .put("version", version)
                 .put("state", lowerCase(node.state()))
                 .put("detail", node.detail());
+        return DeprecatedNames.addTo(json);
     }
 
     /** A node without a cluster is neither leader nor follower, regardless of the state that its core reports. */
@@ -95,12 +96,12 @@ final class ClusterJson {
     }
 
     private static JsonObject progress(Progress progress, long commitIndex) {
-        return new JsonObject()
+        return DeprecatedNames.addTo(new JsonObject()
                 .put("connected", progress.heard())
                 .put("commit_index", Long.toString(progress.commitIndex()))
                 .put("durable_index", Long.toString(progress.durableIndex()))
                 .put("lag", Long.toString(Math.max(0, commitIndex - progress.commitIndex())))
-                .put("protocol_version", progress.version());
+                .put("protocol_version", progress.version()));
     }
 
     static JsonArray removed(ClusterView view) {
@@ -114,9 +115,9 @@ final class ClusterJson {
 
     /** The response to a completed change. */
     static JsonObject done(ChangeOutcome.Done done) {
-        return new JsonObject()
+        return DeprecatedNames.addTo(new JsonObject()
                 .put("config_epoch", Long.toString(done.epoch()))
-                .put("log_index", Long.toString(done.slot()));
+                .put("log_index", Long.toString(done.slot())));
     }
 
     static JsonObject named(Member member) {

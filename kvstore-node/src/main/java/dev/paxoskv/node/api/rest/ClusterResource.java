@@ -57,7 +57,7 @@ public class ClusterResource {
     @PUT
     @Path("/leader")
     @Consumes(MediaType.APPLICATION_JSON)
-    public CompletionStage<JsonObject> transfer(String body) {
+    public CompletionStage<JsonObject> transfer(byte[] body) {
         return Recorded.by(
                 transfers,
                 () -> clients.administerCluster("transfer the leadership").thenCompose(_ -> {

@@ -2,19 +2,12 @@ package dev.paxoskv.node.api.rest;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.core.StreamReadConstraints;
-import com.fasterxml.jackson.core.StreamReadFeature;
-import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.json.JsonMapper;
-import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
+import java.util.Set;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -27,16 +20,8 @@ final class JsonFields {
     private static final Pattern DIGITS = Pattern.compile("[0-9]{1,18}");
     private static final Pattern HEXADECIMAL = Pattern.compile("[0-9A-Fa-f]{1,16}");
 
-    /** Small limits, because a tree needs far more memory than its text. */
-    private static final ObjectMapper MAPPER = JsonMapper.builder(JsonFactory.builder()
-                    .streamReadConstraints(StreamReadConstraints.builder()
-                            .maxNestingDepth(10)
-                            .maxTokenCount(50_000)
-                            .build())
-                    .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
-                    .build())
-            .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
-            .build();
+    /** The fields with bytes, which may end with {@link #BASE64}. */
+    private static final Set<String> BYTES = Set.of("key", "value", "prefix", "start", "end");
 
     private final JsonNode object;
     private final String path;
@@ -48,7 +33,8 @@ final class JsonFields {
             throw problem("invalid " + (path.isEmpty() ? "body" : path) + ": expected a JSON object");
         }
         object.fieldNames().forEachRemaining(name -> {
-            if (!known.contains(name.endsWith(BASE64) ? name.substring(0, name.length() - BASE64.length()) : name)) {
+            String plain = name.endsWith(BASE64) ? name.substring(0, name.length() - BASE64.length()) : name;
+            if (!known.contains(BYTES.contains(plain) ? plain : name)) {
                 throw problem("unknown field " + at(name) + ": expected " + String.join(", ", known));
             }
         });
@@ -60,13 +46,7 @@ final class JsonFields {
      * @param known the allowed fields; fields with bytes may end with {@code _base64}
      */
     static JsonFields of(byte[] body, String... known) {
-        try {
-            return new JsonFields(MAPPER.readTree(body), "", Arrays.asList(known));
-        } catch (JsonProcessingException malformed) {
-            throw problem("the body is not valid JSON: " + malformed.getOriginalMessage());
-        } catch (IOException malformed) {
-            throw problem("the body is not text in UTF-8: " + malformed.getMessage());
-        }
+        return new JsonFields(JsonTree.parse(JsonTree.text(body)), "", Arrays.asList(known));
     }
 
     /** Returns the objects in an array; none if the field is missing. */

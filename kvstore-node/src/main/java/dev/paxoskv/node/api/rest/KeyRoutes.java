@@ -3,6 +3,7 @@ package dev.paxoskv.node.api.rest;
 import dev.paxoskv.node.api.auth.ClientStore;
 import dev.paxoskv.node.api.metrics.RequestMetrics;
 import dev.paxoskv.node.api.metrics.RequestMetrics.Recorder;
+import dev.paxoskv.node.replica.KeyValueService.Consistency;
 import dev.paxoskv.node.statemachine.Compare;
 import dev.paxoskv.node.statemachine.KeyValue;
 import dev.paxoskv.node.statemachine.Keys;
@@ -20,6 +21,7 @@ import dev.paxoskv.node.statemachine.Reply.PutReply;
 import dev.paxoskv.node.statemachine.Reply.RangeReply;
 import dev.paxoskv.node.statemachine.Reply.TxnReply;
 import io.netty.handler.codec.http.HttpHeaderNames;
+import io.vertx.core.MultiMap;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.ext.web.RoutingContext;
@@ -28,6 +30,7 @@ import jakarta.ws.rs.core.MediaType;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -106,12 +109,11 @@ final class KeyRoutes {
         if (entry.lease() != 0) {
             exchange.response().putHeader("X-KV-Lease", Leases.text(entry.lease()));
         }
+        exchange.response().putHeader(HttpHeaderNames.VARY, HttpHeaderNames.ACCEPT);
         if (Conditions.isKnown(exchange.request().headers(), entry.modRevision())) {
             exchange.end(304);
         } else {
-            exchange.response()
-                    .putHeader("X-Content-Type-Options", "nosniff")
-                    .putHeader(HttpHeaderNames.VARY, HttpHeaderNames.ACCEPT);
+            exchange.response().putHeader("X-Content-Type-Options", "nosniff");
             sendValue(exchange, entry);
         }
     }
@@ -145,7 +147,10 @@ final class KeyRoutes {
         RequestTarget target = target(exchange, PUT_PARAMETERS);
         byte[] key = key(target);
         rejectIdempotencyKey(exchange);
-        List<Compare> conditions = Conditions.forWrite(exchange.request().headers(), key);
+        withConditions(exchange, key, conditions -> put(exchange, target, key, value, conditions));
+    }
+
+    private void put(Exchange exchange, RequestTarget target, byte[] key, byte[] value, List<Compare> conditions) {
         exchange.when(
                 Leases.ofPut(service, target.text("lease"), target.text("ttl")),
                 lease -> {
@@ -170,8 +175,22 @@ final class KeyRoutes {
     private void delete(Exchange exchange) {
         byte[] key = key(target(exchange, DELETE_PARAMETERS));
         rejectIdempotencyKey(exchange);
-        List<Compare> conditions = Conditions.forWrite(exchange.request().headers(), key);
-        write(exchange, key, conditions, List.of(DeleteRange.of(key)));
+        withConditions(exchange, key, conditions -> write(exchange, key, conditions, List.of(DeleteRange.of(key))));
+    }
+
+    private void withConditions(Exchange exchange, byte[] key, Consumer<List<Compare>> next) {
+        MultiMap headers = exchange.request().headers();
+        if (!Conditions.hasAlternatives(headers)) {
+            next.accept(Conditions.forWrite(headers, key, 0));
+            return;
+        }
+        exchange.when(
+                service.read(Consistency.LINEARIZABLE),
+                view -> {
+                    KeyValue current = view.get(key);
+                    next.accept(Conditions.forWrite(headers, key, current == null ? 0 : current.modRevision()));
+                },
+                failure -> fail(exchange, Problem.ofRead(failure), failure));
     }
 
     private void write(Exchange exchange, byte[] key, List<Compare> conditions, List<TxnOperation> writes) {
@@ -264,7 +283,7 @@ final class KeyRoutes {
     private static void rejectIdempotencyKey(Exchange exchange) {
         if (exchange.request().headers().contains("Idempotency-Key")) {
             throw new ProblemException(Problem.badRequest("Idempotency-Key is not supported;"
-                    + " make the write conditional with If-Match or If-None-Match, then retries are safe"));
+                    + " send If-Match with the ETag of the key, then a retry cannot write twice"));
         }
     }
 

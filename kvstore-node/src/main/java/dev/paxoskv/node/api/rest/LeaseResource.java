@@ -49,10 +49,10 @@ public class LeaseResource {
     /** Grants a lease. */
     @POST
     @Consumes(MediaType.APPLICATION_JSON)
-    public CompletionStage<RestResponse<JsonObject>> grant(String body) {
+    public CompletionStage<RestResponse<JsonObject>> grant(byte[] body) {
         return Recorded.by(grants, () -> {
             JsonBody json = JsonBody.of(body, "ttl", "id");
-            long ttl = Parameters.positive("ttl", json.text("ttl"), 0);
+            long ttl = Parameters.seconds("ttl", json.text("ttl"), 1);
             String id = json.text("id");
             return Leases.grant(service, id.isEmpty() ? Leases.newId() : Parameters.leaseId("id", id), ttl)
                     .thenApply(LeaseResource::granted);

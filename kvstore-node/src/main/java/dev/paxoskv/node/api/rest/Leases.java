@@ -49,7 +49,7 @@ final class Leases {
             throw new ProblemException(Problem.badRequest("lease and ttl cannot be combined"));
         }
         if (ttl != null) {
-            return grant(service, newId(), Parameters.positive("ttl", ttl, 0)).thenApply(Granted::id);
+            return grant(service, newId(), Parameters.seconds("ttl", ttl, 1)).thenApply(Granted::id);
         }
         return CompletableFuture.completedFuture(id == null ? 0L : Parameters.leaseId("lease", id));
     }

@@ -25,6 +25,7 @@ import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.MediaType;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
@@ -57,33 +58,46 @@ public class LockResource {
     @POST
     @Consumes(MediaType.APPLICATION_JSON)
     public CompletionStage<JsonObject> acquire(
-            @PathParam("name") String name, @QueryParam("wait") @Nullable String wait, String body) {
+            @PathParam("name") String name, @QueryParam("wait") @Nullable String wait, byte[] body) {
         return Recorded.by(locks, () -> {
-            long seconds = wait == null || wait.equals("0") ? 0 : Parameters.positive("wait", wait, 0);
+            long seconds = wait == null ? 0 : Parameters.seconds("wait", wait, 0);
             JsonBody json = JsonBody.of(body, "lease", "value");
             long lease = Parameters.leaseId("lease", json.text("lease"));
-            Queues own = queues.of(service.forThisRequest());
-            return own.join(name.getBytes(UTF_8), lease, json.text("value").getBytes(UTF_8))
-                    .thenCompose(claim -> first(own, claim, Math.min(seconds, MAX_WAIT_SECONDS)))
-                    .thenApply(LockResource::described);
+            ClientStore client = service.forThisRequest();
+            Queues own = queues.of(client);
+            byte[] lock = name.getBytes(UTF_8);
+            return own.join(lock, lease, json.text("value").getBytes(UTF_8))
+                    .thenCompose(claim -> isFirst(own, claim, Math.min(seconds, MAX_WAIT_SECONDS))
+                            .thenCompose(first -> first ? granted(claim) : locked(client, lock, claim)));
         });
     }
 
-    private static CompletableFuture<Claim> first(Queues queues, Claim claim, long seconds) {
-        if (claim.isFirst()) {
-            return CompletableFuture.completedFuture(claim);
-        }
-        if (seconds == 0) {
-            throw new ProblemException(Problem.locked());
+    private static CompletableFuture<Boolean> isFirst(Queues queues, Claim claim, long seconds) {
+        if (claim.isFirst() || seconds == 0) {
+            return CompletableFuture.completedFuture(claim.isFirst());
         }
         CompletableFuture<Long> turn = queues.awaitTurn(claim);
         return turn.copy().completeOnTimeout(0L, seconds, TimeUnit.SECONDS).thenApply(revision -> {
             turn.cancel(false);
-            if (revision == 0) {
-                throw new ProblemException(Problem.locked());
-            }
-            return claim;
+            return revision != 0;
         });
+    }
+
+    private CompletableFuture<JsonObject> granted(Claim claim) {
+        queues.grant(claim);
+        return CompletableFuture.completedFuture(described(claim));
+    }
+
+    /** Fails with what blocks the lock now, or else with what blocked it when the call began. */
+    private CompletableFuture<JsonObject> locked(ClientStore client, byte[] name, Claim claim) {
+        return client.read(Consistency.STALE)
+                .thenApplyAsync(view -> Optional.ofNullable(Queues.owner(view, name)), workers::run)
+                .exceptionally(_ -> Optional.ofNullable(claim.owner()))
+                .thenApply(owner -> {
+                    throw new ProblemException(owner.filter(entry -> !Queues.isContender(name, entry))
+                            .map(entry -> Problem.lockedByKey(new String(entry.key(), UTF_8)))
+                            .orElseGet(Problem::locked));
+                });
     }
 
     private static JsonObject described(Claim claim) {

@@ -1,6 +1,6 @@
 package dev.paxoskv.node.api.rest;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import dev.paxoskv.node.api.auth.Authenticator;
 import dev.paxoskv.node.api.auth.Certificates;
@@ -139,7 +139,9 @@ public final class Logins {
     private CompletableFuture<Principal> login(String encoded) {
         String credentials;
         try {
-            credentials = new String(Base64.getDecoder().decode(encoded), UTF_8);
+            byte[] bytes = Base64.getDecoder().decode(encoded);
+            String text = Utf8.textOrNull(bytes);
+            credentials = text == null ? new String(bytes, ISO_8859_1) : text; // as Python's requests sends it
         } catch (IllegalArgumentException noBase64) {
             return CompletableFuture.completedFuture(Principal.INVALID);
         }
@@ -147,8 +149,7 @@ public final class Logins {
         if (colon < 0) {
             return CompletableFuture.completedFuture(Principal.INVALID);
         }
-        String user = credentials.substring(0, colon);
-        AuditRoute.current().from(user);
-        return authenticator.authenticate(user, credentials.substring(colon + 1));
+        AuditRoute.current().from(credentials.substring(0, colon));
+        return authenticator.authenticate(credentials);
     }
 }

@@ -18,6 +18,7 @@ import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.MediaType;
+import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import org.jboss.resteasy.reactive.RestResponse;
 import org.jspecify.annotations.Nullable;
@@ -32,6 +33,12 @@ import org.jspecify.annotations.Nullable;
 public class MemberResource {
 
     private static final String EPOCH = "expected_epoch";
+
+    /** The deprecated aliases of {@code peer_address}, {@code http_address} and {@code grpc_address}. */
+    private static final Set<String> DEPRECATED_IN_UPDATE = Set.of("peer", "http", "grpc");
+
+    /** The epoch in the body is a deprecated alias of the parameter. */
+    private static final Set<String> DEPRECATED_IN_ADD = Set.of(EPOCH, "peer", "http", "grpc");
 
     private final ClientStore clients;
     private final Membership membership;
@@ -57,11 +64,11 @@ public class MemberResource {
         return Recorded.by(views, () -> {
             clients.rights().requireLogin();
             return ClusterAnswers.view(membership, confirmed)
-                    .thenApply(view -> new JsonObject()
+                    .thenApply(view -> DeprecatedNames.addTo(new JsonObject()
                             .put("config_epoch", Long.toString(view.epoch()))
                             .put("config_committed", view.configCommitted())
                             .put("members", ClusterJson.members(view))
-                            .put("removed", ClusterJson.removed(view)));
+                            .put("removed", ClusterJson.removed(view))));
         });
     }
 
@@ -84,16 +91,30 @@ public class MemberResource {
     /** Adds a learner. */
     @POST
     @Consumes(MediaType.APPLICATION_JSON)
-    public CompletionStage<RestResponse<JsonObject>> add(@QueryParam(EPOCH) @Nullable String epoch, String body) {
+    public CompletionStage<RestResponse<JsonObject>> add(@QueryParam(EPOCH) @Nullable String epoch, byte[] body) {
         return Recorded.by(
                 additions,
                 () -> clients.administerCluster("add a member").thenCompose(_ -> {
-                    JsonBody json =
-                            JsonBody.of(body, "member_id", "name", "peer_address", "http_address", "grpc_address");
+                    JsonBody json = JsonBody.of(
+                            body,
+                            DEPRECATED_IN_ADD,
+                            "member_id",
+                            "name",
+                            "peer_address",
+                            "http_address",
+                            "grpc_address");
                     return membership
-                            .add(Parameters.expectedEpoch(epoch), candidate(json, json.memberId("member_id")))
+                            .add(expectedEpoch(epoch, json), candidate(json, json.memberId("member_id")))
                             .thenApply(MemberResource::added);
                 }));
+    }
+
+    private static long expectedEpoch(@Nullable String parameter, JsonBody json) {
+        String field = json.text(EPOCH);
+        if (parameter != null && !field.isEmpty()) {
+            throw new ProblemException(Problem.badRequest("give " + EPOCH + " in the query or in the body, not both"));
+        }
+        return Parameters.expectedEpoch(parameter == null ? field : parameter);
     }
 
     private static RestResponse<JsonObject> added(Membership.Added added) {
@@ -107,9 +128,9 @@ public class MemberResource {
         return new Candidate(
                 member,
                 json.text("name"),
-                json.text("peer_address"),
-                json.text("http_address"),
-                json.text("grpc_address"));
+                json.text("peer_address", "peer"),
+                json.text("http_address", "http"),
+                json.text("grpc_address", "grpc"));
     }
 
     /** Changes the name or the addresses of a member. */
@@ -117,11 +138,12 @@ public class MemberResource {
     @Path("/{id}")
     @Consumes(MediaType.APPLICATION_JSON)
     public CompletionStage<JsonObject> update(
-            @PathParam("id") String id, @QueryParam(EPOCH) @Nullable String epoch, String body) {
+            @PathParam("id") String id, @QueryParam(EPOCH) @Nullable String epoch, byte[] body) {
         return Recorded.by(
                 updates,
                 () -> clients.administerCluster("update member " + id).thenCompose(_ -> {
-                    JsonBody json = JsonBody.of(body, "name", "peer_address", "http_address", "grpc_address");
+                    JsonBody json = JsonBody.of(
+                            body, DEPRECATED_IN_UPDATE, "name", "peer_address", "http_address", "grpc_address");
                     return membership
                             .update(Parameters.expectedEpoch(epoch), candidate(json, memberId(id)))
                             .thenApply(ClusterAnswers::answer);

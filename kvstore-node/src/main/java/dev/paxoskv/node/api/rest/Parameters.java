@@ -1,7 +1,9 @@
 package dev.paxoskv.node.api.rest;
 
+import dev.paxoskv.node.input.Durations;
 import dev.paxoskv.node.paxos.model.ClusterId;
 import dev.paxoskv.node.paxos.model.MemberId;
+import java.time.temporal.ChronoUnit;
 import java.util.Base64;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -29,6 +31,23 @@ final class Parameters {
                     Problem.badRequest(name + " must be an integer of 1 or more, got '" + text + "'"));
         }
         return number;
+    }
+
+    /** Parses a number of seconds, or a duration such as {@code 5m}, of at least {@code least} seconds. */
+    static long seconds(String name, String text, long least) {
+        long seconds;
+        try {
+            seconds = DIGITS.matcher(text).matches()
+                    ? Long.parseLong(text)
+                    : Durations.parseWhole(text, ChronoUnit.SECONDS);
+        } catch (IllegalArgumentException invalid) {
+            throw new ProblemException(Problem.badRequest(name + " " + invalid.getMessage()));
+        }
+        if (seconds < least) {
+            throw new ProblemException(
+                    Problem.badRequest(name + " must be at least " + least + "s, got '" + text + "'"));
+        }
+        return seconds;
     }
 
     /**

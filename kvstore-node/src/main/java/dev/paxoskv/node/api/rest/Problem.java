@@ -94,6 +94,14 @@ record Problem(int status, String code, String detail, Effect effect) {
         return none(409, "locked", "another lease owns the lock; wait for it with the parameter wait");
     }
 
+    static Problem lockedByKey(String key) {
+        return none(
+                409,
+                "locked",
+                "the key " + key + " blocks the lock: it is below the name of the lock, but does not belong to it;"
+                        + " choose another name for the lock, or delete the key");
+    }
+
     static Problem notLocked() {
         return none(404, "not_locked", "the lock is not held");
     }
@@ -211,7 +219,7 @@ record Problem(int status, String code, String detail, Effect effect) {
             case ProblemException known -> known.problem();
             case CompletionException wrapped when wrapped.getCause() != null -> of(wrapped.getCause());
             case StoreException rejected -> of(rejected.failure());
-            case DeniedException rejected -> denied(rejected.code());
+            case DeniedException rejected -> of(new Reply.Failure(rejected.code(), 0));
             case ProtectedAdministrationException rejected ->
                 none(403, "permission_denied", String.valueOf(rejected.getMessage()));
             case LostPlaceException _ -> noLease();
@@ -220,7 +228,7 @@ record Problem(int status, String code, String detail, Effect effect) {
             case CancellationException _ -> none(CANCELED, "canceled", "the client has disconnected");
             case ReadView.ExpiredException expired -> overloaded(String.valueOf(expired.getMessage()));
             case DamagedStateException _ ->
-                none(503, "not_serving", "this node is repairing damaged data; use another node");
+                none(503, "not_serving", "this node is replacing its data; use another node");
             default -> new Problem(500, "internal", "internal error; see the log of the node", Effect.UNKNOWN);
         };
     }

@@ -3,6 +3,7 @@ package dev.paxoskv.node.api.rest;
 import dev.paxoskv.node.api.metrics.RequestMetrics;
 import dev.paxoskv.node.api.metrics.RequestMetrics.Recorder;
 import dev.paxoskv.node.replica.KeyValueService;
+import io.netty.handler.codec.http.HttpHeaderNames;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
 import jakarta.enterprise.event.Observes;
@@ -60,6 +61,10 @@ public final class RawRoutes {
     private void dispatch(RoutingContext routing) {
         String uri = routing.request().uri();
         String path = RequestTarget.pathOf(uri);
+        if (path.startsWith("/api/") || path.startsWith(TokenRoutes.PREFIX)) {
+            // without it, a proxy may answer a linearizable read from its cache
+            routing.response().putHeader(HttpHeaderNames.CACHE_CONTROL, "no-cache");
+        }
         if (path.startsWith(TokenRoutes.PREFIX)) {
             if (!tokens.handle(routing, path)) {
                 passOn(routing);
@@ -84,8 +89,11 @@ public final class RawRoutes {
 
     private static boolean isKeyAsParameter(String uri, String path) {
         return path.equals(KeyRoutes.COLLECTION)
-                && (uri.contains("?" + KeyRoutes.KEY_PARAMETER + "=")
-                        || uri.contains("&" + KeyRoutes.KEY_PARAMETER + "="));
+                && (hasParameter(uri, KeyRoutes.KEY_PARAMETER) || hasParameter(uri, DeprecatedNames.KEY_PARAMETER));
+    }
+
+    private static boolean hasParameter(String uri, String name) {
+        return uri.contains("?" + name + "=") || uri.contains("&" + name + "=");
     }
 
     private void reject(RoutingContext routing) {

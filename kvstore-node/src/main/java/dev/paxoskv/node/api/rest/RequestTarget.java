@@ -60,7 +60,7 @@ final class RequestTarget {
                 int equals = part.indexOf('=');
                 String name = equals < 0 ? part : part.substring(0, equals);
                 String value = equals < 0 ? "" : part.substring(equals + 1);
-                parameters.putIfAbsent(new String(unescape(name), UTF_8), unescape(value));
+                parameters.putIfAbsent(DeprecatedNames.parameter(new String(unescape(name), UTF_8)), unescape(value));
             }
         }
         return parameters;
@@ -81,7 +81,8 @@ final class RequestTarget {
     }
 
     /** Returns a parameter as text; null if it is missing. */
-    @Nullable String text(String name) {
+    @Nullable
+    String text(String name) {
         byte[] value = parameters.get(name);
         return value == null ? null : new String(value, UTF_8);
     }

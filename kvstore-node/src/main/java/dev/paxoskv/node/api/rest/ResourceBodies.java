@@ -1,12 +1,20 @@
 package dev.paxoskv.node.api.rest;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import dev.paxoskv.node.api.metrics.RequestMetrics;
 import dev.paxoskv.node.api.metrics.RequestMetrics.Recorder;
+import io.netty.handler.codec.http.HttpHeaderNames;
+import io.netty.handler.codec.http.HttpUtil;
 import io.smallrye.mutiny.Uni;
+import io.vertx.core.http.HttpServerRequest;
 import io.vertx.ext.web.RoutingContext;
 import jakarta.inject.Singleton;
 import jakarta.ws.rs.container.ContainerRequestContext;
 import java.io.ByteArrayInputStream;
+import java.nio.ByteBuffer;
+import java.nio.charset.CharacterCodingException;
+import java.nio.charset.Charset;
 import org.jboss.resteasy.reactive.server.ServerRequestFilter;
 
 /**
@@ -39,12 +47,29 @@ public class ResourceBodies {
                         MAX_BYTES,
                         budget,
                         body -> {
-                            request.setEntityStream(new ByteArrayInputStream(body));
+                            request.setEntityStream(new ByteArrayInputStream(inUnicode(body, routing.request())));
                             resource.complete(null);
                         },
                         problem -> {
                             exchange.ended(problem.outcome());
                             resource.fail(new ProblemException(problem));
                         }));
+    }
+
+    /** Converts a body that is not UTF-8 if its {@code Content-Type} declares another charset, such as ISO-8859-1. */
+    private static byte[] inUnicode(byte[] body, HttpServerRequest request) {
+        String type = request.getHeader(HttpHeaderNames.CONTENT_TYPE);
+        Charset declared = HttpUtil.getCharset(type == null ? null : type.replace("\"", ""), UTF_8);
+        if (declared.name().startsWith("UTF-") || Utf8.textOrNull(body) != null) {
+            return body;
+        }
+        try {
+            return declared.newDecoder()
+                    .decode(ByteBuffer.wrap(body))
+                    .toString()
+                    .getBytes(UTF_8);
+        } catch (CharacterCodingException _) {
+            return body; // the resource reports the invalid byte
+        }
     }
 }

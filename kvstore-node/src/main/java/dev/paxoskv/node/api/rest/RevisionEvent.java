@@ -19,10 +19,12 @@ final class RevisionEvent {
 
     private final ByteArrayOutputStream out = new ByteArrayOutputStream();
     private final JsonGenerator json;
+    private final long revision;
 
     /** Begins an event. */
     RevisionEvent(long revision) {
-        out.writeBytes(("id: " + revision + "\ndata: ").getBytes(UTF_8));
+        this.revision = revision;
+        out.writeBytes("data: ".getBytes(UTF_8));
         try {
             json = JSON.createGenerator(out);
             json.writeStartObject();
@@ -55,7 +57,8 @@ final class RevisionEvent {
             throw new UncheckedIOException(e);
         }
         if (last) {
-            out.writeBytes("\n\n".getBytes(UTF_8));
+            // the id comes last: some clients resume after an id even if the rest of its event was lost
+            out.writeBytes(("\nid: " + revision + "\n\n").getBytes(UTF_8));
         }
         Buffer part = Buffer.buffer(out.toByteArray());
         out.reset();

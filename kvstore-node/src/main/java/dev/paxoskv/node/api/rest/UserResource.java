@@ -109,8 +109,8 @@ public class UserResource {
     public CompletionStage<JsonObject> changePassword(@PathParam("name") String name, byte[] body) {
         return Recorded.by(requests, () -> {
             JsonFields json = JsonFields.of(body, "password");
-            if (!json.has("password")) {
-                throw JsonFields.problem("invalid body: expected password");
+            if (json.text("password", "").isEmpty()) {
+                throw JsonFields.problem("invalid body: expected password, which must not be empty");
             }
             return withHash(json.text("password", ""), hash -> new ChangePassword(name, hash));
         });

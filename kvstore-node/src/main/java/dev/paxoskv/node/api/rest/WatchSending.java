@@ -71,6 +71,7 @@ final class WatchSending {
                 .setChunked(true)
                 .putHeader(HttpHeaderNames.CONTENT_TYPE, "text/event-stream")
                 .putHeader(HttpHeaderNames.CACHE_CONTROL, "no-store")
+                .putHeader("X-Accel-Buffering", "no") // nginx would hold events back
                 .putHeader("X-KV-Revision", Long.toString(storeRevision));
         write(progressEvent(Math.max(1, request.revision() - 1))); // the client can resume before the first change
         watcher = watches.watch(request, client, outbox, 0);

@@ -168,6 +168,32 @@ class AuthResourcesTest extends HttpTestBase {
     }
 
     @Test
+    void aPasswordCannotBeChangedToTheEmptyOne() {
+        enable();
+        assertThat(code(send("PUT", AUTH + "/users/alice/password", "{\"password\":\"\"}", ROOT)))
+                .isEqualTo("bad_request");
+        assertThat(code(http().get(AUTH + "/users/alice", basic("alice", "")))).isEqualTo("login_failed");
+        done(http().get(AUTH + "/users/alice", basic("alice", "wonder")));
+    }
+
+    @Test
+    void aUserWithAColonLogsInWithBasic() {
+        done(send("POST", AUTH + "/users", "{\"name\":\"alice:ci\",\"password\":\"other\"}"));
+        enable();
+        assertThat(json(http().get(AUTH + "/users/alice%3Aci", basic("alice:ci", "other")))
+                        .getString("name"))
+                .isEqualTo("alice:ci");
+    }
+
+    @Test
+    void errorsOfReadsAndLoginsNameTheirCause() {
+        assertThat(code(send("POST", AUTH + "/login", "{\"user\":\"a\",\"password\":\"b\"}")))
+                .isEqualTo("auth_not_enabled");
+        assertThat(code(http().get(AUTH + "/users/a"))).isEqualTo("user_not_found");
+        assertThat(code(http().get(AUTH + "/roles/a"))).isEqualTo("role_not_found");
+    }
+
+    @Test
     void tokensReplacePasswords() {
         enable();
         String body = "{\"user\":\"alice\",\"password\":\"wonder\"}";

@@ -136,9 +136,10 @@ class KeyRoutesTest extends HttpTestBase {
     @Test
     void returnsNotModifiedForTheCurrentEntityTag() {
         put("a", "value");
-        for (String tag : new String[] {"\"2\"", "W/\"2\"", "*", "\"1\", \"2\""}) {
+        for (String tag : new String[] {"\"2\"", "W/\"2\"", "*", "\"1\", \"2\"", "\"other\", \"2\""}) {
             Answer answer = http().get(KV + "a", "If-None-Match: " + tag);
             assertMeta(answer, 304, "2", "2", "1", "2");
+            assertThat(answer.header("Vary")).isEqualToIgnoringCase("Accept");
             assertThat(answer.body()).isEmpty();
         }
         assertThat(http().get(KV + "a", "If-None-Match: \"1\"").status()).isEqualTo(200);
@@ -158,6 +159,25 @@ class KeyRoutesTest extends HttpTestBase {
     }
 
     @Test
+    void aConditionMayListSeveralTags() {
+        put("a", "one");
+        assertProblem(http().send("PUT", KV + "a", "x", "If-Match: \"1\", \"3\""), 412, "precondition_failed");
+        assertProblem(http().send("PUT", KV + "a", "x", "If-None-Match: \"1\", \"2\""), 412, "precondition_failed");
+        assertMeta(http().send("PUT", KV + "a", "two", "If-Match: \"1\", \"2\", \"9\""), 200, "3", "2", "2", "3");
+        assertThat(http().send("DELETE", KV + "a", "", "If-Match: \"2\", \"3\"").status())
+                .isEqualTo(204);
+    }
+
+    @Test
+    void cachesMustNotAnswerReads() {
+        put("a", "one");
+        for (String target :
+                new String[] {KV + "a", KV + "missing", "/api/v1/kv?prefix=a", "/api/v1/leases/7", "/kvstore/a"}) {
+            assertThat(http().get(target).header("Cache-Control")).as(target).isEqualTo("no-cache");
+        }
+    }
+
+    @Test
     void aKeyIsCreatedOnlyOnce() {
         assertThat(http().send("PUT", KV + "a", "one", "If-None-Match: *").status())
                 .isEqualTo(201);
@@ -166,7 +186,7 @@ class KeyRoutesTest extends HttpTestBase {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"2", "\"x\"", "\"\"", "\"1\", \"2\"", "\"-1\""})
+    @ValueSource(strings = {"2", "\"x\"", "\"\"", "\"2\", x", "\"-1\""})
     void rejectsInvalidEntityTags(String tag) {
         put("a", "one");
         Answer answer = http().send("PUT", KV + "a", "two", "If-Match: " + tag);
@@ -212,6 +232,16 @@ class KeyRoutesTest extends HttpTestBase {
         assertThat(http().send("DELETE", KV + "?key_base64=" + base64, "").status())
                 .isEqualTo(204);
         assertThat(http().get(KV + path).status()).isEqualTo(404);
+    }
+
+    @Test
+    void acceptsTheDeprecatedParameterForTheKey() {
+        assertThat(http().send("PUT", KV + "?key_b64=AP8=", "v").status()).isEqualTo(201);
+        assertThat(http().get(KV + "%00%FF").text()).isEqualTo("v");
+        assertThat(http().get("/api/v1/kv?key_b64=AP8=").text()).isEqualTo("v");
+        assertThat(http().send("DELETE", "/api/v1/kv?key_b64=AP8=", "").status())
+                .isEqualTo(204);
+        assertThat(http().get(KV + "%00%FF").status()).isEqualTo(404);
     }
 
     @Test

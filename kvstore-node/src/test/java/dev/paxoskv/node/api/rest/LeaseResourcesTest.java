@@ -1,5 +1,6 @@
 package dev.paxoskv.node.api.rest;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -72,6 +73,31 @@ class LeaseResourcesTest extends HttpTestBase {
         assertThat(Long.parseLong(next.getString("revision")))
                 .isGreaterThan(Long.parseLong(owner.getString("revision")));
         assertThat(send("DELETE", LOCK + "?lease=" + first, "").status()).isEqualTo(404);
+    }
+
+    @Test
+    void aLockNamesAnOrdinaryKeyThatBlocksIt() {
+        put("m/last", "monday");
+        String lease = grant("60");
+        for (String query : new String[] {"", "?wait=1s"}) {
+            assertThat(KeyRoutesTest.assertProblem(acquire(lease, query), 409, "locked")
+                            .getString("detail"))
+                    .contains("the key m/last blocks the lock");
+        }
+        assertThat(send("DELETE", "/api/v1/kv/m/last", "").status()).isEqualTo(204);
+        assertThat(json(acquire(lease, "")).getString("lease")).isEqualTo(lease);
+        assertThat(acquire(grant("60"), "").text()).contains("another lease owns the lock");
+    }
+
+    @Test
+    void aBodyIsReadInItsDeclaredCharsetOrRejected() {
+        String lease = json(send("POST", LEASES, "\uFEFF{\"ttl\": 60}")).getString("id");
+        byte[] latin = ("{\"lease\":\"" + lease + "\",\"value\":\"caf\u00e9\"}").getBytes(ISO_8859_1);
+        assertThat(http().send("POST", LOCK, latin, "Content-Type: application/json")
+                        .text())
+                .contains("not valid UTF-8");
+        json(http().send("POST", LOCK, latin, "Content-Type: application/json; charset=ISO-8859-1"));
+        assertThat(json(http().get(LOCK)).getString("value")).isEqualTo("caf\u00e9");
     }
 
     @Test

@@ -51,12 +51,16 @@ class MembersTest extends HttpTestBase {
                 .isEqualTo(new JsonObject()
                         .put("config_epoch", "2")
                         .put("log_index", "102")
+                        .put("slot", "102")
                         .put("member_id", SECOND)
                         .put("name", "node-2"));
         JsonObject progress = new JsonObject()
                 .put("connected", true)
                 .put("commit_index", "1")
                 .put("durable_index", "1")
+                .put("heard", true)
+                .put("chosen_slot", "1")
+                .put("durable_slot", "1")
                 .put("lag", "0")
                 .put("protocol_version", 2);
         assertThat(json(http().get(MEMBERS + "/" + SECOND)))
@@ -86,6 +90,35 @@ class MembersTest extends HttpTestBase {
         assertThat(cluster.getString("config_epoch")).isEqualTo("5");
         assertThat(cluster.getJsonArray("removed")).isEqualTo(new JsonArray().add(SECOND));
         KeyRoutesTest.assertProblem(http().get(MEMBERS + "/" + SECOND), 404, "member_not_found");
+    }
+
+    @Test
+    void acceptsTheDeprecatedFieldsOfRequests() {
+        run("h2:3000", Optional.empty());
+        Answer added = post(MEMBERS, """
+            {"expected_epoch":"1","peer":"h2:3000","http":"x:1","grpc":"x:2"}""");
+        assertThat(added.status()).as(added.text()).isEqualTo(201);
+        assertThat(cluster.requests()).containsExactly("1 AddLearner");
+        assertThat(json(http().get(MEMBERS + "/" + SECOND)).getMap())
+                .containsEntry("peer_address", "h2:3000")
+                .containsEntry("http_address", "x:1")
+                .containsEntry("grpc_address", "x:2");
+
+        json(http().send("PATCH", MEMBERS + "/" + SECOND + "?expected_epoch=2", """
+            {"peer":"y:1","http":"y:2","grpc":"y:3"}""", JSON));
+        assertThat(json(http().get(MEMBERS + "/" + SECOND)).getMap())
+                .containsEntry("peer_address", "y:1")
+                .containsEntry("http_address", "y:2")
+                .containsEntry("grpc_address", "y:3");
+    }
+
+    @Test
+    void adminStatusHasTheDeprecatedFields() {
+        put("a", "x");
+        assertThat(json(http().get("/api/v1/admin/status")).getMap())
+                .containsEntry("chosen_slot", "2")
+                .containsEntry("applied_slot", "2")
+                .containsEntry("settled", true);
     }
 
     @Test
@@ -230,7 +263,7 @@ class MembersTest extends HttpTestBase {
                 "x",
                 "[]",
                 "{\"peer_address\":1}",
-                "{\"peer\":\"h:1\"}",
+                "{\"peer\":\"h:1\",\"peer_address\":\"h:1\"}",
                 "{\"expected_epoch\":\"1\",\"peer_address\":\"h:1\"}",
                 "{}",
                 "{\"peers\":\"h:1\"}",

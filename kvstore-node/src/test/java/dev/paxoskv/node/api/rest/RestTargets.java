@@ -33,8 +33,7 @@ public final class RestTargets {
                 target("transaction", TxnJson::parse, TXN),
                 target(
                         "JSON body",
-                        input -> JsonBody.of(new String(input, UTF_8), "name", "member_id")
-                                .memberId("member_id"),
+                        input -> JsonBody.of(input, "name", "member_id").memberId("member_id"),
                         "{\"name\": \"n1\", \"member_id\": \"00ff\"}"));
     }
 

@@ -45,18 +45,18 @@ class WatchRouteTest extends HttpTestBase {
                     "{\"key\":\"a/1\",\"value\":\"one\",\"create_revision\":\"2\",\"mod_revision\":\"2\",\"version\":\"1\"}";
             assertThat(events.next())
                     .containsExactly(
-                            "id: 4",
                             "data:"
                                     + " {\"revision\":\"4\",\"changes\":[{\"type\":\"put\",\"key\":\"a/1\",\"value\":\"two\","
                                     + "\"create_revision\":\"2\",\"mod_revision\":\"4\",\"version\":\"2\",\"prev\":"
-                                    + first + "}]}");
-            assertThat(events.next()).first().isEqualTo("id: 5");
+                                    + first + "}]}",
+                            "id: 4");
+            assertThat(events.next()).last().isEqualTo("id: 5");
         }
         try (Events events = new Events(WATCH + "?key=a/1&from_revision=2", "Last-Event-ID: 4")) {
             assertThat(events.next()).contains("id: 4");
             assertThat(events.next())
                     .containsExactly(
-                            "id: 5", "data: {\"revision\":\"5\",\"changes\":[{\"type\":\"delete\",\"key\":\"a/1\"}]}");
+                            "data: {\"revision\":\"5\",\"changes\":[{\"type\":\"delete\",\"key\":\"a/1\"}]}", "id: 5");
         }
     }
 
@@ -78,12 +78,16 @@ class WatchRouteTest extends HttpTestBase {
             store.write(new DeleteRange("k".getBytes(UTF_8), "l".getBytes(UTF_8), false))
                     .join();
             put("k", "next");
-            skipTo(lines, "id: 72");
             lines.useDelimiter("(?<=\\}),(?=\\{)|\n+");
             List<String> changes = new ArrayList<>();
             while (changes.isEmpty() || !changes.getLast().endsWith("]}")) {
-                changes.add(lines.next().replace(value, "x"));
+                String line = lines.next();
+                assertThat(line).isNotEqualTo("event: problem");
+                if (!changes.isEmpty() || line.contains("\"changes\"")) {
+                    changes.add(line.replace(value, "x"));
+                }
             }
+            assertThat(lines.next()).isEqualTo("id: 72");
             assertThat(changes).hasSize(keys).allMatch(change -> change.contains("\"value\":\"x\""));
             skipTo(lines, "id: 73");
         }
