@@ -24,7 +24,7 @@ class AdmissionTest {
 
     @Test
     void admitsNewerBuildWithCompatibleVersion() {
-        assertThat(Admission.check(hello().setVersionMax(9).build(), SELF, BOOK, false))
+        assertThat(Admission.check(hello().setVersionMax(99).build(), SELF, BOOK, false))
                 .isEqualTo(new Admission.Admitted(Envelope.PROTOCOL_VERSION));
     }
 
