@@ -2,9 +2,11 @@ package dev.paxoskv.node.runtime;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.paxoskv.node.api.LocalKeyValueService;
 import dev.paxoskv.node.paxos.Effect.Role;
 import dev.paxoskv.node.paxos.model.Ballot;
 import dev.paxoskv.node.paxos.model.MemberId;
+import dev.paxoskv.node.statemachine.Operation;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import org.junit.jupiter.api.Test;
 
@@ -31,6 +33,30 @@ class NodeMetricsTest {
         assertThat(leaderChanges()).isEqualTo(1);
         metrics.leadershipChanged(Role.FOLLOWER, new Ballot(2, OTHER));
         assertThat(leaderChanges()).isEqualTo(2);
+    }
+
+    @Test
+    void deprecatedMetricsHaveTheValuesOfTheirSuccessors() {
+        LocalKeyValueService store = new LocalKeyValueService();
+        metrics.watch(store::status);
+        store.write(Operation.Put.of(new byte[] {1}, new byte[0])).join();
+        assertThat(gauge("paxoskv.chosen.slot")).isPositive().isEqualTo(gauge("paxoskv.commit.index"));
+        assertThat(gauge("paxoskv.applied.slot")).isPositive().isEqualTo(gauge("paxoskv.applied.index"));
+        assertThat(gauge("paxoskv.leader")).isEqualTo(1);
+        store.lead(false);
+        assertThat(gauge("paxoskv.leader")).isZero();
+
+        metrics.connected(OTHER);
+        metrics.connected(OTHER);
+        assertThat(registry.get("paxoskv.peer.connects")
+                        .tag("peer", OTHER.toString())
+                        .counter()
+                        .count())
+                .isEqualTo(2);
+    }
+
+    private double gauge(String name) {
+        return registry.get(name).gauge().value();
     }
 
     @Test
