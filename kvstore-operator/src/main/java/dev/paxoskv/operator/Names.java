@@ -27,6 +27,12 @@ public final class Names {
     /** Annotation of a claim: the UID of the last known pod of this member. */
     public static final String POD_UID = "paxoskv.dev/pod-uid";
 
+    /**
+     * Annotation of a claim that keeps Argo CD from deleting it. With tracking by labels, Argo CD regards a retained claim as
+     * part of the application that has the name of the cluster.
+     */
+    public static final String ARGO_SYNC_OPTIONS = "argocd.argoproj.io/sync-options";
+
     /** Annotation of an applied object: the digest of the applied content. */
     public static final String APPLIED = "paxoskv.dev/applied";
 

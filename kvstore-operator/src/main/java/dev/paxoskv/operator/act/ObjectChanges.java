@@ -84,7 +84,13 @@ final class ObjectChanges {
                                 "uid",
                                 change.uid(),
                                 "annotations",
-                                Map.of(Names.MEMBER_ID, change.memberId(), Names.POD_UID, change.podUid()))));
+                                Map.of(
+                                        Names.MEMBER_ID,
+                                        change.memberId(),
+                                        Names.POD_UID,
+                                        change.podUid(),
+                                        Names.ARGO_SYNC_OPTIONS,
+                                        "Prune=false,Delete=false"))));
     }
 
     private Outcome patchClaim(int ordinal, String uid, Map<String, Object> patch) {

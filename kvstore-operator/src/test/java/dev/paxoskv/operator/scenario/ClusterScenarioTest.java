@@ -136,7 +136,9 @@ class ClusterScenarioTest {
                         .list()
                         .getItems())
                 .as("volumes are retained")
-                .hasSize(5);
+                .hasSize(5)
+                .allSatisfy(claim -> assertThat(claim.getMetadata().getAnnotations())
+                        .containsEntry("argocd.argoproj.io/sync-options", "Prune=false,Delete=false"));
     }
 
     @Test
