@@ -4,6 +4,9 @@ global:
   # Added to imagePullSecrets.
   imagePullSecrets: []
 
+# For the condition of a parent chart, which then includes or omits this chart. This chart does not read it.
+enabled: true
+
 # The name of the cluster, and the start of the names of its pods and Services. "" is the name of the release.
 name: ""
 # Added to every object.
@@ -67,6 +70,7 @@ ingress:
     enabled: false
     className: ""
     annotations: {}
+    pathType: Prefix
     # - host: kv.example.org
     #   paths: [/api/v1/kv]
     hosts: []
@@ -78,6 +82,9 @@ ingress:
     className: ""
     # For example nginx.ingress.kubernetes.io/backend-protocol: GRPCS
     annotations: {}
+    # Use ImplementationSpecific if ingress-nginx rejects the dots in the paths.
+    pathType: Prefix
+    # Without paths, a host serves keys, watches, leases, locks, elections and the login, but no administration.
     # - host: etcd.example.org
     #   paths: [/etcdserverpb.KV/]
     hosts: []

@@ -1,4 +1,5 @@
-{{- range $port, $defaultPath := dict "http" "/api/v1/kv" "grpc" "/etcdserverpb.KV/" }}
+{{- $grpc := list "/etcdserverpb.KV/" "/etcdserverpb.Watch/" "/etcdserverpb.Lease/" "/etcdserverpb.Auth/Authenticate" "/v3lockpb.Lock/" "/v3electionpb.Election/" }}
+{{- range $port, $defaultPaths := dict "http" (list "/api/v1/kv") "grpc" $grpc }}
 {{- $ingress := index $.Values.ingress $port }}
 {{- if $ingress.enabled }}
 {{- if not $ingress.hosts }}
@@ -29,9 +30,9 @@ spec:
     - host: {{ $host.host | quote }}
       http:
         paths:
-          {{- range default (list $defaultPath) $host.paths }}
+          {{- range default $defaultPaths $host.paths }}
           - path: {{ . }}
-            pathType: Prefix
+            pathType: {{ default "Prefix" $ingress.pathType }}
             backend:
               service:
                 name: {{ include "paxoskv-cluster.name" $ }}

@@ -174,6 +174,14 @@ class ClusterChartTest {
     }
 
     @Test
+    void ingressUsesConfiguredPathType() {
+        List<JsonNode> objects = template(
+                "ingress: {grpc: {enabled: true, pathType: ImplementationSpecific, hosts: [{host: c.example}]}}");
+        assertThat(named(objects, "Ingress", "demo-grpc").findValuesAsText("pathType"))
+                .containsOnly("ImplementationSpecific");
+    }
+
+    @Test
     void ingressExposesOnlyConfiguredPaths() {
         List<JsonNode> objects = template("""
             ingress:
@@ -187,7 +195,15 @@ class ClusterChartTest {
             port: {name: http}
             """));
         JsonNode grpc = named(objects, "Ingress", "demo-grpc");
-        assertThat(grpc.at("/spec/rules").findValuesAsText("path")).containsExactly("/etcdserverpb.KV/");
+        assertThat(grpc.at("/spec/rules").findValuesAsText("path"))
+                .containsExactly(
+                        "/etcdserverpb.KV/",
+                        "/etcdserverpb.Watch/",
+                        "/etcdserverpb.Lease/",
+                        "/etcdserverpb.Auth/Authenticate",
+                        "/v3lockpb.Lock/",
+                        "/v3electionpb.Election/");
+        assertThat(grpc.findValuesAsText("pathType")).containsOnly("Prefix");
         assertThat(grpc.at("/spec/rules/0/http/paths/0/backend/service/port/name")
                         .asText())
                 .isEqualTo("grpc");
