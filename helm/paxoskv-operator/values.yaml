@@ -4,6 +4,9 @@ global:
   # Added to imagePullSecrets.
   imagePullSecrets: []
 
+# For the condition of a parent chart, which then includes or omits this chart. This chart does not read it.
+enabled: true
+
 # The name of the objects. "" derives it from the name of the release.
 fullnameOverride: ""
 

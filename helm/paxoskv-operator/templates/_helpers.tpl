@@ -52,10 +52,18 @@ helm.sh/chart: {{ printf "%s-%s" .Chart.Name .Chart.Version | replace "+" "_" }}
 {{- end -}}
 {{- end -}}
 
+{{/* replicas is a deprecated alias. It wins, because replicaCount has a default. */}}
+{{- define "paxoskv-operator.replicas" -}}
+{{- default .Values.replicaCount .Values.replicas -}}
+{{- end -}}
+
+{{/* A plain name is a deprecated alias of an object with this name. */}}
 {{- define "paxoskv-operator.pullSecrets" -}}
 {{- with concat .Values.imagePullSecrets (default list (dig "imagePullSecrets" list .Values.global)) -}}
 imagePullSecrets:
-  {{- toYaml . | nindent 2 }}
+  {{- range . }}
+  - name: {{ if kindIs "string" . }}{{ quote . }}{{ else }}{{ quote .name }}{{ end }}
+  {{- end }}
 {{- end -}}
 {{- end -}}
 

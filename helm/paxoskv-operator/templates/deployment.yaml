@@ -6,7 +6,7 @@ metadata:
   labels:
     {{- include "paxoskv-operator.labels" . | nindent 4 }}
 spec:
-  replicas: {{ .Values.replicaCount }}
+  replicas: {{ include "paxoskv-operator.replicas" . }}
   selector:
     matchLabels:
       {{- include "paxoskv-operator.selector" . | nindent 6 }}

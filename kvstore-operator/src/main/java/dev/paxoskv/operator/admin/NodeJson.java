@@ -24,7 +24,7 @@ final class NodeJson {
                 text(json, "member_id"),
                 cluster.isEmpty() ? null : cluster,
                 json.path("ready").asBoolean(),
-                number(json, "applied_index"),
+                number(json, name(json, "applied_index", "applied_slot")),
                 json.path("version").asText(""),
                 names);
     }
@@ -39,7 +39,7 @@ final class NodeJson {
         return new ClusterReport(
                 text(json, "cluster_id"),
                 number(json, "config_epoch"),
-                json.path("config_committed").asBoolean(),
+                json.path(name(json, "config_committed", "settled")).asBoolean(),
                 leader,
                 optional(json.path("leader"), "name"),
                 fromLeader,
@@ -50,10 +50,15 @@ final class NodeJson {
     private static MemberReport member(JsonNode json, @Nullable String leader, boolean fromLeader) {
         String id = text(json, "member_id");
         JsonNode progress = json.path("progress");
-        boolean near =
-                progress.path("connected").asBoolean() && progress.path("lag").asLong(Long.MAX_VALUE) < MAX_LAG;
+        boolean near = progress.path(name(progress, "connected", "heard")).asBoolean()
+                && progress.path("lag").asLong(Long.MAX_VALUE) < MAX_LAG;
         return new MemberReport(
                 id, text(json, "name"), text(json, "role").equals("voter"), fromLeader && (id.equals(leader) || near));
+    }
+
+    /** The operator is upgraded before its clusters, and members of the first release have only the deprecated names. */
+    private static String name(JsonNode json, String field, String deprecated) {
+        return json.has(deprecated) && !json.has(field) ? deprecated : field;
     }
 
     private static @Nullable String optional(JsonNode json, String field) {

@@ -104,8 +104,8 @@ public final class ScheduleReconciliation {
             PaxosKVBackupSchedule schedule, PaxosKVBackupScheduleStatus status, @Nullable ScheduleAction action) {
         metrics.schedule(
                 ResourceID.fromResource(schedule),
-                Objects.requireNonNullElse(
-                        status.lastSuccessfulTime(), schedule.getMetadata().getCreationTimestamp()));
+                schedule.getMetadata().getCreationTimestamp(),
+                status.lastSuccessfulTime());
         boolean changed = action != null && !(action instanceof ScheduleAction.Wait);
         Duration idle = action instanceof ScheduleAction.Wait(Instant next) && next != null
                 ? Duration.between(clock.instant(), next)

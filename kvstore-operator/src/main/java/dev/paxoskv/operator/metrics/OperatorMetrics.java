@@ -72,6 +72,9 @@ public final class OperatorMetrics implements Metrics {
         Gauge.builder(PREFIX + "is.leader", acting, OperatorMetrics::number)
                 .description("1 for the active operator, 0 for one that waits for the Lease")
                 .register(meters);
+        Gauge.builder(PREFIX + "acting", acting, OperatorMetrics::number)
+                .description("Deprecated: use paxoskv_operator_is_leader")
+                .register(meters);
     }
 
     private static double number(AtomicBoolean value) {
@@ -161,23 +164,35 @@ public final class OperatorMetrics implements Metrics {
     /**
      * Reports the last successful backup of a schedule.
      *
-     * @param lastSuccess when this backup was complete; before the first one, when the schedule was created
+     * @param created when the schedule was created
+     * @param lastSuccess when this backup was complete; null before the first one
      */
-    public void schedule(ResourceID schedule, String lastSuccess) {
-        set(
-                new Owner(SCHEDULES, schedule),
-                "last success",
-                Instant.parse(lastSuccess).getEpochSecond(),
-                value -> lastSuccess(schedule, value));
+    public void schedule(ResourceID schedule, String created, @Nullable String lastSuccess) {
+        setTime(
+                schedule,
+                "schedule.last.success.timestamp",
+                "Time of the latest successful backup of the schedule, in seconds since 1970",
+                lastSuccess == null ? created : lastSuccess);
+        if (lastSuccess != null) {
+            setTime(
+                    schedule,
+                    "schedule.last.success",
+                    "Deprecated: use paxoskv_operator_schedule_last_success_timestamp_seconds",
+                    lastSuccess);
+        }
     }
 
-    private Meter lastSuccess(ResourceID schedule, AtomicLong value) {
+    private void setTime(ResourceID schedule, String name, String description, String time) {
         Tags tags = Tags.of("schedule_namespace", schedule.getNamespace().orElse(""), "schedule", schedule.getName());
-        return Gauge.builder(PREFIX + "schedule.last.success.timestamp", value, AtomicLong::doubleValue)
-                .description("Time of the latest successful backup of the schedule, in seconds since 1970")
-                .baseUnit("seconds")
-                .tags(tags)
-                .register(meters);
+        set(
+                new Owner(SCHEDULES, schedule),
+                name,
+                Instant.parse(time).getEpochSecond(),
+                value -> Gauge.builder(PREFIX + name, value, AtomicLong::doubleValue)
+                        .description(description)
+                        .baseUnit("seconds")
+                        .tags(tags)
+                        .register(meters));
     }
 
     @Override

@@ -135,14 +135,14 @@ public final class StatusBuilder {
         return switch (found.action()) {
             case Action.RecordRecovery begun
             when found.outcome().newId() != null ->
-                new RecoveryStatus(
+                RecoveryStatus.of(
                         Phase.Comparing,
                         null,
                         begun.oldClusterId(),
                         Objects.requireNonNull(found.outcome().newId()));
             case Action.AdvanceRecovery next
             when old.recovery() != null ->
-                new RecoveryStatus(
+                RecoveryStatus.of(
                         phase(next),
                         next.survivor() < 0
                                 ? null

@@ -92,6 +92,22 @@ class HttpNodeAdminTest {
     }
 
     @Test
+    void readsMembersOfTheFirstRelease() {
+        answers.put("GET /api/v1/admin/status", new Answer(200, """
+            {"member_id":"%s","cluster_id":null,"ready":true,"applied_slot":"41","members":[],"version":"0.1.0"}\
+            """.formatted(A)));
+        assertThat(admin.statuses(List.of(HOST)))
+                .containsEntry(HOST, new NodeStatus(A, null, true, 41, "0.1.0", List.of()));
+        answers.put(
+                "GET /api/v1/cluster?confirmed=true",
+                new Answer(
+                        200, cluster(A).replace("config_committed", "settled").replace("connected", "heard")));
+        ClusterReport report = admin.confirmed(HOST).orElseThrow();
+        assertThat(report.settled()).isTrue();
+        assertThat(report.members()).map(MemberReport::caughtUp).containsExactly(true, true, false);
+    }
+
+    @Test
     void reportsNoCaughtUpMembersFromFollower() {
         answers.put("GET /api/v1/cluster?confirmed=true", new Answer(200, cluster(B)));
         ClusterReport report = admin.confirmed(HOST).orElseThrow();

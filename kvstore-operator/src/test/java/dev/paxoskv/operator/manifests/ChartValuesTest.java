@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -69,6 +70,29 @@ class ChartValuesTest {
         ObjectChecks.check(objects);
     }
 
+    /** Helm passes the value of a parent's {@code condition: CHART.enabled} to the chart. */
+    @ParameterizedTest
+    @MethodSource("charts")
+    void acceptsTheConditionOfAParentChart(Chart chart) {
+        assertThat(chart.template("demo", "shop", "enabled: true")).isEqualTo(chart.template("demo", "shop", "{}"));
+    }
+
+    @Test
+    void deprecatedValuesRenderLikeTheirSuccessors() {
+        List<JsonNode> objects = Chart.OPERATOR.template("demo", "shop", "{replicas: 3, imagePullSecrets: [a, b]}");
+        assertThat(objects)
+                .isEqualTo(Chart.OPERATOR.template(
+                        "demo", "shop", "{replicaCount: 3, imagePullSecrets: [{name: a}, {name: b}]}"))
+                .anyMatch(object -> object.path("kind").asText().equals("PodDisruptionBudget"))
+                .filteredOn(object -> object.path("kind").asText().equals("Deployment"))
+                .singleElement()
+                .satisfies(deployment -> {
+                    assertThat(deployment.at("/spec/replicas").asInt()).isEqualTo(3);
+                    assertThat(deployment.at("/spec/template/spec/imagePullSecrets"))
+                            .hasToString("[{\"name\":\"a\"},{\"name\":\"b\"}]");
+                });
+    }
+
     @ParameterizedTest
     @MethodSource("rejected")
     void rejectsInvalidValuesWithReason(Chart chart, String values, String error) {
@@ -110,7 +134,7 @@ class ChartValuesTest {
         schema.path("properties").properties().forEach(field -> {
             String below = path + "/" + field.getKey();
             JsonNode value = values.path(field.getKey());
-            if (value.isMissingNode()) {
+            if (value.isMissingNode() && !field.getValue().path("deprecated").asBoolean()) {
                 missing.add(below);
             } else {
                 collectMissing(below, field.getValue(), value, missing);

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.paxoskv.operator.act.Outcome;
 import dev.paxoskv.operator.plan.Action;
 import dev.paxoskv.operator.plan.Changes;
+import dev.paxoskv.operator.released.Releases;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.ConditionBuilder;
 import io.fabric8.kubernetes.api.model.ConfigMap;
@@ -17,8 +18,12 @@ import io.micrometer.prometheus.PrometheusMeterRegistry;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Collections;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
 /** Tests the scraped metrics, and their reference documentation. */
@@ -26,6 +31,7 @@ import org.junit.jupiter.api.Test;
 class OperatorMetricsTest {
 
     private static final Path REFERENCE = Path.of("..", "src-docs", "reference", "operator-metrics.md");
+    private static final String CREATED = "1970-01-01T00:01:00Z";
     private static final ResourceID DEMO = new ResourceID("demo", "shop");
     private static final Map<String, Object> CLUSTERS = Map.of(Constants.CONTROLLER_NAME, OperatorMetrics.CLUSTERS);
 
@@ -79,13 +85,55 @@ class OperatorMetricsTest {
     void removesSeriesOfDeletedSchedule() {
         Map<String, Object> schedules = Map.of(Constants.CONTROLLER_NAME, OperatorMetrics.SCHEDULES);
         metrics.reconciliationSubmitted(resource(DEMO), null, schedules);
-        metrics.schedule(DEMO, "2026-11-22T00:00:00Z");
+        metrics.schedule(DEMO, CREATED, "2026-11-22T00:00:00Z");
         assertThat(meters.scrape()).contains("paxoskv_operator_schedule_last_success_timestamp_seconds{");
         metrics.cleanupDone(DEMO, CLUSTERS);
         assertThat(meters.scrape()).contains("paxoskv_operator_schedule_last_success_timestamp_seconds{");
         metrics.cleanupDone(DEMO, schedules);
-        metrics.schedule(DEMO, "2026-11-22T00:00:00Z");
-        assertThat(meters.scrape()).doesNotContain("paxoskv_operator_schedule_last_success_timestamp_seconds{");
+        metrics.schedule(DEMO, CREATED, "2026-11-22T00:00:00Z");
+        assertThat(meters.scrape()).doesNotContain("schedule=\"demo\"");
+    }
+
+    @Test
+    void deprecatedTimeOfScheduleExistsOnlyAfterASuccess() {
+        metrics.reconciliationSubmitted(
+                resource(DEMO), null, Map.of(Constants.CONTROLLER_NAME, OperatorMetrics.SCHEDULES));
+        metrics.schedule(DEMO, CREATED, null);
+        assertThat(gauge("schedule.last.success.timestamp")).isEqualTo(60);
+        assertThat(meters.scrape()).doesNotContain("paxoskv_operator_schedule_last_success_seconds");
+        metrics.schedule(DEMO, CREATED, "1970-01-01T00:02:00Z");
+        assertThat(gauge("schedule.last.success.timestamp")).isEqualTo(120);
+        assertThat(gauge("schedule.last.success")).isEqualTo(120);
+    }
+
+    @Test
+    void deprecatedGaugeShowsTheActiveOperator() {
+        assertThat(gauge("acting")).isZero();
+        metrics.setActing(true);
+        assertThat(gauge("acting")).isEqualTo(1);
+    }
+
+    private double gauge(String name) {
+        return meters.get("paxoskv.operator." + name).gauge().value();
+    }
+
+    @Test
+    void keepsReleasedMetricsWithTheirTypesAndLabels() throws Exception {
+        metrics.reconciled(new Action.CreateSet(1), Outcome.rejected("no"));
+        begin(DEMO);
+        metrics.cluster(DEMO, List.of(condition("Ready", "True")));
+        metrics.backup(true);
+        metrics.reconciliationSubmitted(
+                resource(DEMO), null, Map.of(Constants.CONTROLLER_NAME, OperatorMetrics.SCHEDULES));
+        metrics.schedule(DEMO, CREATED, CREATED);
+        assertThat(metrics.timeControllerExecution(new Execution())).isEqualTo("done");
+        Set<String> names = new TreeSet<>();
+        for (var family : Collections.list(meters.getPrometheusRegistry().metricFamilySamples())) {
+            String type = family.type.name().toLowerCase(Locale.ROOT);
+            family.samples.forEach(
+                    sample -> names.add(sample.name + " " + type + " {" + String.join(",", sample.labelNames) + "}"));
+        }
+        Releases.assertNothingIsMissing("metrics", names);
     }
 
     private void begin(ResourceID cluster) {

@@ -2,6 +2,7 @@ package dev.paxoskv.operator.api.v1alpha1;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** The status of a recovery from the volume of one member. */
@@ -10,13 +11,31 @@ public record RecoveryStatus(
         @JsonPropertyDescription("The phase of the recovery.")
         Phase phase,
 
-        @JsonPropertyDescription("The pod of the member whose data is used.") @Nullable String survivor,
+        @JsonPropertyDescription("The pod of the member whose data is used.") @Nullable
+        String survivor,
 
         @JsonPropertyDescription("The id of the cluster that lost its quorum.")
         String oldClusterId,
 
         @JsonPropertyDescription("The id of the new cluster.")
-        String newClusterId) {
+        String newClusterId,
+
+        @JsonPropertyDescription("Deprecated: use phase. Whether the phase is Completed.")
+        boolean done) {
+
+    /**
+     * A status of the first release has no phase. Its recovery is never continued, because that stops all members, and the
+     * API server may have pruned {@code done} of a completed one.
+     */
+    public RecoveryStatus {
+        phase = Objects.requireNonNullElse(phase, done ? Phase.Completed : Phase.Abandoned);
+        done = phase == Phase.Completed;
+    }
+
+    /** Creates the status of a recovery in this phase. */
+    public static RecoveryStatus of(Phase phase, @Nullable String survivor, String oldClusterId, String newClusterId) {
+        return new RecoveryStatus(phase, survivor, oldClusterId, newClusterId, phase == Phase.Completed);
+    }
 
     /** The phase of a recovery. */
     public enum Phase {

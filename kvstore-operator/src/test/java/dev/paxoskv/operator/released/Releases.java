@@ -1,0 +1,28 @@
+package dev.paxoskv.operator.released;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Set;
+
+/** The names that programs use, for each release. Never remove a line from its lists: add an alias to the product. */
+public final class Releases {
+    private static final List<String> COMMITS = List.of("6ede42f", "e026921");
+
+    private Releases() {}
+
+    /** Fails if a release has a name in this list that does not exist. */
+    public static void assertNothingIsMissing(String list, Set<String> existing) throws IOException {
+        for (String commit : COMMITS) {
+            Path file = Path.of("src/test/resources/released", commit, list + ".txt");
+            assertThat(Files.readAllLines(file))
+                    .isNotEmpty()
+                    .filteredOn(name -> !existing.contains(name))
+                    .as("names of %s that are gone; keep them as deprecated aliases", file)
+                    .isEmpty();
+        }
+    }
+}

@@ -1,0 +1,5 @@
+/** Tests that the names of all releases still exist. Their lists are in {@code src/test/resources/released}. */
+@NullMarked
+package dev.paxoskv.operator.released;
+
+import org.jspecify.annotations.NullMarked;
