@@ -308,7 +308,7 @@ class ClientTest(WithNode):
         self.assertEqual(["GET /proxied/api/v1/kv/k"], self.node.requests)
 
     def test_invalid_endpoints_are_rejected(self) -> None:
-        for url in ("localhost:4000", "ftp://localhost", "http://", "http://localhost?x=1", ""):
+        for url in ("localhost:port", "ftp://localhost", "http://", "http://localhost?x=1", ""):
             with self.assertRaisesRegex(ValueError, "http://localhost:4000"):
                 Client(url)
         with self.assertRaises(ValueError):

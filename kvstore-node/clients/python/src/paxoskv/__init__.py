@@ -1,0 +1,65 @@
+"""Python client for PaxosKV. Requires Python 3.9 or later and nothing else.
+
+    from paxoskv import Client, Compare, KVStore, Put
+
+    client = Client(["http://localhost:4000", "http://localhost:4001", "http://localhost:4002"])
+    client.put("color", "blue")
+    entry = client.get("color")                       # entry.text, entry.value, entry.revision, ...
+    client.put("color", "red", if_revision=entry.revision)
+    client.txn([Compare("color", "value", "=", "red")], [Put("a", "1"), Put("b", "2")])
+    revision, entries = client.snapshot(prefix="co")  # the entries, and the revision of the store at this time
+    for change in client.watch(prefix="co", from_revision=revision + 1):  # until you leave the loop
+        print(change.revision, change.key, "deleted" if change.entry is None else change.entry.text)
+    with client.lock("backup") as lock:               # one owner at a time, in the whole cluster
+        ...                                           # lock.revision grows with each owner
+
+    store = KVStore(client)                           # the same store as a dict of text
+    store["color"] = "green"
+
+Endpoints
+    Any member serves any request. If a member cannot be reached or cannot serve, the client sends the request to the
+    next endpoint. It never resends a write whose response was lost, because that write may have been applied: it
+    raises `OutcomeUnknown`.
+
+Text, bytes and durations
+    Keys and values can be `str`, which is stored as UTF-8, or `bytes`. A duration is a number of seconds, a
+    `timedelta`, or a text such as "1m30s".
+
+Threads
+    A client can be used by many threads, and after a fork. It reuses its connections.
+"""
+
+from __future__ import annotations
+
+from ._client import Client
+from ._errors import Compacted, ConditionFailed, KVError, LockTimeout, OutcomeUnknown, TokenConflict, Unavailable
+from ._lock import Lock
+from ._model import Change, Entry, Lease, Member, Status
+from ._store import KVStore
+from ._txn import Compare, Delete, Get, OperationResult, Put, TxnResult
+
+__version__ = "0.1.0"
+
+__all__ = [
+    "Change",
+    "Client",
+    "Compacted",
+    "Compare",
+    "ConditionFailed",
+    "Delete",
+    "Entry",
+    "Get",
+    "KVError",
+    "KVStore",
+    "Lease",
+    "Lock",
+    "LockTimeout",
+    "Member",
+    "OperationResult",
+    "OutcomeUnknown",
+    "Put",
+    "Status",
+    "TokenConflict",
+    "TxnResult",
+    "Unavailable",
+]

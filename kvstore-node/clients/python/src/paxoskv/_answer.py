@@ -1,0 +1,121 @@
+"""Turns HTTP responses into results and errors."""
+
+from __future__ import annotations
+
+import http.client
+import json
+from dataclasses import dataclass
+from typing import Any
+
+from ._endpoint import _WRONG_PORT, _Endpoint
+from ._errors import Compacted, ConditionFailed, KVError, Unavailable
+from ._model import Entry
+
+# The errors for some HTTP statuses. Another member may be able to serve a request that was `Unavailable`.
+_ERRORS: dict[int, type[KVError]] = {
+    410: Compacted,
+    412: ConditionFailed,
+    429: Unavailable,
+    502: Unavailable,
+    503: Unavailable,
+    504: Unavailable,
+}
+
+# For these problems, a node gives advice about HTTP headers and parameters, which callers of this client cannot follow.
+_ADVICE = {
+    "login_required": "the cluster requires a login; give Client a user and password, a token, or an ssl_context"
+    " with a client certificate",
+    "timed_out": "the read timed out; retry it, or read with stale=True",
+    "uri_too_long": "the key is longer than 4 KiB; use txn() for keys of up to 64 KiB",
+}
+
+
+@dataclass(frozen=True)
+class _Answer:
+    endpoint: _Endpoint
+    status: int
+    headers: http.client.HTTPMessage
+    body: bytes
+
+    @property
+    def problem(self) -> dict[str, Any]:
+        """The description of an error by a node. It is empty for a success, and for the error of another server."""
+        try:
+            problem = json.loads(self.body) if self.status >= 300 else None
+        except ValueError:
+            return {}
+        return problem if isinstance(problem, dict) else {}
+
+    @property
+    def code(self) -> str | None:
+        return self.problem.get("code")
+
+    @property
+    def reason(self) -> str:
+        problem = self.problem
+        text = _detail_of(problem) or self.body.decode("utf-8", "replace").strip()[:500] or "no reason given"
+        reason = f"{text} (HTTP {self.status})"
+        no_route = self.code == "path_not_found" or (self.status in (404, 405) and "detail" not in problem)
+        if no_route and self.endpoint.path:
+            return (
+                f"{self.endpoint.url} does not serve the API (HTTP {self.status}); remove the path"
+                f" {self.endpoint.path!r} from the endpoint, and {_WRONG_PORT}"
+            )
+        if no_route:
+            return f"{self.endpoint.url} does not serve the API: {reason}; {_WRONG_PORT}"
+        return reason
+
+    def checked(self) -> _Answer:
+        """Raises the error that the response describes, if any."""
+        if self.status < 300:
+            return self
+        raise _ERRORS.get(self.status, KVError)(self.reason, self.status, self.code)
+
+    def json(self) -> Any:
+        try:
+            return json.loads(self.checked().body)
+        except ValueError:
+            raise self.unexpected("is not JSON") from None
+
+    def revision(self) -> int:
+        """The revision of the last write to the key."""
+        return int(self._header("ETag").strip('"'))
+
+    def entry(self, key: bytes) -> Entry:
+        return Entry(
+            raw_key=key,
+            value=self.body,
+            revision=self.revision(),
+            create_revision=int(self._header("X-KV-Create-Revision")),
+            version=int(self._header("X-KV-Version")),
+            lease=int(self.headers.get("X-KV-Lease", "0"), 16),
+        )
+
+    def _header(self, name: str) -> str:
+        value = self.checked().headers.get(name)
+        if value is None:
+            raise self.unexpected("has no revision")
+        return value
+
+    def unexpected(self, fault: str) -> KVError:
+        return KVError(f"the response of {self.endpoint.url} {fault}; {_WRONG_PORT}", self.status)
+
+
+def _detail_of(problem: dict[str, Any]) -> str:
+    detail = str(problem.get("detail") or "").removesuffix(": /api/v1/kv/KEY")
+    if problem.get("code") == "compacted":
+        return detail.partition(";")[0] + "; read a newer revision, or call snapshot() and watch from the next one"
+    return _ADVICE.get(str(problem.get("code")), detail)
+
+
+def _condition_failed(answer: _Answer, key: bytes, if_revision: int | None) -> ConditionFailed:
+    """Explains a failed condition with the arguments of `put` and `delete`."""
+    name = key.decode("utf-8", "backslashreplace")
+    current = answer.headers.get("ETag", "").strip('"')
+    if if_revision is None:
+        reason = "exists already, and if_absent is set"
+    elif current:
+        reason = f"has revision {current}, not {if_revision}; get it again, and pass its revision as if_revision"
+    else:
+        reason = f"does not exist with revision {if_revision}; to create a key, use put() with if_absent=True"
+    return ConditionFailed(f"the key {name!r} {reason} ({answer.code})", answer.status, answer.code)

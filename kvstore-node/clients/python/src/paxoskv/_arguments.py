@@ -1,0 +1,95 @@
+"""Checks arguments, and converts them to their form in requests."""
+
+from __future__ import annotations
+
+import base64
+import math
+import re
+import urllib.parse
+from datetime import timedelta
+from decimal import Decimal
+from typing import Union
+
+Text = Union[str, bytes]
+Value = Text  # deprecated
+Duration = Union[float, str, timedelta]
+
+_UNITS = {"ms": Decimal("0.001"), "s": Decimal(1), "m": Decimal(60), "h": Decimal(3600), "d": Decimal(86400)}
+_NUMBER = r"[0-9]+(?:\.[0-9]+)?"
+_DURATION_PART = rf"({_NUMBER}) *(ms|[smhd]) *"
+
+
+def _seconds(name: str, duration: Duration) -> float:
+    """Converts a duration. A number without a unit means seconds."""
+    if isinstance(duration, timedelta):
+        return duration.total_seconds()
+    if isinstance(duration, str):
+        text = duration.strip().lower()
+        if re.fullmatch(_NUMBER, text):
+            return float(text)
+        if re.fullmatch(f"(?:{_DURATION_PART})+", text):
+            return float(sum(Decimal(number) * _UNITS[unit] for number, unit in re.findall(_DURATION_PART, text)))
+    elif not isinstance(duration, bool) and hasattr(duration, "__float__") and not math.isnan(duration):
+        return float(duration)
+    raise ValueError(f"invalid {name} {duration!r}: expected seconds, a timedelta, or a text such as '1m30s'")
+
+
+def _timeout_of(duration: Duration | None) -> float | None:
+    """Converts the timeout of a request. None means no limit."""
+    seconds = math.inf if duration is None else _seconds("timeout", duration)
+    if seconds <= 0:
+        raise ValueError(f"invalid timeout {duration!r}: must be more than 0")
+    return None if seconds == math.inf else seconds
+
+
+def _ttl_of(duration: Duration) -> int:
+    seconds = _seconds("ttl", duration)
+    if not seconds.is_integer():
+        raise ValueError(f"invalid ttl {duration!r}: expected whole seconds")
+    return int(seconds)
+
+
+def _limit_of(limit: int | None) -> int | None:
+    if limit is not None and (isinstance(limit, bool) or not isinstance(limit, int) or limit < 1):
+        raise ValueError(f"invalid limit {limit!r}: expected an integer of 1 or more, or None")
+    return limit
+
+
+def _bytes(text: Text) -> bytes:
+    if isinstance(text, str):
+        return text.encode("utf-8")
+    if isinstance(text, bytes):
+        return text
+    raise TypeError(f"expected str or bytes, not {type(text).__name__}")
+
+
+def _base64(text: Text) -> str:
+    return base64.urlsafe_b64encode(_bytes(text)).decode("ascii")
+
+
+def _quoted(text: Text) -> str:
+    return urllib.parse.quote(_bytes(text), safe="")
+
+
+def _lease_id(lease: int) -> str:
+    if isinstance(lease, str):
+        raise TypeError(f"a lease is an int; convert a hexadecimal id with int({lease!r}, 16)")
+    return f"{lease:016x}"
+
+
+def _range(prefix: Text, start: Text, end: Text) -> dict[str, bytes]:
+    given = {"prefix": _bytes(prefix), "start": _bytes(start), "end": _bytes(end)}
+    return {name: key for name, key in given.items() if key}
+
+
+def _query(**options: object) -> str:
+    given = {
+        name: "true" if value is True else value
+        for name, value in options.items()
+        if value is not None and value is not False
+    }
+    return "?" + urllib.parse.urlencode(given, quote_via=urllib.parse.quote) if given else ""
+
+
+def _if_match(revision: int | None) -> dict[str, str]:
+    return {} if revision is None else {"If-Match": f'"{revision:d}"'}

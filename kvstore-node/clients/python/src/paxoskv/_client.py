@@ -1,0 +1,309 @@
+"""The operations of a client."""
+
+from __future__ import annotations
+
+import math
+import os
+import ssl
+from collections.abc import Iterable, Iterator
+from contextlib import contextmanager, suppress
+from typing import Any
+
+from ._answer import _condition_failed
+from ._arguments import (
+    Duration,
+    Text,
+    _base64,
+    _bytes,
+    _if_match,
+    _lease_id,
+    _limit_of,
+    _query,
+    _quoted,
+    _range,
+    _seconds,
+    _timeout_of,
+    _ttl_of,
+)
+from ._endpoint import DEFAULT_ENDPOINT, _endpoints_of
+from ._environment import _arguments_of
+from ._errors import KVError
+from ._lock import Lock, _acquire
+from ._login import _Login
+from ._model import Change, Entry, Lease, Status, _entry_of_json, _lease_of_json, _status_of_json, _version_of_json
+from ._pool import _now
+from ._token_routes import _TokenRoutes
+from ._transport import _post, _Request, _Transport
+from ._txn import Compare, Delete, Get, Put, TxnResult, _txn_part, _txn_result_of_json
+from ._watch import _watch
+
+# A node rejects larger pages.
+_MAX_PAGE_SIZE = 10_000
+
+
+class Client(_TokenRoutes):
+    """A client of a cluster."""
+
+    def __init__(
+        self,
+        endpoints: str | Iterable[str] = DEFAULT_ENDPOINT,
+        timeout: Duration | None = 30.0,
+        *,
+        ssl_context: ssl.SSLContext | None = None,
+        user: str | None = None,
+        password: str = "",
+        token: str | None = None,
+        idle_connections: int = 8,
+        url: str | None = None,
+    ) -> None:
+        """Creates a client. It connects when the first request is sent.
+
+        `endpoints` are HTTP addresses of members, as a list or separated by commas. `timeout` limits each step of a
+        request. `ssl_context` holds the CA and the client certificate for HTTPS, which it also makes the default
+        scheme. `user` and `password`, or a `token`, log in to clusters with authentication. Between requests, up to
+        `idle_connections` stay open to each endpoint. `url` is a deprecated name for one endpoint.
+        """
+        if url is not None and endpoints != DEFAULT_ENDPOINT:
+            raise TypeError("endpoints and url exclude each other")
+        if idle_connections < 0:
+            raise ValueError(f"idle_connections must not be negative (got {idle_connections})")
+        nodes = _endpoints_of(endpoints if url is None else [url], tls=ssl_context is not None)
+        login = _Login(user, password, token, nodes)
+        self._transport = _Transport(nodes, _timeout_of(timeout), ssl_context, login, idle_connections)
+
+    @classmethod
+    def from_env(cls, **arguments: Any) -> Client:
+        """Creates a client from PAXOSKV_ENDPOINTS and the other variables of the command line.
+
+        `arguments` are those of `Client`, and take precedence.
+        """
+        given = _arguments_of(os.environ)
+        if "user" in arguments or "token" in arguments:
+            given = {name: value for name, value in given.items() if name not in ("user", "password", "token")}
+        return cls(**{**given, **arguments})
+
+    @property
+    def endpoints(self) -> list[str]:
+        return [endpoint.url for endpoint in self._transport.endpoints]
+
+    def close(self) -> None:
+        """Closes the idle connections. A later request opens a new one."""
+        self._transport.close()
+
+    def __enter__(self) -> Client:
+        return self
+
+    def __exit__(self, *error: object) -> None:
+        self.close()
+
+    def __repr__(self) -> str:
+        return f"Client({self.endpoints!r})"
+
+    # --- one key
+
+    def get(self, key: Text, *, revision: int | None = None, stale: bool = False) -> Entry | None:
+        """Returns a key with its value, or None if it does not exist.
+
+        `revision` reads the store as it was at an older revision. `stale` reads what the member knows, without asking
+        other members: faster, but possibly out of date.
+        """
+        query = _query(revision=revision, consistency="stale" if stale else None)
+        answer = self._transport.send(_Request("GET", f"/api/v1/kv/{_quoted(key)}{query}"))
+        return None if answer.code == "key_not_found" else answer.entry(_bytes(key))
+
+    def put(
+        self,
+        key: Text,
+        value: Text,
+        *,
+        if_revision: int | None = None,
+        if_absent: bool = False,
+        lease: int | None = None,
+        ttl: Duration | None = None,
+    ) -> int:
+        """Writes a key and returns the revision of the write.
+
+        The key is deleted when its `lease` ends, or after its `ttl`.
+
+        With `if_revision`, the key is written only if its last write had this revision; with `if_absent`, only if it
+        does not exist. Otherwise `ConditionFailed` is raised.
+        """
+        if if_absent and if_revision is not None:
+            raise ValueError("if_absent and if_revision exclude each other")
+        headers = {"If-None-Match": "*"} if if_absent else _if_match(if_revision)
+        query = _query(lease=None if lease is None else _lease_id(lease), ttl=None if ttl is None else _ttl_of(ttl))
+        answer = self._transport.send(_Request("PUT", f"/api/v1/kv/{_quoted(key)}{query}", _bytes(value), headers))
+        if answer.code == "precondition_failed":
+            raise _condition_failed(answer, _bytes(key), if_revision)
+        return answer.revision()
+
+    def delete(self, key: Text, *, if_revision: int | None = None) -> bool:
+        """Deletes a key. Returns False if it does not exist. For `if_revision`, see `put`."""
+        answer = self._transport.send(_Request("DELETE", f"/api/v1/kv/{_quoted(key)}", None, _if_match(if_revision)))
+        if answer.code == "precondition_failed":
+            raise _condition_failed(answer, _bytes(key), if_revision)
+        if answer.code == "key_not_found":
+            return False
+        answer.checked()
+        return True
+
+    def history(
+        self, key: Text, *, limit: int | None = None, stale: bool = False, page_size: int = 100
+    ) -> Iterator[Change]:
+        """Returns up to `limit` writes and deletions of a key, newest first, back to the last compaction."""
+        options = {"key_base64": _base64(key), "consistency": "stale" if stale else None}
+        _, items = self._pages("/api/v1/history", options, limit, page_size)
+        return (_version_of_json(item, _bytes(key)) for item in items)
+
+    # --- ranges
+
+    def entries(
+        self,
+        prefix: Text = "",
+        *,
+        start: Text = "",
+        end: Text = "",
+        revision: int | None = None,
+        keys_only: bool = False,
+        limit: int | None = None,
+        stale: bool = False,
+        page_size: int = 1000,
+    ) -> Iterator[Entry]:
+        """Returns up to `limit` entries of a range in the order of their keys. All of them are of the same revision.
+
+        `start` is the first key and `end` the first one that is not included. Pages are requested when they are needed.
+        """
+        options = {"revision": revision, "keys_only": keys_only or None, "consistency": "stale" if stale else None}
+        _, items = self._pages("/api/v1/kv", {**_range(prefix, start, end), **options}, limit, page_size)
+        return (_entry_of_json(item) for item in items)
+
+    def snapshot(
+        self, prefix: Text = "", *, start: Text = "", end: Text = "", limit: int | None = None, page_size: int = 1000
+    ) -> tuple[int, Iterator[Entry]]:
+        """Returns the revision of the store, and up to `limit` entries of a range at this revision.
+
+        To keep a copy of the range up to date, read all entries, then `watch` from the next revision on.
+        """
+        revision, items = self._pages("/api/v1/kv", _range(prefix, start, end), limit, page_size)
+        return revision, (_entry_of_json(item) for item in items)
+
+    def _pages(
+        self, path: str, options: dict[str, Any], limit: int | None, page_size: int
+    ) -> tuple[int, Iterator[dict[str, str]]]:
+        """Requests the first page at once, and returns its revision with the items of all pages."""
+
+        def read(left: float, cursor: str | None) -> Any:
+            size = min(left, page_size, _MAX_PAGE_SIZE)
+            return self._transport.get(path + _query(**options, limit=size, cursor=cursor))
+
+        def items(page: Any, left: float) -> Iterator[dict[str, str]]:
+            while True:
+                yield from page["items"]
+                left -= len(page["items"])
+                if left <= 0 or not page.get("cursor"):
+                    return
+                page = read(left, page["cursor"])
+
+        total = _limit_of(limit) or math.inf
+        first = read(total, None)
+        return int(first["revision"]), items(first, total)
+
+    def count(self, prefix: Text = "", *, start: Text = "", end: Text = "") -> int:
+        """Returns the number of keys in a range."""
+        return int(self._transport.get("/api/v1/kv" + _query(**_range(prefix, start, end), count_only=True))["count"])
+
+    def delete_range(self, prefix: Text = "", *, start: Text = "", end: Text = "") -> int:
+        """Deletes all keys of a range at once and returns their number. Requires a prefix, or start and end."""
+        given = _range(prefix, start, end)
+        if "prefix" not in given and len(given) < 2:
+            raise ValueError("delete_range requires a prefix, or start and end")
+        return int(self._transport.send(_Request("DELETE", "/api/v1/kv" + _query(**given))).json()["deleted"])
+
+    # --- transactions and changes
+
+    def txn(
+        self,
+        compare: Iterable[Compare] = (),
+        success: Iterable[Put | Delete | Get] = (),
+        failure: Iterable[Put | Delete | Get] = (),
+    ) -> TxnResult:
+        """Runs the operations of `success` if all conditions hold, otherwise those of `failure`.
+
+        They run in order and in one revision. A failed condition raises no error: the result is false.
+        """
+        body = {
+            "compare": _txn_part("compare", compare, Compare),
+            "success": _txn_part("success", success, Put, Delete, Get),
+            "failure": _txn_part("failure", failure, Put, Delete, Get),
+        }
+        read_only = all("get" in operation for operation in body["success"] + body["failure"])
+        return _txn_result_of_json(self._transport.send(_post("/api/v1/txn", body, read_only=read_only)).json())
+
+    def watch(
+        self, key: Text | None = None, *, prefix: Text | None = None, from_revision: int | None = None
+    ) -> Iterator[Change]:
+        """Returns the changes of a key, or of all keys with a prefix, in order. It waits for new ones, and never ends.
+
+        It starts with the changes of `from_revision`, or with the next change after this call. If the connection
+        breaks, it continues at another endpoint; no change is lost or repeated. Raises `Unavailable` if no endpoint can
+        serve the watch at its start, and `Compacted` if the changes are no longer available.
+        """
+        if (key is None) == (prefix is None):
+            raise ValueError("watch requires either a key or a prefix")
+        query = _query(
+            key_base64=None if key is None else _base64(key),
+            prefix=None if prefix is None else _bytes(prefix),
+            from_revision=from_revision,
+        )
+        return _watch(self._transport, "/api/v1/watch" + query)
+
+    # --- leases and locks
+
+    def grant_lease(self, ttl: Duration) -> int:
+        """Creates a lease that ends after its `ttl` unless it is renewed, and returns its id."""
+        return int(self._transport.send(_post("/api/v1/leases", {"ttl": str(_ttl_of(ttl))})).json()["id"], 16)
+
+    def renew_lease(self, lease: int, *, timeout: Duration | None = None) -> int:
+        """Starts the time of a lease again, and returns it in seconds. Raises KVError if the lease has ended.
+
+        `timeout` replaces the timeout of the client.
+        """
+        request = _Request("POST", f"/api/v1/leases/{_lease_id(lease)}/keepalive", timeout=_timeout_of(timeout))
+        return int(self._transport.send(request).json()["ttl"])
+
+    def revoke_lease(self, lease: int) -> None:
+        """Ends a lease and deletes its keys."""
+        self._transport.send(_Request("DELETE", f"/api/v1/leases/{_lease_id(lease)}")).checked()
+
+    def get_lease(self, lease: int) -> Lease | None:
+        """Returns a lease with its remaining time and its keys, or None if it has ended."""
+        answer = self._transport.send(_Request("GET", f"/api/v1/leases/{_lease_id(lease)}"))
+        return None if answer.code == "lease_not_found" else _lease_of_json(answer.json())
+
+    def leases(self) -> list[int]:
+        """Returns the ids of all leases."""
+        return [int(lease, 16) for lease in self._transport.get("/api/v1/leases")["leases"]]
+
+    @contextmanager
+    def lock(self, name: Text, *, ttl: Duration = 30, timeout: Duration | None = None) -> Iterator[Lock]:
+        """Holds a lock while the `with` block runs. Raises `LockTimeout` if another client holds it for `timeout`.
+
+        If this process ends, the lock is released after its `ttl`. The last wait is rounded up to a whole second.
+        """
+        patience = math.inf if timeout is None else _seconds("timeout", timeout)
+        requested = _now()
+        lease = self.grant_lease(ttl)
+        lock = Lock(self, lease, _ttl_of(ttl), requested)
+        try:
+            lock.revision = _acquire(self._transport, name, lease, _now() + patience)
+            yield lock
+        finally:
+            lock.stop()
+            with suppress(KVError):  # the lease ends by itself
+                self.revoke_lease(lease)
+
+    # --- the cluster
+
+    def status(self, *, confirmed: bool = False) -> Status:
+        """Returns what the first node that responds knows. With `confirmed`, a quorum confirms the list of members."""
+        return _status_of_json(self._transport.get("/api/v1/cluster" + _query(confirmed=bool(confirmed))))

@@ -1,0 +1,62 @@
+"""Reads the variables that also configure the command line."""
+
+from __future__ import annotations
+
+import difflib
+import ssl
+from collections.abc import Mapping
+from typing import Any
+
+from ._arguments import _seconds
+
+_PREFIX = "PAXOSKV_"
+_VARIABLES = ("ENDPOINTS", "TIMEOUT", "CACERT", "CERT", "KEY", "USER", "PASSWORD", "TOKEN")
+
+
+def _arguments_of(environment: Mapping[str, str]) -> dict[str, Any]:
+    """Returns the arguments of `Client` that the variables set."""
+    for name in environment:
+        _reject_misspelling(name)
+    given = {name: environment[_PREFIX + name] for name in _VARIABLES if _PREFIX + name in environment}
+    if not given.get("ENDPOINTS", "unset").strip():
+        raise ValueError("PAXOSKV_ENDPOINTS is empty; set it to the addresses of the nodes, or unset it")
+    # A line end stays behind if a variable is filled from a file. Spaces can be a part of a password.
+    given = {name: value.rstrip("\r\n") if name == "PASSWORD" else value.strip() for name, value in given.items()}
+    given = {name: value for name, value in given.items() if value}
+    arguments: dict[str, Any] = {
+        name.lower(): given[name] for name in ("ENDPOINTS", "USER", "PASSWORD", "TOKEN") if name in given
+    }
+    if "USER" in given and "PASSWORD" not in given:
+        arguments["user"], _, arguments["password"] = given["USER"].partition(":")
+    if "USER" in given and "TOKEN" in given:
+        raise ValueError("PAXOSKV_USER and PAXOSKV_TOKEN exclude each other; unset one")
+    if "TIMEOUT" in given:
+        arguments["timeout"] = _seconds("PAXOSKV_TIMEOUT", given["TIMEOUT"])
+    if given.keys() & {"CACERT", "CERT", "KEY"}:
+        arguments["ssl_context"] = _context_of(given.get("CACERT"), given.get("CERT"), given.get("KEY"))
+    return arguments
+
+
+def _reject_misspelling(variable: str) -> None:
+    """Other unknown variables may be meant for a node or for the command line."""
+    if not variable.upper().startswith(_PREFIX) or variable.removeprefix(_PREFIX) in _VARIABLES:
+        return
+    name = variable.upper().removeprefix(_PREFIX).replace("_", "").removesuffix("NAME")
+    swapped = [known for known in _VARIABLES if sorted(known) == sorted(name)]
+    for known in swapped or difflib.get_close_matches(name, _VARIABLES, n=1, cutoff=0.85):
+        raise ValueError(f"unknown variable {variable}; did you mean {_PREFIX}{known}?")
+
+
+def _context_of(authorities: str | None, certificate: str | None, key: str | None) -> ssl.SSLContext:
+    if key and not certificate:
+        raise ValueError("PAXOSKV_KEY requires PAXOSKV_CERT")
+    try:
+        context = ssl.create_default_context(cafile=authorities)
+    except OSError as error:
+        raise ValueError(f"cannot read certificates in PEM format from PAXOSKV_CACERT={authorities}: {error}") from None
+    try:
+        if certificate:
+            context.load_cert_chain(certificate, key)
+    except OSError as error:
+        raise ValueError(f"cannot use PAXOSKV_CERT={certificate} with PAXOSKV_KEY={key or ''}: {error}") from None
+    return context

@@ -1,0 +1,89 @@
+"""Keeps connections open between requests."""
+
+from __future__ import annotations
+
+import http.client
+import os
+import select
+import time
+import weakref
+from collections import deque
+from contextlib import suppress
+from dataclasses import dataclass
+
+# A server or proxy may close an idle connection just when a request is sent. A read is then sent again, but the outcome
+# of a write is unknown. Therefore a write takes only a connection that was idle for less than any usual idle timeout.
+_WRITE_IDLE_SECONDS = 1.0
+_READ_IDLE_SECONDS = 30.0
+
+# Connections are replaced after this time, so that a busy client follows changes of DNS and of its certificate.
+_CONNECTION_SECONDS = 60.0
+
+
+def _now() -> float:
+    """A time in seconds. On Linux, it continues while the machine is suspended, like the time of a lease."""
+    clock = getattr(time, "CLOCK_BOOTTIME", None)
+    return time.monotonic() if clock is None else time.clock_gettime(clock)
+
+
+@dataclass
+class _Connection:
+    link: http.client.HTTPConnection
+    process: int
+    opened: float
+    last_used: float
+
+    def is_usable(self, idle_limit: float) -> bool:
+        now = _now()
+        recent = now - self.last_used < idle_limit and now - self.opened < _CONNECTION_SECONDS
+        return recent and self.process == os.getpid() and not self._has_input()
+
+    def _has_input(self) -> bool:
+        """An idle connection has input if the other side has closed it."""
+        if not hasattr(select, "poll"):
+            return bool(select.select([self.link.sock], [], [], 0)[0])
+        poll = select.poll()  # unlike select, it accepts descriptors above 1023
+        poll.register(self.link.sock, select.POLLIN)
+        return bool(poll.poll(0))
+
+
+class _Pool:
+    """The idle connections to one endpoint.
+
+    It relies on the atomic operations of a deque instead of a lock, which a fork could inherit in the locked state.
+    """
+
+    def __init__(self, size: int) -> None:
+        self._size = size
+        self._idle: deque[_Connection] = deque()
+        weakref.finalize(self, _close_idle, self._idle, 0)
+
+    def __reduce__(self) -> tuple[type[_Pool], tuple[int]]:
+        """A pickled or copied client starts without connections."""
+        return _Pool, (self._size,)
+
+    def take(self, for_write: bool) -> _Connection | None:
+        """Removes the connection that was used last and is still usable."""
+        while True:
+            try:
+                connection = self._idle.pop()
+            except IndexError:
+                return None
+            if connection.is_usable(_WRITE_IDLE_SECONDS if for_write else _READ_IDLE_SECONDS):
+                return connection
+            connection.link.close()
+
+    def give(self, connection: _Connection) -> None:
+        """Keeps a connection whose last response was read completely."""
+        connection.last_used = _now()
+        self._idle.append(connection)
+        _close_idle(self._idle, self._size)
+
+    def clear(self) -> None:
+        _close_idle(self._idle, 0)
+
+
+def _close_idle(idle: deque[_Connection], keep: int) -> None:
+    with suppress(IndexError):  # another thread took the last one
+        while len(idle) > keep:
+            idle.popleft().link.close()
