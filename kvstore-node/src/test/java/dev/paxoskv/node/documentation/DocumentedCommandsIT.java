@@ -20,6 +20,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
@@ -32,6 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
  * paths: {@code -Ddocumentation.pages='cli|security'}.
  */
 @DisabledIfSystemProperty(named = "documentation.commands", matches = "false")
+@Tag("full")
 class DocumentedCommandsIT {
     /** The programs that the pages and this test need, apart from those of etcd. The last one is from util-linux. */
     private static final String PROGRAMS =
@@ -114,6 +116,7 @@ class DocumentedCommandsIT {
         Files.createSymbolicLink(scripts.resolve("paxoskv"), PackagedProgram.LAUNCHER);
         Files.createSymbolicLink(programs.resolve("paxoskv"), PackagedProgram.LAUNCHER);
         Files.createSymbolicLink(scripts.resolve("down"), ShellBlock.REPOSITORY.resolve("deploy/local/down"));
+        Files.createSymbolicLink(scripts.resolve("cache"), ShellBlock.REPOSITORY.resolve("deploy/local/cache"));
         Files.createSymbolicLink(scripts.resolve("up"), RESOURCES.resolve("up.sh"));
         Files.writeString(workspace.resolve("passwords"), "secret\n".repeat(20));
         createCertificates();
