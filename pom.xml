@@ -32,9 +32,11 @@
     <!-- The time of all files in the packages, so that two builds of a commit are the same. -->
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
 
-    <quarkus.version>3.33.2.1</quarkus.version>
+    <quarkus.version>3.33.2</quarkus.version>
     <quarkus-operator-sdk.version>7.7.3</quarkus-operator-sdk.version>
     <!-- Newer than in Quarkus' BOM, because they fix known vulnerabilities: src-docs/contributing.md, "Dependencies". -->
+    <!-- Fixes CVE-2026-50559. -->
+    <quarkus-vertx-http.version>3.33.2.1</quarkus-vertx-http.version>
     <netty.version>4.1.141.Final</netty.version>
     <vertx.version>4.5.36</vertx.version>
     <jackson.version>2.21.9</jackson.version>
@@ -50,6 +52,7 @@
     <jetcd.version>0.8.5</jetcd.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <bcrypt.version>0.10.2</bcrypt.version>
+    <jline.version>4.6.0</jline.version>
     <aws-sdk.version>2.59.7</aws-sdk.version>
     <jspecify.version>1.0.0</jspecify.version>
     <archunit.version>1.5.0</archunit.version>
@@ -103,11 +106,19 @@
     <test.log.level>INFO</test.log.level>
     <!-- Seconds after which Maven ends tests that hang. Only long fuzzing needs more. 0 means no limit. -->
     <test.timeout>4500</test.timeout>
+    <!-- The tier of the tests: src-docs/contributing.md. Tests read it to choose their seeds and sizes. -->
+    <test.tier>default</test.tier>
+    <test.excludedTags>full</test.excludedTags>
   </properties>
 
   <dependencyManagement>
     <dependencies>
       <!-- Maven uses the first version that it finds, so these come before the BOMs of Quarkus. -->
+      <dependency>
+        <groupId>io.quarkus</groupId>
+        <artifactId>quarkus-vertx-http</artifactId>
+        <version>${quarkus-vertx-http.version}</version>
+      </dependency>
       <dependency>
         <groupId>io.netty</groupId>
         <artifactId>netty-bom</artifactId>
@@ -335,6 +346,21 @@
         <version>${bcrypt.version}</version>
       </dependency>
       <dependency>
+        <groupId>org.jline</groupId>
+        <artifactId>jline-reader</artifactId>
+        <version>${jline.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.jline</groupId>
+        <artifactId>jline-terminal</artifactId>
+        <version>${jline.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.jline</groupId>
+        <artifactId>jline-terminal-ffm</artifactId>
+        <version>${jline.version}</version>
+      </dependency>
+      <dependency>
         <groupId>org.jspecify</groupId>
         <artifactId>jspecify</artifactId>
         <version>${jspecify.version}</version>
@@ -403,12 +429,14 @@
             <reuseForks>true</reuseForks>
             <!-- In this order, the longest are the first. -->
             <runOrder>reversealphabetical</runOrder>
+            <excludedGroups>${test.excludedTags}</excludedGroups>
             <enableAssertions>true</enableAssertions>
             <forkedProcessTimeoutInSeconds>3600</forkedProcessTimeoutInSeconds>
             <argLine>-Xmx512m -XX:TieredStopAtLevel=1 --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</argLine>
             <!-- The classes of the clients. The packaged program runs in other processes. -->
             <classesDirectory>${project.build.outputDirectory}</classesDirectory>
             <systemPropertyVariables>
+              <test.tier>${test.tier}</test.tier>
               <logging.initial-configurator.min-level>${test.log.level}</logging.initial-configurator.min-level>
             </systemPropertyVariables>
           </configuration>
@@ -422,12 +450,14 @@
             <reuseForks>true</reuseForks>
             <!-- In this order, the simulations are not the last that run. -->
             <runOrder>reversealphabetical</runOrder>
+            <excludedGroups>${test.excludedTags}</excludedGroups>
             <enableAssertions>true</enableAssertions>
             <forkedProcessTimeoutInSeconds>${test.timeout}</forkedProcessTimeoutInSeconds>
             <!-- Without jdk.trackAllThreads=false, the threads of killed processes in simulations would stay in memory. -->
             <argLine>@{argLine} ${test.compiler} -Xmx${test.heap} -XX:+EnableDynamicAgentLoading -Djdk.trackAllThreads=false --add-opens java.base/java.lang=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow --enable-native-access=ALL-UNNAMED</argLine>
             <systemPropertyVariables>
               <java.util.logging.manager>org.jboss.logmanager.LogManager</java.util.logging.manager>
+              <test.tier>${test.tier}</test.tier>
               <logging.initial-configurator.min-level>${test.log.level}</logging.initial-configurator.min-level>
               <maven.home>${maven.home}</maven.home>
             </systemPropertyVariables>
@@ -591,10 +621,7 @@
         </plugins>
       </build>
     </profile>
-    <!--
-      `-Dquick` also skips the software bill of materials, and the slowest tests: simulations, faults, and tests with
-      processes. Maven still runs these tests if you name them with -Dtest or -Dit.test.
-    -->
+    <!-- `-Dquick` also skips the software bill of materials, and the tests that start the packaged programs. -->
     <profile>
       <id>quick</id>
       <activation>
@@ -604,39 +631,40 @@
       </activation>
       <properties>
         <cyclonedx.skip>true</cyclonedx.skip>
+        <skipITs>true</skipITs>
       </properties>
-      <build>
-        <plugins>
-          <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-surefire-plugin</artifactId>
-            <configuration>
-              <excludes>
-                <exclude>**/simulation/**</exclude>
-                <exclude>**/scenario/**</exclude>
-                <exclude>**/formation/**</exclude>
-                <exclude>**/cli/bench/**</exclude>
-                <exclude>**/node/replica/**</exclude>
-                <exclude>**/storage/mvstore/**</exclude>
-                <exclude>**/PlannerSimulationTest*</exclude>
-                <exclude>**/VersionStoreModelTest*</exclude>
-                <exclude>**/WatchesTest*</exclude>
-                <exclude>**/PeerTlsTest*</exclude>
-                <exclude>**/FuzzTest*</exclude>
-              </excludes>
-            </configuration>
-          </plugin>
-          <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-failsafe-plugin</artifactId>
-            <configuration>
-              <excludes>
-                <exclude>**/*IT*</exclude>
-              </excludes>
-            </configuration>
-          </plugin>
-        </plugins>
-      </build>
+    </profile>
+    <!-- `-Pfull` adds the tests with the tag "full", and more and new seeds. -->
+    <profile>
+      <id>full</id>
+      <properties>
+        <test.tier>full</test.tier>
+        <test.excludedTags/>
+      </properties>
+    </profile>
+    <!-- A test that you name with -Dtest or -Dit.test runs whatever its tag is, also with -Dquick. -->
+    <profile>
+      <id>named-test</id>
+      <activation>
+        <property>
+          <name>test</name>
+        </property>
+      </activation>
+      <properties>
+        <test.excludedTags/>
+      </properties>
+    </profile>
+    <profile>
+      <id>named-integration-test</id>
+      <activation>
+        <property>
+          <name>it.test</name>
+        </property>
+      </activation>
+      <properties>
+        <test.excludedTags/>
+        <skipITs>false</skipITs>
+      </properties>
     </profile>
   </profiles>
 </project>

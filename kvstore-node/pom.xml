@@ -82,6 +82,19 @@
       <groupId>info.picocli</groupId>
       <artifactId>picocli</artifactId>
     </dependency>
+    <!-- Line editing and completion in 'paxoskv shell'. -->
+    <dependency>
+      <groupId>org.jline</groupId>
+      <artifactId>jline-reader</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.jline</groupId>
+      <artifactId>jline-terminal</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.jline</groupId>
+      <artifactId>jline-terminal-ffm</artifactId>
+    </dependency>
     <!-- 'paxoskv COMMAND -o yaml'. -->
     <dependency>
       <groupId>com.fasterxml.jackson.dataformat</groupId>
@@ -226,6 +239,8 @@
               <compileSourceRoots>
                 <compileSourceRoot>${project.build.directory}/generated-sources/grpc</compileSourceRoot>
               </compileSourceRoots>
+              <!-- In quarkus:dev, both executions share one record of their output, and the second would delete these classes. -->
+              <useIncrementalCompilation>false</useIncrementalCompilation>
             </configuration>
           </execution>
           <execution>

@@ -15,24 +15,10 @@
   <description>Keeps PaxosKV clusters on Kubernetes as their resources say.</description>
 
   <properties>
-    <!-- The newest version whose Kubernetes extensions our builds can download. -->
-    <quarkus.version>3.33.2</quarkus.version>
-    <!-- Fixes CVE-2026-50559. The other modules in the operator are the same in both versions. -->
-    <quarkus-vertx-http.version>3.33.2.1</quarkus-vertx-http.version>
 
     <!-- Each test runs up to five nodes, which hash passwords. Several tests at a time exceed timeouts on two cores. -->
     <integration.forks>1</integration.forks>
   </properties>
-
-  <dependencyManagement>
-    <dependencies>
-      <dependency>
-        <groupId>io.quarkus</groupId>
-        <artifactId>quarkus-vertx-http</artifactId>
-        <version>${quarkus-vertx-http.version}</version>
-      </dependency>
-    </dependencies>
-  </dependencyManagement>
 
   <dependencies>
     <dependency>

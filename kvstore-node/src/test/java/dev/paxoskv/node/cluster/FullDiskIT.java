@@ -15,12 +15,14 @@ import java.util.Deque;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Three processes whose file systems fill up. */
 @Timeout(1800)
+@Tag("full")
 class FullDiskIT {
     private static final int SMALL_MEGABYTES = Integer.getInteger("paxoskv.volume.megabytes", 160);
     private static final ByteString VALUE = ByteString.copyFrom(new byte[256 << 10]);

@@ -24,6 +24,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -32,6 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
  * owners, and a watcher must get each acknowledged write once, in order. {@code client-libraries} does the same with other
  * libraries.
  */
+@Tag("full")
 class JetcdIT {
     private static final int WORKERS = 3;
     private static final long TTL_SECONDS = 10;

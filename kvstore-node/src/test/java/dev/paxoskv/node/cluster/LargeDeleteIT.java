@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
  * 1.4 GB.
  */
 @Timeout(1800)
+@Tag("full")
 class LargeDeleteIT {
     private static final int VALUES = Integer.getInteger("paxoskv.values", 700);
     private static final ByteString VALUE = ByteString.copyFrom(new byte[1_000_000]);

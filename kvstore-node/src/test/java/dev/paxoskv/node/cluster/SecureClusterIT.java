@@ -6,10 +6,12 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the commands that {@code paxoskv local --secure} prints. Its ports are fixed, so it needs a network of its own. */
+@Tag("full")
 class SecureClusterIT {
     /** Runs all printed commands except those that need etcdctl, and then a request without a login. */
     private static final String SCRIPT = """

@@ -14,6 +14,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Stops a node with SIGTERM while clients send requests only to this node. The node must complete and answer every request
  * that it accepted. A client may lose its connection between two requests, and may be unable to reconnect.
  */
+@Tag("full")
 class StopIT {
     /** Quarkus logs this if another member connects while the peer server stops. Clients are not affected. */
     private static final String PEER_AFTER_STOP = "[Error Occurred After Shutdown]";

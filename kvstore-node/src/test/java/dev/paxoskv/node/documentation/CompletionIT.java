@@ -10,10 +10,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Loads the completion scripts for zsh and fish as the documentation says, and completes a command. */
+@Tag("full")
 class CompletionIT {
     private static final long MINUTES = 5;
 

@@ -6,10 +6,12 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs {@code src/bench/fault-check} until every kind of fault has occurred once. */
+@Tag("full")
 class FaultCheckIT {
     private static final Path COMMAND = Path.of("src", "bench", "fault-check").toAbsolutePath();
     private static final long MINUTES = 40;

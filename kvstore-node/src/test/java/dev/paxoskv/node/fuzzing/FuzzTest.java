@@ -8,14 +8,15 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Fuzzes the parsers of untrusted input with Jazzer. In each build, one process of Jazzer tests all parsers for a few
- * seconds. The property {@code fuzz.seconds} sets a time for each parser instead, and each gets a process of its own.
+ * Fuzzes the parsers of untrusted input with Jazzer. In the full tier, one process of Jazzer tests all parsers for a
+ * few seconds. The property {@code fuzz.seconds} sets a time for each parser instead, and each gets a process of its own.
  * The property {@code fuzz.parser} selects parsers by a part of their names.
  *
  * <p>Inputs that reach new code, or that make a parser fail, stay in {@code target/fuzz}. The next run begins with
@@ -25,7 +26,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 class FuzzTest {
     private static final Path CORPORA = Path.of("target", "fuzz").toAbsolutePath();
     private static final String SELECTED = System.getProperty("fuzz.parser", "");
-    private static final long SECONDS_IN_EACH_BUILD = 10;
+    private static final long SECONDS_IN_THE_FULL_TIER = 10;
 
     /** Jazzer keeps inputs that reach new code in these packages. Without the libraries, it would rarely create valid JSON. */
     private static final List<String> MEASURED_CODE = List.of(
@@ -52,6 +53,7 @@ class FuzzTest {
 
     @ParameterizedTest
     @MethodSource("processes")
+    @Tag("full")
     void parsersRejectInvalidInput(String selected) throws IOException, InterruptedException {
         Process jazzer =
                 new ProcessBuilder(command(selected)).redirectErrorStream(true).start();
@@ -91,7 +93,7 @@ class FuzzTest {
                 "--reproducer_path=" + CORPORA,
                 // The other options are those of libFuzzer, in seconds.
                 "-artifact_prefix=" + corpus + "/",
-                "-max_total_time=" + Long.getLong("fuzz.seconds", SECONDS_IN_EACH_BUILD),
+                "-max_total_time=" + Long.getLong("fuzz.seconds", SECONDS_IN_THE_FULL_TIER),
                 "-timeout=60",
                 "-verbosity=0",
                 "-print_final_stats=1",

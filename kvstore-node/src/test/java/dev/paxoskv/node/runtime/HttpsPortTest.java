@@ -21,6 +21,7 @@ import java.util.ArrayList;
 import java.util.List;
 import javax.net.ssl.SSLSocket;
 import javax.net.ssl.SSLSocketFactory;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.Timeout.ThreadMode;
@@ -95,6 +96,7 @@ class HttpsPortTest {
 
     @Test
     @Timeout(value = 120, threadMode = ThreadMode.SEPARATE_THREAD)
+    @Tag("full")
     void connectionsWithoutAHandshakeDelayNoOthersAndAreClosed() throws IOException {
         Vertx vertx = Vertx.vertx();
         List<Socket> silent = new ArrayList<>();

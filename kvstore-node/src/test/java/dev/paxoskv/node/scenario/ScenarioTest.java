@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -62,6 +63,7 @@ class ScenarioTest {
     }
 
     @Test
+    @Tag("full")
     void detectsLogReadsThatDoNotWaitForQueuedWrites() {
         Tamper.Factory readsEarly = (genesis, self) -> new Tamper() {
             @Override
@@ -74,26 +76,31 @@ class ScenarioTest {
     }
 
     @Test
+    @Tag("full")
     void detectsTruncatedLogTreatedAsEmpty() {
         finds("agreement", "candidate-needs-snapshot.txt", MembershipDefects.truncatedIsEmpty());
     }
 
     @Test
+    @Tag("full")
     void detectsTwoConfigurationsWithTheSameEpoch() {
         finds("epochs ascend by one|configuration is chosen", "rival-changes.txt", MembershipDefects.bothOfOneEpoch());
     }
 
     @Test
+    @Tag("full")
     void detectsLeaderThatPreemptsItsSuccessor() {
         finds("does not hold", "transfer-preempts-the-leader.txt", MembershipDefects.preemptsItsSuccessor());
     }
 
     @Test
+    @Tag("full")
     void detectsDamagedVoteTreatedAsMissing() {
         finds("agreement", "damaged-vote.txt", MembershipDefects.faultyIsEmpty());
     }
 
     @Test
+    @Tag("full")
     void detectsDamagedPromiseTreatedAsMissing() {
         Tamper.Factory careless = (genesis, self) -> new Tamper() {
             @Override
@@ -106,6 +113,7 @@ class ScenarioTest {
     }
 
     @Test
+    @Tag("full")
     void detectsHeartbeatRoundFromBeforeTheRead() {
         assertThatThrownBy(() -> scenario("late-heartbeat-ack.txt", ReadDefects.anyRoundWillDo())
                         .run())
@@ -113,6 +121,7 @@ class ScenarioTest {
     }
 
     @Test
+    @Tag("full")
     void detectsReadRequestThatAcknowledgesAPreemptedLeader() {
         finds(
                 "acknowledged ballot is not below the promise",
@@ -122,6 +131,7 @@ class ScenarioTest {
 
     /** Several voters change at a time here: with one at a time, the majorities would always overlap. */
     @Test
+    @Tag("full")
     void detectsStopSignInsteadOfAlphaWindow() {
         List<Patch> stopSign = new ArrayList<>(MembershipDefects.stopSign());
         stopSign.add(MembershipDefects.manyAtOnce());

@@ -5,17 +5,17 @@ import java.time.ZoneOffset;
 import java.util.stream.LongStream;
 
 /**
- * The seeds that a test runs: the same ones in every build, and new ones every day. The properties {@code NAME.from}
- * and {@code NAME.seeds} select others instead.
+ * The seeds that a test runs: the same ones in every build, and in the full {@link Tier} also new ones every day. The
+ * properties {@code NAME.from} and {@code NAME.seeds} select others instead.
  */
 public final class Seeds {
     private static final long PER_DAY = 1_000_000;
 
     private Seeds() {}
 
-    /** The first seed of today. */
-    public static long ofToday() {
-        return LocalDate.now(ZoneOffset.UTC).toEpochDay() * PER_DAY;
+    /** The first of the new seeds. Only the full tier depends on the date; the default tier has those of one fixed day. */
+    public static long firstNew() {
+        return (Tier.isFull() ? LocalDate.now(ZoneOffset.UTC).toEpochDay() : 1) * PER_DAY;
     }
 
     /**
@@ -23,17 +23,20 @@ public final class Seeds {
      *
      * @param name the prefix of its properties
      * @param fixed how many seeds are the same in every build, from 1 on
-     * @param ofToday how many depend on the date
+     * @param added how many new seeds the full tier adds
      */
-    public static LongStream of(String name, int fixed, int ofToday) {
+    public static LongStream of(String name, int fixed, int added) {
         Long from = Long.getLong(name + ".from");
         Long count = Long.getLong(name + ".seeds");
         if (from != null || count != null) {
             long first = from == null ? 1 : from;
-            return LongStream.range(first, first + (count == null ? fixed + ofToday : count));
+            return LongStream.range(first, first + (count == null ? fixed + added : count));
         }
-        long first = ofToday();
-        System.out.printf("%s: seeds 1 to %d, and for today %d to %d%n", name, fixed, first, first + ofToday - 1);
-        return LongStream.concat(LongStream.rangeClosed(1, fixed), LongStream.range(first, first + ofToday));
+        if (!Tier.isFull()) {
+            return LongStream.rangeClosed(1, fixed);
+        }
+        long first = firstNew();
+        System.out.printf("%s: seeds 1 to %d, and for today %d to %d%n", name, fixed, first, first + added - 1);
+        return LongStream.concat(LongStream.rangeClosed(1, fixed), LongStream.range(first, first + added));
     }
 }

@@ -26,7 +26,7 @@ class SimulationTest {
             return;
         }
         Statistics statistics = new Statistics();
-        Seeds.of("simulation", 100, 100).forEach(seed -> statistics.add(check(seed)));
+        Seeds.of("simulation", Tier.size(50, 100), 100).forEach(seed -> statistics.add(check(seed)));
         System.out.println(statistics);
         assertThat(statistics.undecided).as("undecided histories").isLessThanOrEqualTo(statistics.runs / 100);
     }
@@ -40,7 +40,7 @@ class SimulationTest {
             return;
         }
         Statistics statistics = new Statistics();
-        Seeds.of("simulation.peace", 15, 15).forEach(seed -> statistics.add(checkPeaceful(seed)));
+        Seeds.of("simulation.peace", Tier.size(8, 15), 15).forEach(seed -> statistics.add(checkPeaceful(seed)));
         System.out.println("without faults: " + statistics);
     }
 

@@ -2,6 +2,7 @@ package dev.paxoskv.node.statemachine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.paxoskv.node.simulation.Tier;
 import dev.paxoskv.node.statemachine.Operation.OpenSession;
 import dev.paxoskv.node.statemachine.Operation.Range;
 import dev.paxoskv.node.storage.memory.MemoryStateStore;
@@ -33,7 +34,7 @@ class VersionStoreModelTest {
             new Limits(100, 1000, 10_000, 128, 1000, 3, 1000, 1 << 20, 1 << 20, 10, 1 << 20);
 
     static LongStream seeds() {
-        return LongStream.rangeClosed(1, Long.getLong("statemachine.seeds", 200));
+        return LongStream.rangeClosed(1, Long.getLong("statemachine.seeds", Tier.size(50, 200)));
     }
 
     @ParameterizedTest

@@ -31,6 +31,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -140,6 +141,7 @@ class PeerSnapshotTest {
 
     /** The network thread of the receiver hangs. So it sends nothing, as after a power failure. */
     @Test
+    @Tag("full")
     void endsTransferToVanishedReceiver() throws Exception {
         CountDownLatch hang = new CountDownLatch(1);
         try (TestNode sender = new TestNode(1, OPTIONS);

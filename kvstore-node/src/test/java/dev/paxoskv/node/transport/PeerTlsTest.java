@@ -20,6 +20,7 @@ import java.net.Socket;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -184,6 +185,7 @@ class PeerTlsTest {
 
     /** Both ports close the connection after ten seconds, so the test waits for them at the same time. */
     @Test
+    @Tag("full")
     void closesConnectionWithoutHandshake() throws IOException {
         TlsIdentity identity = TestCertificates.identity(TestCertificates.NODE.options());
         try (TestNode optional = node(1, new NodeTls(identity, true));

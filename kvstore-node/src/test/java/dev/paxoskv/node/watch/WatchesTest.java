@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.paxoskv.node.simulation.Tier;
 import dev.paxoskv.node.statemachine.Operation.Compact;
 import dev.paxoskv.node.statemachine.Operation.DeleteRange;
 import dev.paxoskv.node.statemachine.Operation.Put;
@@ -15,11 +16,12 @@ import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 class WatchesTest {
     private final TestStore store = new TestStore();
@@ -197,9 +199,13 @@ class WatchesTest {
         assertThat(store.watches().watchers()).isZero();
     }
 
+    static LongStream seeds() {
+        return LongStream.rangeClosed(1, Tier.size(2, 10));
+    }
+
     /** Starts watchers that sometimes pause, while keys change. Each watcher must get exactly its changes from the log. */
     @ParameterizedTest
-    @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8, 9, 10})
+    @MethodSource("seeds")
     void eachWatcherGetsExactlyItsChanges(long seed) {
         Random random = new Random(seed);
         List<TestClient> clients = new ArrayList<>();

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -18,12 +19,14 @@ import org.junit.jupiter.params.provider.EnumSource;
  * <p>The operator must never cause the loss of the quorum, delete the disk of a member, or create two clusters. When the
  * faults end, the cluster must reach the desired state.
  *
- * <p>Each run uses the same seeds, and some new ones, which it prints. {@code -Dplanner.seeds=100000} runs more seeds.
- * {@code -Dplanner.seed=7} runs only this seed.
+ * <p>Each run uses the same seeds. The full tier adds new ones, which it prints. {@code -Dplanner.seeds=100000} runs more
+ * seeds. {@code -Dplanner.seed=7} runs only this seed.
  */
 class PlannerSimulationTest {
 
-    private static final int SEEDS = Integer.getInteger("planner.seeds", 2500);
+    private static final boolean FULL_TIER = "full".equals(System.getProperty("test.tier"));
+    private static final int SEEDS = Integer.getInteger("planner.seeds", FULL_TIER ? 2500 : 500);
+    private static final int SEEDS_TO_FIND_A_MISTAKE = Math.max(SEEDS, 2500);
     private static final int NEW_SEEDS = 500;
 
     @Test
@@ -39,6 +42,7 @@ class PlannerSimulationTest {
     }
 
     @Test
+    @Tag("full")
     void convergesForNewSeeds() {
         long first = ThreadLocalRandom.current().nextLong(SEEDS, 1L << 40);
         System.out.println("new seeds of the planner: " + first + " to " + (first + NEW_SEEDS - 1));
@@ -58,8 +62,9 @@ class PlannerSimulationTest {
 
     /** Members without TLS and members that require it cannot connect, so the rollout would never end. */
     @Test
+    @Tag("full")
     void detectsSkippedTlsStage() {
-        assertThat(LongStream.range(0, SEEDS)
+        assertThat(LongStream.range(0, SEEDS_TO_FIND_A_MISTAKE)
                         .mapToObj(seed ->
                                 SimRun.failure(seed, seen -> seen.intent().tls()))
                         .flatMap(Optional::stream)
@@ -73,9 +78,10 @@ class PlannerSimulationTest {
      */
     @ParameterizedTest
     @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "CLAIMS_NOT_MARKED")
+    @Tag("full")
     void detectsEveryMistake(Mistake mistake) {
         Planner wrong = mistake.planner();
-        Optional<String> failure = LongStream.range(0, SEEDS)
+        Optional<String> failure = LongStream.range(0, SEEDS_TO_FIND_A_MISTAKE)
                 .mapToObj(seed -> SimRun.failure(seed, wrong))
                 .flatMap(Optional::stream)
                 .findFirst();

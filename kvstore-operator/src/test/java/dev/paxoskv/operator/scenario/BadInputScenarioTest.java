@@ -26,9 +26,11 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests mistakes of users, and conflicts with foreign objects. The operator must keep all data, and say what to do. */
+@Tag("full")
 class BadInputScenarioTest {
 
     private static final int STEPS = 30;

@@ -10,9 +10,11 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests several operators, and operators for several namespaces. */
+@Tag("full")
 class OperatorsScenarioTest {
 
     private final OperatorHarness<SimulatedNodes> world = OperatorHarness.simulated();

@@ -14,10 +14,12 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests a backup of real nodes with users while a client writes, and a second cluster that is restored from it. */
+@Tag("full")
 class RealNodesBackupIT {
 
     @Test

@@ -2,10 +2,12 @@ package dev.paxoskv.operator.scenario;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests changes of a cluster with real nodes. Clients may see no error, and no acknowledged write may get lost. */
+@Tag("full")
 class RealNodesIT {
 
     @Test

@@ -21,9 +21,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests the users and roles of a cluster. */
+@Tag("full")
 class UsersScenarioTest {
 
     private static final NodeAddress ANY = new NodeAddress("10.0.0.1", null);

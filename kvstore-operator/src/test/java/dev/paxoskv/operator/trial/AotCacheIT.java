@@ -7,10 +7,12 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the script that creates the AOT cache in the build of the image, with the packaged operator. */
+@Tag("full")
 class AotCacheIT {
 
     private static final Path PROGRAM = Path.of("target", "quarkus-app").toAbsolutePath();

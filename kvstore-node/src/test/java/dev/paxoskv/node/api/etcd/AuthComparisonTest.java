@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -23,6 +24,7 @@ class AuthComparisonTest {
     }
 
     @Test
+    @Tag("full")
     void etcdStillGivesTheRecordedAnswers() throws IOException, InterruptedException {
         Optional<Path> binary = EtcdProcess.binary();
         assumeTrue(binary.isPresent(), "etcd is not installed");

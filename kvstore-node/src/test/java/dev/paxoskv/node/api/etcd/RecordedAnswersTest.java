@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -66,6 +67,7 @@ class RecordedAnswersTest {
 
     @ParameterizedTest
     @EnumSource
+    @Tag("full")
     void etcdStillGivesTheRecordedAnswers(Script script) throws IOException {
         Optional<Path> binary = EtcdProcess.binary();
         assumeTrue(binary.isPresent(), "etcd is not installed");

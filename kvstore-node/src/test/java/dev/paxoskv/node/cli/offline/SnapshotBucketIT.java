@@ -13,10 +13,12 @@ import java.util.Arrays;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code paxoskv snapshot} with a real S3 server. */
+@Tag("full")
 class SnapshotBucketIT {
     @TempDir
     private static Path directory;

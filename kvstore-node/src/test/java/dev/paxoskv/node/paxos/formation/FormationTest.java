@@ -13,6 +13,7 @@ import dev.paxoskv.node.paxos.model.Genesis;
 import dev.paxoskv.node.paxos.model.Member;
 import dev.paxoskv.node.paxos.model.MemberId;
 import dev.paxoskv.node.simulation.Seeds;
+import dev.paxoskv.node.simulation.Tier;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -22,7 +23,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class FormationTest {
-    private static final long[] SEEDS = Seeds.of("formation", 2000, 1000).toArray();
+    private static final long[] SEEDS =
+            Seeds.of("formation", Tier.size(1000, 2000), 1000).toArray();
     private static final long[] MEMBER_SEEDS =
             Seeds.of("formation.members", 400, 200).toArray();
     private static final int STEPS = 150;

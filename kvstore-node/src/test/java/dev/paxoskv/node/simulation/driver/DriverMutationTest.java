@@ -8,6 +8,7 @@ import java.util.function.BiFunction;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -15,6 +16,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Puts each defect into the driver or the storage of every node. An oracle must find it within a limited number of
  * seeds ({@code simulation.driver.mutation.seeds}).
  */
+@Tag("full")
 class DriverMutationTest {
     private static final long SEEDS = Long.getLong("simulation.driver.mutation.seeds", 300);
 

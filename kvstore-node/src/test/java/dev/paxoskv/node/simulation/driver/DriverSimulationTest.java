@@ -3,6 +3,7 @@ package dev.paxoskv.node.simulation.driver;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.paxoskv.node.simulation.Seeds;
+import dev.paxoskv.node.simulation.Tier;
 import java.util.List;
 import java.util.function.BiFunction;
 import org.junit.jupiter.api.AfterAll;
@@ -41,7 +42,7 @@ class DriverSimulationTest {
             return;
         }
         Statistics statistics = new Statistics();
-        Seeds.of(PROPERTY, 20, 10).forEach(seed -> {
+        Seeds.of(PROPERTY, Tier.size(15, 20), 10).forEach(seed -> {
             Outcome outcome = run.apply(seed, false);
             check(outcome);
             statistics.add(outcome);

@@ -12,12 +12,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.LongFunction;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Puts each defect into every node. An oracle must find it within a limited number of seeds. Prints the oracle and the seed.
  */
+@Tag("full")
 class MutationTest {
     private static final long SEEDS = Long.getLong("simulation.mutation.seeds", 1000);
 

@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.Random;
 import org.h2.mvstore.MVMap;
 import org.h2.mvstore.MVStore;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -179,6 +180,7 @@ class BoundsTest {
 
     /** A process writes several times the size of its heap and does not run out of memory. */
     @Test
+    @Tag("full")
     void checkpointsFitASmallHeap(@TempDir Path directory) throws IOException, InterruptedException {
         assertThat(runWithSmallHeap(LargeValueWriter.class, directory.toString()))
                 .contains("done");
@@ -187,6 +189,7 @@ class BoundsTest {
     /** One command deletes large values or many keys. It needs no heap for the values or the deletions. */
     @ParameterizedTest
     @CsvSource({"1500, 100000", "60000, 10"})
+    @Tag("full")
     void aRangeDeleteNeedsNoMemoryForTheDataItDeletes(String keys, String valueBytes, @TempDir Path directory)
             throws IOException, InterruptedException {
         assertThat(runWithSmallHeap(RangeDeleter.class, directory.toString(), keys, valueBytes))
@@ -195,6 +198,7 @@ class BoundsTest {
 
     /** A snapshot that a member installs may be larger than its heap, also if the values are large. */
     @Test
+    @Tag("full")
     void installingLargeValuesNeedsNoMemoryForThem(@TempDir Path directory) throws IOException, InterruptedException {
         assertThat(runWithSmallHeap(LargeStateInstaller.class, directory.toString(), "300", "1000000"))
                 .contains("installed 300");

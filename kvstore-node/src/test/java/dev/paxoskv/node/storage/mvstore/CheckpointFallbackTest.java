@@ -2,6 +2,7 @@ package dev.paxoskv.node.storage.mvstore;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.paxoskv.node.simulation.Tier;
 import dev.paxoskv.node.storage.NodeStorage;
 import dev.paxoskv.node.storage.StateInstall;
 import dev.paxoskv.node.storage.StorageListener;
@@ -9,8 +10,9 @@ import dev.paxoskv.node.storage.StorageOptions;
 import java.util.HashSet;
 import java.util.Random;
 import java.util.Set;
+import java.util.stream.LongStream;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Tests that nothing is lost if the newest checkpoint is damaged, after any sequence of operations. */
 class CheckpointFallbackTest {
@@ -22,8 +24,12 @@ class CheckpointFallbackTest {
     private int step;
     private long applied;
 
+    static LongStream seeds() {
+        return LongStream.rangeClosed(1, Tier.size(2, 6));
+    }
+
     @ParameterizedTest
-    @ValueSource(longs = {1, 2, 3, 4, 5, 6})
+    @MethodSource("seeds")
     void thePreviousCheckpointAndTheJournalHaveAllData(long seed) {
         Random random = new Random(seed);
         storage.form(Workload.GENESIS);

@@ -2,6 +2,7 @@ package dev.paxoskv.node.storage.mvstore;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.paxoskv.node.simulation.Tier;
 import dev.paxoskv.node.statemachine.DamagedStateException;
 import dev.paxoskv.node.statemachine.StateView;
 import dev.paxoskv.node.statemachine.VersionCursor;
@@ -21,7 +22,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** Tests that damaged state blocks are detected and never served, and that the log stays usable. */
 class DamagedStateTest {
     private static final int STEPS = 700;
-    private static final int TRIALS = 200;
+    private static final int TRIALS = Tier.size(40, 200);
     private static final byte[] FIRST = {};
 
     private final SimulatedDisk disk = new SimulatedDisk();

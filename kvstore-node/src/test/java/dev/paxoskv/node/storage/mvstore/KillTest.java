@@ -13,16 +13,18 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Kills a writing process with SIGKILL at random times, repeatedly on the same directory. The process also truncates the log
- * and installs states. What it writes differs from day to day. For more kills: {@code -Dpaxoskv.storage.kills=500 -Dpaxoskv.storage.seed=1000}.
+ * and installs states. In the full tier, what it writes differs from day to day. For more kills:
+ * {@code -Dpaxoskv.storage.kills=500 -Dpaxoskv.storage.seed=1000}.
  */
 class KillTest {
     private static final int KILLS = Integer.getInteger("paxoskv.storage.kills", 54);
-    private static final long SEED = Long.getLong("paxoskv.storage.seed", Seeds.ofToday());
+    private static final long SEED = Long.getLong("paxoskv.storage.seed", Seeds.firstNew());
     private static final int KILLS_PER_DIRECTORY = 9;
     private static final int MAX_LINES_BEFORE_KILL = 150;
 
@@ -33,6 +35,7 @@ class KillTest {
     private int installations;
 
     @Test
+    @Tag("full")
     void keepsAcknowledgedData(@TempDir Path directory) throws IOException, InterruptedException {
         for (int kill = 0; kill < KILLS; kill++) {
             if (kill % KILLS_PER_DIRECTORY == 0) {

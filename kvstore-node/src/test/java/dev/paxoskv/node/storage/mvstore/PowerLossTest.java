@@ -4,12 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.paxoskv.node.paxos.model.MemberId;
 import dev.paxoskv.node.simulation.Seeds;
+import dev.paxoskv.node.simulation.Tier;
 import dev.paxoskv.node.storage.NodeStorage;
 import dev.paxoskv.node.storage.StorageListener;
 import dev.paxoskv.node.storage.StorageOptions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -18,7 +20,7 @@ import org.junit.jupiter.api.Test;
  * {@code -Dpaxoskv.storage.images=10000 -Dpaxoskv.storage.seed=1000}.
  */
 class PowerLossTest {
-    private static final int IMAGES = Integer.getInteger("paxoskv.storage.images", 600);
+    private static final int IMAGES = Integer.getInteger("paxoskv.storage.images", Tier.size(300, 600));
     private static final long SEED = Long.getLong("paxoskv.storage.seed", 1);
     private static final int IMAGES_TO_FIND_A_FAULT = 400;
 
@@ -48,9 +50,10 @@ class PowerLossTest {
 
     /** Each violation names its seed. */
     @Test
+    @Tag("full")
     void keepsAcknowledgedDataWithSeedsOfToday() {
         PowerLossCampaign campaign =
-                new PowerLossCampaign(SafeFileStore::new, file -> false).run(Seeds.ofToday(), IMAGES / 3);
+                new PowerLossCampaign(SafeFileStore::new, file -> false).run(Seeds.firstNew(), IMAGES / 3);
 
         assertThat(campaign.violations()).isEmpty();
     }
@@ -96,6 +99,7 @@ class PowerLossTest {
     }
 
     @Test
+    @Tag("full")
     void detectsUnsyncedJournal() {
         PowerLossCampaign campaign = new PowerLossCampaign(SafeFileStore::new, file -> file.startsWith("journal"))
                 .run(SEED, IMAGES_TO_FIND_A_FAULT);
@@ -104,6 +108,7 @@ class PowerLossTest {
     }
 
     @Test
+    @Tag("full")
     void detectsUnsyncedStoreFile() {
         PowerLossCampaign campaign = new PowerLossCampaign(SafeFileStore::new, file -> file.equals(StoreFile.NAME))
                 .run(SEED, IMAGES_TO_FIND_A_FAULT);
@@ -112,6 +117,7 @@ class PowerLossTest {
     }
 
     @Test
+    @Tag("full")
     void detectsUnsyncedRecordOfNewestChunk() {
         PowerLossCampaign campaign = new PowerLossCampaign(SafeFileStore::new, file -> file.equals(NewestChunk.FILE))
                 .run(SEED, IMAGES_TO_FIND_A_FAULT);
@@ -120,6 +126,7 @@ class PowerLossTest {
     }
 
     @Test
+    @Tag("full")
     void detectsUnsyncedRenames() {
         PowerLossCampaign campaign =
                 new PowerLossCampaign(SafeFileStore::new, String::isEmpty).run(SEED, IMAGES_TO_FIND_A_FAULT);
@@ -129,6 +136,7 @@ class PowerLossTest {
 
     /** Shows why {@link SafeFileStore} exists. */
     @Test
+    @Tag("full")
     void detectsUnsafeFileStoreOfMvStore() {
         PowerLossCampaign campaign =
                 new PowerLossCampaign(DiskFileStore::new, file -> false).run(SEED, IMAGES_TO_FIND_A_FAULT);

@@ -1,0 +1,20 @@
+package dev.paxoskv.node.simulation;
+
+/**
+ * The tier of this build. The default tier gives the same result every time. {@code ./mvnw -Pfull verify} adds the tests with
+ * the tag {@code full}, larger sizes and new seeds.
+ */
+public final class Tier {
+    private static final boolean FULL = "full".equals(System.getProperty("test.tier"));
+
+    private Tier() {}
+
+    public static boolean isFull() {
+        return FULL;
+    }
+
+    /** Returns the size of a test in this tier, such as its number of seeds. */
+    public static int size(int inDefaultTier, int inFullTier) {
+        return FULL ? inFullTier : inDefaultTier;
+    }
+}
