@@ -6,10 +6,21 @@ import dev.paxoskv.node.statemachine.VersionCursor;
 /**
  * The frames of a captured state. Each frame is created when it is requested, with its own cursor, so no state is kept
  * between two reads. Reading 256 KiB costs far more than opening a cursor.
+ *
+ * <p>The work for a frame is limited, not only its size, because a receiver gives up on a silent sender. So a frame of the
+ * history can be empty.
  */
 public final class CapturedFrames implements FrameSource {
+    /** Frames are in key order and blocks in revision order, so each entry may need its own read from the disk. */
+    static final int MOST_ENTRIES = 1024;
+
+    /** The maximum number of current versions that a frame of the history passes. */
+    static final int MOST_SKIPPED = 16_384;
+
     private final CapturedState state;
     private final SnapshotHeader header;
+    private int readers;
+    private boolean closed;
 
     /**
      * Creates the frames of a state.
@@ -28,11 +39,32 @@ public final class CapturedFrames implements FrameSource {
     }
 
     @Override
-    public synchronized Frame read(FramePosition position) {
+    public Frame read(FramePosition position) {
+        beginRead();
+        try {
+            return create(position);
+        } finally {
+            endRead();
+        }
+    }
+
+    private synchronized void beginRead() {
+        if (closed) {
+            throw new IllegalStateException("the snapshot is closed");
+        }
+        readers++;
+    }
+
+    private synchronized void endRead() {
+        readers--;
+        releaseIfUnused();
+    }
+
+    private Frame create(FramePosition position) {
         return switch (position.section()) {
             case HEADER -> headerFrame(position);
-            case LIVE -> entries(position, state.view().range(position.key(), null));
-            case HISTORY -> entries(position, new SupersededVersions(state.view(), position.key(), position.number()));
+            case LIVE -> live(position);
+            case HISTORY -> history(position);
             case SESSIONS -> sessions(position);
             case TRAILER -> trailer(position);
             case END -> throw new SnapshotException("there are no frames after the last one");
@@ -45,22 +77,41 @@ public final class CapturedFrames implements FrameSource {
         return new Frame(out.wrap(0, position), position.thenNextSection());
     }
 
-    private Frame entries(FramePosition position, VersionCursor cursor) {
+    private Frame live(FramePosition position) {
+        VersionCursor cursor = state.view().range(position.key(), null);
         FrameOutput entries = new FrameOutput();
         int count = 0;
-        FramePosition next = position.thenNextSection();
         while (cursor.next()) {
-            if (entries.size() >= Frame.FULL_BYTES) {
-                long revision = position.section() == Section.LIVE
-                        ? 0
-                        : cursor.version().modRevision();
-                next = position.then(cursor.key(), revision);
-                break;
+            if (isFull(count, entries)) {
+                return frame(position, position.then(cursor.key(), 0), count, entries);
             }
             entries.putVersion(cursor.key(), cursor.version());
             count++;
         }
-        return frame(position, next, count, entries);
+        return frame(position, position.thenNextSection(), count, entries);
+    }
+
+    private Frame history(FramePosition position) {
+        HistoryScan scan = new HistoryScan(state.view(), position.key(), position.number());
+        FrameOutput entries = new FrameOutput();
+        int count = 0;
+        int skipped = 0;
+        while (scan.next()) {
+            if (isFull(count, entries) || skipped == MOST_SKIPPED) {
+                return frame(position, position.then(scan.key(), scan.resumeRevision()), count, entries);
+            }
+            if (scan.isCurrent()) {
+                skipped++;
+            } else {
+                entries.putVersion(scan.key(), scan.version());
+                count++;
+            }
+        }
+        return frame(position, position.thenNextSection(), count, entries);
+    }
+
+    private static boolean isFull(int count, FrameOutput entries) {
+        return count == MOST_ENTRIES || entries.size() >= Frame.FULL_BYTES;
     }
 
     private Frame sessions(FramePosition position) {
@@ -90,6 +141,13 @@ public final class CapturedFrames implements FrameSource {
 
     @Override
     public synchronized void close() {
-        state.close();
+        closed = true;
+        releaseIfUnused();
+    }
+
+    private void releaseIfUnused() {
+        if (closed && readers == 0) {
+            state.close();
+        }
     }
 }

@@ -67,7 +67,7 @@ public final class FramePosition {
     /** Returns the start of the next section. */
     FramePosition thenNextSection() {
         return new FramePosition(
-                index + 1, section.next(), new byte[0], section.next() == Section.HISTORY ? Long.MAX_VALUE : 0);
+                index + 1, section.next(), new byte[0], section.next() == Section.HISTORY ? HistoryScan.NEWEST : 0);
     }
 
     /** The binary format; its length is limited by that of the longest key. */

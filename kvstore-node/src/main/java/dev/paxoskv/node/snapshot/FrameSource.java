@@ -4,7 +4,7 @@ package dev.paxoskv.node.snapshot;
  * A snapshot that can be read frame by frame, from any position and repeatedly. It does not change: until it is closed, the
  * same position returns the same frame. Keeps no frame in memory.
  *
- * <p>Thread-safe; calls run one at a time. A read may wait for the disk, so call it on a thread that may block.
+ * <p>Thread-safe. A read may wait for the disk, so call it on a thread that may block.
  */
 public interface FrameSource extends AutoCloseable {
 
@@ -19,7 +19,7 @@ public interface FrameSource extends AutoCloseable {
      */
     Frame read(FramePosition position);
 
-    /** Releases the state when the current read has ended. Repeated calls have no effect. */
+    /** Releases the state as soon as no read is in progress, without waiting for that. Repeated calls have no effect. */
     @Override
     void close();
 }

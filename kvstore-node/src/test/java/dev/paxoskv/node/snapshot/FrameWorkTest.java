@@ -1,0 +1,150 @@
+package dev.paxoskv.node.snapshot;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.paxoskv.node.statemachine.CapturedState;
+import dev.paxoskv.node.statemachine.Limits;
+import dev.paxoskv.node.statemachine.Operation;
+import dev.paxoskv.node.statemachine.StateMachine;
+import dev.paxoskv.node.storage.memory.MemoryStateStore;
+import dev.paxoskv.node.storage.versions.BlockSizes;
+import dev.paxoskv.node.storage.versions.HeapStateFile;
+import dev.paxoskv.node.storage.versions.VersionStore;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Random;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+
+/** Tests how many blocks a frame reads in a store without a cache, and that closing a snapshot waits for no read. */
+class FrameWorkTest {
+    private static final long SESSION = 1;
+
+    private final CountingFile file = new CountingFile();
+    private final StateMachine machine =
+            new StateMachine(new VersionStore(file, file.heads(), 0, BlockSizes.DEFAULT, () -> 0), Limits.DEFAULT);
+    private long slot;
+
+    private static final class CountingFile extends HeapStateFile {
+        private int reads;
+        private Runnable beforeRead = () -> {};
+
+        @Override
+        public byte @Nullable [] get(long block) {
+            beforeRead.run();
+            reads++;
+            return super.get(block);
+        }
+    }
+
+    /** The cost of a frame. */
+    private record Work(Section section, int reads) {}
+
+    private void apply(Operation operation) {
+        machine.apply(SESSION, slot, slot, operation);
+        slot++;
+    }
+
+    private static byte[] key(int number) {
+        return Integer.toString(1_000_000 + number).getBytes(UTF_8);
+    }
+
+    private void put(int number) {
+        apply(Operation.Put.of(key(number), new byte[20]));
+    }
+
+    private void putInRandomOrder(int keys) {
+        apply(new Operation.OpenSession(1, 1));
+        List<Integer> numbers = new ArrayList<>(IntStream.range(0, keys).boxed().toList());
+        Collections.shuffle(numbers, new Random(1));
+        numbers.forEach(this::put);
+    }
+
+    private CapturedState capture() {
+        machine.finishSlot(slot);
+        return machine.capture();
+    }
+
+    private static CapturedFrames framesOf(CapturedState state) {
+        return new CapturedFrames(
+                state, SnapshotHeader.of(state, Sample.GENESIS, new TreeMap<>(), Limits.DEFAULT, 1, 1));
+    }
+
+    /** Copies the state through a snapshot, and checks the copy. */
+    private List<Work> transfer() {
+        MemoryStateStore copy = new MemoryStateStore();
+        StateFiller filler = StateFiller.sameCluster(copy.sink(), Limits.DEFAULT);
+        SnapshotReader reader = new SnapshotReader(filler);
+        List<Work> frames = new ArrayList<>();
+        try (CapturedFrames source = framesOf(capture())) {
+            while (!reader.isComplete()) {
+                FramePosition position = reader.position();
+                file.reads = 0;
+                reader.accept(source.read(position).bytes());
+                frames.add(new Work(position.section(), file.reads));
+            }
+        }
+        filler.complete();
+        assertThat(copy.versionCount() - copy.size()).isEqualTo(machine.view().historySize());
+        assertThat(new StateMachine(copy, Limits.DEFAULT).stateHash()).isEqualTo(machine.stateHash());
+        return frames;
+    }
+
+    @Test
+    void theHistoryReadsOnlyItsOwnVersionsAndPassesOtherKeysInSeveralFrames() {
+        int keys = CapturedFrames.MOST_SKIPPED + 1_000;
+        putInRandomOrder(keys);
+        put(7);
+        put(CapturedFrames.MOST_SKIPPED - 1); // its two versions are in different frames
+        apply(Operation.DeleteRange.of(key(keys - 1)));
+
+        List<Work> frames = transfer();
+
+        assertThat(frames).allMatch(frame -> frame.reads() <= 1024);
+        List<Work> history = frames.stream()
+                .filter(frame -> frame.section() == Section.HISTORY)
+                .toList();
+        assertThat(history).hasSize(2).allMatch(frame -> frame.reads() <= 6);
+    }
+
+    @Test
+    void framesContinueInTheMiddleOfAKey() {
+        putInRandomOrder(4);
+        for (int i = 0; i < CapturedFrames.MOST_ENTRIES; i++) {
+            put(0); // fills a frame exactly
+            put(1);
+            put(1);
+            put(2);
+        }
+        put(1);
+        apply(Operation.DeleteRange.of(key(2)));
+        assertThat(transfer())
+                .filteredOn(frame -> frame.section() == Section.HISTORY)
+                .hasSize(5);
+    }
+
+    /** The applier closes snapshots, and must not wait for a slow disk of their readers. */
+    @Test
+    void closingWaitsForNoReadAndReleasesTheStateAfterIt() {
+        putInRandomOrder(500);
+        CapturedState state = capture();
+        CapturedFrames source = framesOf(state);
+        FramePosition live = source.read(FramePosition.START).next();
+        byte[] expected = source.read(live).bytes();
+        file.beforeRead = () -> {
+            assertThat(CompletableFuture.runAsync(source::close)).succeedsWithin(Duration.ofMinutes(1));
+            assertThat(state.view().size()).isEqualTo(500);
+        };
+
+        assertThat(source.read(live).bytes()).isEqualTo(expected);
+
+        assertThatThrownBy(state::view).isInstanceOf(IllegalStateException.class);
+    }
+}
