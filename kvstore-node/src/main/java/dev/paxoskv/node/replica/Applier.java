@@ -217,6 +217,9 @@ final class Applier implements Worker.Task {
             LockSupport.parkNanos(REPAIR_NANOS);
         }
         compacting = machine.compactStep(COMPACTION_SLICE);
+        if (compacting) {
+            checkpoints.compacted();
+        }
         checkpoints.runIfDue(machine);
         checkpoints.tidy(met);
         snapshots.closeUnused();

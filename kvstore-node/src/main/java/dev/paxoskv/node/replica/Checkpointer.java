@@ -89,6 +89,11 @@ final class Checkpointer {
         }
     }
 
+    /** Compaction has done a step. */
+    void compacted() {
+        reclaim.compacted();
+    }
+
     /**
      * Makes a checkpoint if one is due. Called after each group, so that a node that catches up does not keep everything in
      * memory.

@@ -12,7 +12,7 @@ import java.util.function.Supplier;
 final class SpaceReclaim {
     private static final long INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-    /** After this number of checkpoints without effect, there is nothing to free until something is written. */
+    /** After this number of checkpoints without effect, there is nothing to free until something is written or compacted. */
     private static final int MOST_USELESS = 10;
 
     /** A smaller part of the quota is not worth a loss of log entries. */
@@ -48,6 +48,11 @@ final class SpaceReclaim {
      */
     boolean needs(long bytes) {
         return isUrgent() && space.get().quotaBytes() / LARGE_SHARE < bytes;
+    }
+
+    /** Compaction has worked, perhaps long after the last write. Only checkpoints free what it removed. */
+    void compacted() {
+        leastUsed = Long.MAX_VALUE;
     }
 
     /** Whether to make another checkpoint now, because it may free space. */

@@ -56,8 +56,8 @@ public interface StorageSpace {
     }
 
     /**
-     * Sets whether saving space has priority over writing less: then files are compacted even if most of their content is
-     * needed.
+     * Sets whether saving space has priority over writing less: then blocks and files are compacted even if most of their
+     * content is needed. Call it regularly: the space for copies is measured here.
      */
     void reclaim(boolean urgent);
 

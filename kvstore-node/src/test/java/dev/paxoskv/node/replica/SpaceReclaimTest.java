@@ -48,6 +48,15 @@ class SpaceReclaimTest {
         assertThat(checkpointsUntilNoneIsDue()).isBetween(5, 50);
     }
 
+    /** An open snapshot or a long read can delay compaction until long after the last write. */
+    @Test
+    void resumesAfterCompaction() {
+        use(State.NO_SPACE, 150);
+        assertThat(checkpointsUntilNoneIsDue()).isBetween(5, 50);
+        reclaim.compacted();
+        assertThat(checkpointsUntilNoneIsDue()).isBetween(5, 50);
+    }
+
     @Test
     void continuesWhileCheckpointsFreeSpace() {
         for (int used = FAR_TOO_MANY; used > 0; used--) {

@@ -93,8 +93,7 @@ final class MvNodeStorage implements NodeStorage {
         states.open();
         checkpoints.await();
         failure.check(); // a conversion can fill the volume
-        space.watchKeys(
-                () -> states.current().indexBytes(), () -> states.current().deletionBytes());
+        space.watch(states::current);
         // an unreadable state stays unchanged: the error may be temporary, and there may be no other copy
         if (meta.stateFormat() < NodeMeta.FORMAT && damaged.what() == null) {
             useMaps(this::convert);

@@ -2,8 +2,10 @@ package dev.paxoskv.node.storage.mvstore;
 
 import dev.paxoskv.node.storage.StorageException;
 import dev.paxoskv.node.storage.StorageSpace;
+import dev.paxoskv.node.storage.versions.VersionStore;
 import java.io.IOException;
-import java.util.function.LongSupplier;
+import java.util.Optional;
+import java.util.function.Supplier;
 
 /** The space of an open data directory: on its volume, in the reserve, and inside the store file. */
 final class MvStorageSpace implements StorageSpace {
@@ -13,11 +15,16 @@ final class MvStorageSpace implements StorageSpace {
     /** The fraction of the heap for the index of all keys. */
     private static final int INDEX_SHARE_OF_HEAP = 2;
 
+    /**
+     * The fraction of the free space that compaction may fill with copies between two checkpoints, while space is scarce. The
+     * file keeps the replaced blocks for several checkpoints.
+     */
+    private static final int COPY_SHARE_OF_FREE = 32;
+
     private final PatientDisk disk;
     private final SpaceReserve reserve;
     private final DiskFileStore file;
-    private volatile LongSupplier indexBytes = () -> 0;
-    private volatile LongSupplier deletionBytes = () -> 0;
+    private volatile Supplier<Optional<VersionStore>> state = Optional::empty;
 
     MvStorageSpace(PatientDisk disk, SpaceReserve reserve, DiskFileStore file) {
         this.disk = disk;
@@ -39,25 +46,19 @@ final class MvStorageSpace implements StorageSpace {
         }
     }
 
-    /**
-     * Sets the sources for the sizes that depend on the number of keys.
-     *
-     * @param index the memory use of the index of all keys
-     * @param deletion the size of a deletion of all keys
-     */
-    void watchKeys(LongSupplier index, LongSupplier deletion) {
-        indexBytes = index;
-        deletionBytes = deletion;
+    /** Sets the source of the current state, once it is open. */
+    void watch(Supplier<VersionStore> current) {
+        state = () -> Optional.of(current.get());
     }
 
     @Override
     public boolean isIndexFull() {
-        return indexBytes.getAsLong() > Runtime.getRuntime().maxMemory() / INDEX_SHARE_OF_HEAP;
+        return state.get().map(VersionStore::indexBytes).orElse(0L) > Runtime.getRuntime().maxMemory() / INDEX_SHARE_OF_HEAP;
     }
 
     @Override
     public long deletionBytes() {
-        return deletionBytes.getAsLong();
+        return state.get().map(VersionStore::deletionBytes).orElse(0L);
     }
 
     @Override
@@ -68,6 +69,7 @@ final class MvStorageSpace implements StorageSpace {
     @Override
     public void reclaim(boolean urgent) {
         file.compactSooner(urgent);
+        state.get().ifPresent(store -> store.reclaim(urgent, urgent ? file.freeBytes() / COPY_SHARE_OF_FREE : 0));
     }
 
     @Override

@@ -9,24 +9,20 @@ final class Block {
 
     final long firstRevision;
 
-    /** The number of versions. */
-    final int count;
-
     /** The size of the content. */
     final int bytes;
 
-    /** The number of versions that the index still refers to. Writer only. */
-    int live;
+    /** How much of it the index still refers to. Writer only. */
+    final BlockUsage usage;
 
     private volatile byte @Nullable [] content;
     private volatile boolean used;
 
-    Block(long firstChange, long firstRevision, int count, int bytes, int live) {
+    Block(long firstChange, long firstRevision, int bytes, BlockUsage usage) {
         this.firstChange = firstChange;
         this.firstRevision = firstRevision;
-        this.count = count;
         this.bytes = bytes;
-        this.live = live;
+        this.usage = usage;
     }
 
     /** Returns the content for a reader, or null if it is not in memory. */

@@ -50,13 +50,15 @@ final class BlockLoader {
     private void add(long number, byte[] head) {
         int count = BlockFormat.count(head);
         int blockBytes = head.length - count * Integer.BYTES; // the head has the sizes of the values
+        BlockUsage usage = new BlockUsage();
         for (int i = 0; i < count; i++) {
             byte[] key = BlockFormat.key(head, i);
             VersionInfo info = BlockHead.info(head, i);
             index.add(index.find(key), key, BlockFormat.change(head, i), info);
             blockBytes += info.valueBytes();
+            usage.add(key.length, info.valueBytes());
         }
         long firstRevision = BlockHead.info(head, 0).modRevision();
-        blocks.restore(new Block(number, firstRevision, count, blockBytes, count));
+        blocks.restore(new Block(number, firstRevision, blockBytes, usage));
     }
 }

@@ -233,19 +233,31 @@ final class Blocks {
     }
 
     /** Moves the newest versions into a block. */
-    private void seal() {
+    void seal() {
         OpenBlock full = open;
         if (!full.isEmpty()) {
             List<StoredVersion> versions = full.toList();
-            directory = directory.append(write(versions, full.live));
+            directory = directory.append(write(versions, full.usage));
             open = new OpenBlock(versions.getLast().change() + 1, sizes);
         }
     }
 
-    private Block write(List<StoredVersion> versions, int live) {
+    /** How much of the newest versions, which are in no block yet, the index refers to. */
+    BlockUsage openUsage() {
+        return open.usage;
+    }
+
+    /** Writes a block of versions to all of which the index refers. */
+    private Block write(List<StoredVersion> versions) {
+        BlockUsage usage = new BlockUsage();
+        versions.forEach(each -> usage.add(each.key().length, each.version().value().length));
+        return write(versions, usage);
+    }
+
+    private Block write(List<StoredVersion> versions, BlockUsage usage) {
         StoredVersion first = versions.getFirst();
         int bytes = file.put(versions);
-        return new Block(first.change(), first.version().modRevision(), versions.size(), bytes, live);
+        return new Block(first.change(), first.version().modRevision(), bytes, usage);
     }
 
     /** Writes all versions to the file, for a checkpoint. */
@@ -283,12 +295,9 @@ final class Blocks {
     }
 
     /** Records that the index no longer refers to the version of this change. */
-    void released(long change) {
-        if (change >= open.firstChange) {
-            open.live--;
-        } else {
-            directory.get(directory.indexOf(change)).live--;
-        }
+    void released(long change, int keyLength, int valueLength) {
+        BlockUsage usage = change >= open.firstChange ? open.usage : directory.get(directory.indexOf(change)).usage;
+        usage.release(keyLength, valueLength);
     }
 
     /**
@@ -311,7 +320,7 @@ final class Blocks {
             if (next.size() == sizes.blockVersions()
                     || (bytes > 0 && bytes + each.size() > sizes.blockBytes())
                     || !BlockFormat.fits(next, each.change())) {
-                blocks.add(write(next, next.size()));
+                blocks.add(write(next));
                 next = new ArrayList<>();
                 bytes = 0;
             }
@@ -319,7 +328,7 @@ final class Blocks {
             bytes += each.size();
         }
         if (!next.isEmpty()) {
-            blocks.add(write(next, next.size()));
+            blocks.add(write(next));
         }
         directory = directory.replace(from, to, blocks);
     }
@@ -352,7 +361,7 @@ final class Blocks {
             Block last = directory.get(index);
             OpenBlock reopened = new OpenBlock(last.firstChange, sizes);
             readToReplace(last).forEach(reopened::append);
-            reopened.live = last.live;
+            reopened.usage.releaseAll(last.usage);
             removeFromFile(index, directory.size());
             open = reopened.upTo(lastChange);
             directory = directory.replace(index, directory.size(), List.of());

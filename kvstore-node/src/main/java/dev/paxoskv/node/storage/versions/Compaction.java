@@ -8,7 +8,11 @@ import java.util.List;
  *
  * <p>First it <em>trims</em> the index. It visits the versions up to a horizon in the order of their changes, and
  * removes from the index what each of them superseded. Then it removes blocks to which the index no longer refers. It
- * also <em>rewrites</em> runs of blocks in which the index refers to less than half of the versions.
+ * also <em>rewrites</em> runs of blocks that are {@linkplain BlockUsage#isWasteful wasteful}. A rewrite can release the
+ * deletions that hid its dead values, so passes over the blocks repeat until one of them releases nothing.
+ *
+ * <p>While the member has no space, a <em>thorough</em> pass follows, which rewrites every block with a dead version. Copies
+ * use space twice until later checkpoints free the old blocks, so their size between two checkpoints is limited then.
  *
  * <p>The deletions of the compacted revision itself stay until the next compaction: a watcher may start at that revision.
  */
@@ -16,9 +20,14 @@ final class Compaction {
     /** A step ends after blocks with this many bytes, so that it stays short. */
     private static final long MOST_STEP_BYTES = 2 << 20;
 
+    /** A step ends after it has examined this many blocks without finding work. */
+    private static final int MOST_STEP_BLOCKS = 4096;
+
+    private static final long UNLIMITED = Long.MAX_VALUE;
+
     private final Blocks blocks;
     private final KeyIndex index;
-    private final int runBlocks;
+    private final BlockSizes sizes;
 
     /** All versions up to this change are trimmed. */
     private long trimmed;
@@ -29,16 +38,49 @@ final class Compaction {
     /** The last change before the revision of the horizon. */
     private long keptDeletions;
 
-    /** The index of the next block to examine for rewriting. */
+    private Pass pass = Pass.NONE;
+
+    /** The index of the next block that the pass examines. */
     private int nextBlock;
 
-    /** The value of {@link #trimmed} for which all blocks were examined. */
-    private long examinedFor;
+    /** Whether there may be wasteful runs that the current pass does not find. */
+    private boolean passDue;
 
-    Compaction(Blocks blocks, KeyIndex index, int runBlocks) {
+    /** The same for any dead versions, which a thorough pass frees. */
+    private boolean thoroughPassDue;
+
+    /** Whether a run must wait for the next checkpoint, because of {@link #mostCopiedBytes}. */
+    private boolean postponed;
+
+    /** The size of the copies since the last checkpoint. */
+    private long copiedBytes;
+
+    private volatile long mostCopiedBytes = UNLIMITED;
+
+    /** A visit of all blocks. */
+    private enum Pass {
+        NONE,
+        USUAL,
+        THOROUGH
+    }
+
+    Compaction(Blocks blocks, KeyIndex index, BlockSizes sizes) {
         this.blocks = blocks;
         this.index = index;
-        this.runBlocks = runBlocks;
+        this.sizes = sizes;
+    }
+
+    /** See {@link VersionStore#reclaim}. Thread-safe. */
+    void reclaim(boolean urgent, long copyBytes) {
+        mostCopiedBytes = urgent ? copyBytes : UNLIMITED;
+    }
+
+    /** A checkpoint has started. */
+    void saved() {
+        copiedBytes = 0;
+        passDue |= postponed;
+        thoroughPassDue |= postponed;
+        postponed = false;
     }
 
     /**
@@ -58,10 +100,11 @@ final class Compaction {
             trim(maxVersions);
             return true;
         }
-        if (examinedFor < trimmed) {
-            rewriteNextRun();
+        if (pass == Pass.NONE && !beginPass()) {
+            return false;
         }
-        return examinedFor < trimmed;
+        continuePass();
+        return true;
     }
 
     private void trim(int maxVersions) {
@@ -72,7 +115,7 @@ final class Compaction {
             for (StoredVersion each : versions) {
                 bytes += each.size();
                 if (each.change() > trimmed && each.change() <= horizon) {
-                    index.trim(each.key(), horizon, keptDeletions, blocks::released);
+                    trim(each.key(), horizon);
                     visited++;
                 }
             }
@@ -82,61 +125,126 @@ final class Compaction {
         }
     }
 
+    private void trim(byte[] key, long upTo) {
+        index.trim(key, upTo, keptDeletions, removed -> {
+            blocks.released(KeyEntry.number(removed), key.length, KeyEntry.valueBytes(removed));
+            passDue = true;
+            thoroughPassDue = true;
+        });
+    }
+
+    /** Returns false if no pass is due. */
+    private boolean beginPass() {
+        if (passDue) {
+            passDue = false;
+            pass = Pass.USUAL;
+        } else if (thoroughPassDue && !postponed && mayBeThorough()) {
+            thoroughPassDue = false;
+            pass = Pass.THOROUGH;
+        } else {
+            return false;
+        }
+        nextBlock = 0;
+        if (needsRewrite(blocks.openUsage())) {
+            blocks.seal();
+        }
+        return true;
+    }
+
+    /** Whether the member has no space for more data, but enough for the copy of a run. */
+    private boolean mayBeThorough() {
+        long most = mostCopiedBytes;
+        return most != UNLIMITED && most >= (long) sizes.runBlocks() * sizes.blockBytes();
+    }
+
+    private boolean needsRewrite(BlockUsage usage) {
+        return pass == Pass.THOROUGH ? usage.hasDead() : usage.isWasteful();
+    }
+
+    /** Examines the next runs, up to the first one that changes. */
+    private void continuePass() {
+        if (pass == Pass.THOROUGH && !mayBeThorough()) {
+            thoroughPassDue = true;
+            pass = Pass.NONE;
+            return;
+        }
+        int limit = nextBlock + MOST_STEP_BLOCKS;
+        boolean changed = false;
+        while (!changed && nextBlock < Math.min(limit, blocks.directory().size())) {
+            changed = rewriteNextRun();
+        }
+        if (nextBlock >= blocks.directory().size()) {
+            pass = Pass.NONE;
+        }
+    }
+
     /**
-     * Removes the empty blocks of the next run, and rewrites sparse blocks. Full blocks stay: a large value is
-     * a block by itself and is never copied.
+     * Removes the blocks of the next run that are completely dead. If the run needs it, rewrites those that are partly dead.
+     * Other blocks stay: a large value is a block by itself and is never copied.
+     *
+     * @return whether a block was removed or rewritten
      */
-    private void rewriteNextRun() {
+    private boolean rewriteNextRun() {
         int from = nextBlock;
         int end = endOfRun(from);
-        boolean sparse = isSparse(from, end);
+        boolean copies = decideToCopy(partlyDead(from, end));
+        boolean changed = false;
         while (from < end) {
             int to = from;
-            while (to < end && isWorthRewriting(blocks.directory().get(to), sparse)) {
+            while (to < end && isReplaced(blocks.directory().get(to).usage, copies)) {
                 to++;
             }
             int before = blocks.directory().size();
             if (to > from) {
                 rewrite(from, to);
+                changed = true;
             }
             int removed = before - blocks.directory().size();
             end -= removed;
             from = to - removed + 1;
         }
         nextBlock = end;
-        if (end == blocks.directory().size()) {
-            nextBlock = 0;
-            examinedFor = trimmed;
-        }
+        return changed;
     }
 
     private int endOfRun(int from) {
         BlockDirectory directory = blocks.directory();
         int end = from;
         long bytes = 0;
-        while (end < directory.size() && end - from < runBlocks && bytes < MOST_STEP_BYTES) {
+        while (end < directory.size() && end - from < sizes.runBlocks() && bytes < MOST_STEP_BYTES) {
             bytes += directory.get(end).bytes;
             end++;
         }
         return end;
     }
 
-    /** Whether the index refers to less than half of the versions in the blocks that are neither empty nor full. */
-    private boolean isSparse(int from, int end) {
-        int versions = 0;
-        int live = 0;
+    /** Returns the sum of the blocks that have both live and dead versions. */
+    private BlockUsage partlyDead(int from, int end) {
+        BlockUsage sum = new BlockUsage();
         for (int i = from; i < end; i++) {
-            Block block = blocks.directory().get(i);
-            if (block.live > 0 && block.live < block.count) {
-                versions += block.count;
-                live += block.live;
+            BlockUsage usage = blocks.directory().get(i).usage;
+            if (usage.hasLive() && usage.hasDead()) {
+                sum.addAll(usage);
             }
         }
-        return live < versions / 2;
+        return sum;
     }
 
-    private static boolean isWorthRewriting(Block block, boolean sparse) {
-        return block.live == 0 || (sparse && block.live < block.count);
+    /** Returns whether to copy the live versions of a run now. The first run after a checkpoint never waits. */
+    private boolean decideToCopy(BlockUsage run) {
+        if (!needsRewrite(run)) {
+            return false;
+        }
+        if (copiedBytes > 0 && copiedBytes + run.liveBytes() > mostCopiedBytes) {
+            postponed = true;
+            return false;
+        }
+        copiedBytes += run.liveBytes();
+        return true;
+    }
+
+    private static boolean isReplaced(BlockUsage block, boolean copies) {
+        return !block.hasLive() || (copies && block.hasDead());
     }
 
     private void rewrite(int from, int to) {
@@ -154,7 +262,7 @@ final class Compaction {
         }
         blocks.replace(from, to, kept);
         for (byte[] key : cleaned) {
-            index.trim(key, trimmed, keptDeletions, blocks::released);
+            trim(key, trimmed);
         }
     }
 }

@@ -16,6 +16,12 @@ final class KeyEntry {
     /** The result for a key without a change. */
     static final long NONE = 0;
 
+    /** An encoded change has this many bits for the size of its value. That leaves 49 bits for its number. */
+    private static final int VALUE_BITS = 13;
+
+    /** A larger value counts as this size. It is a block by itself, so compaction does not need its size. */
+    static final int MOST_VALUE_BYTES = (1 << VALUE_BITS) - 1;
+
     private static final long[] NO_CHANGES = {};
     private static final int FIRST_CAPACITY = 1;
 
@@ -45,14 +51,20 @@ final class KeyEntry {
         this.key = key;
     }
 
-    /** Encodes a change number and whether the change deleted the key. The order of changes is preserved. */
-    private static long encode(long change, boolean deleted) {
-        return change << 1 | (deleted ? 1 : 0);
+    /** Encodes a change: its number, the size of its value, and whether it deleted the key. Preserves the order of changes. */
+    private static long encode(long change, VersionInfo written) {
+        long sized = change << VALUE_BITS | Math.min(written.valueBytes(), MOST_VALUE_BYTES);
+        return sized << 1 | (written.version() == 0 ? 1 : 0);
     }
 
     /** Returns the number of an encoded change. */
     static long number(long encoded) {
-        return encoded >>> 1;
+        return encoded >>> (VALUE_BITS + 1);
+    }
+
+    /** Returns the size of the value of an encoded change, but at most {@link #MOST_VALUE_BYTES}. */
+    static int valueBytes(long encoded) {
+        return (int) (encoded >>> 1) & MOST_VALUE_BYTES;
     }
 
     /** Returns whether an encoded change created or replaced a value. False for {@link #NONE}. */
@@ -147,7 +159,7 @@ final class KeyEntry {
             supersede(superseded);
         }
         describe(added);
-        newest = encode(change, added.version() == 0);
+        newest = encode(change, added);
     }
 
     private void supersede(long superseded) {
@@ -199,7 +211,7 @@ final class KeyEntry {
      *
      * @param horizon a change number
      * @param keptDeletions deletions after this change remain too
-     * @param removed receives the number of each removed change
+     * @param removed receives each removed change, encoded
      * @return whether the key has no changes left
      */
     boolean trim(long horizon, long keptDeletions, LongConsumer removed) {
@@ -218,7 +230,7 @@ final class KeyEntry {
         }
         if (unneeded > 0) {
             for (int i = 0; i < unneeded; i++) {
-                removed.accept(number(changes[i]));
+                removed.accept(changes[i]);
             }
             olderCount -= unneeded;
             older = olderCount == 0 ? NO_CHANGES : Arrays.copyOfRange(changes, unneeded, unneeded + olderCount);

@@ -57,6 +57,11 @@ final class KeyIndex {
         return entryBytes + versionCount * CHANGE_BYTES;
     }
 
+    /** Returns the approximate memory use for versions of different keys, which have this total length. */
+    static long bytesOf(long versions, long keyBytes) {
+        return versions * (ENTRY_BYTES + CHANGE_BYTES) + keyBytes;
+    }
+
     /** The approximate size of the blocks and their heads that a deletion of all keys would write. */
     long deletionBytes() {
         return 2 * (keyBytes + size() * DELETION_BYTES);
@@ -146,7 +151,7 @@ final class KeyIndex {
      *
      * @param horizon a change number
      * @param keptDeletions deletions after this change stay too
-     * @param removed receives the number of each removed change
+     * @param removed receives each removed change, encoded as in {@link KeyEntry}
      */
     void trim(byte[] key, long horizon, long keptDeletions, LongConsumer removed) {
         KeyEntry entry = find(key);
@@ -157,7 +162,7 @@ final class KeyIndex {
         boolean empty = entry.trim(horizon, keptDeletions, removed);
         versionCount -= before - entry.changeCount();
         if (empty) {
-            removed.accept(KeyEntry.number(entry.newest()));
+            removed.accept(entry.newest());
             versionCount--;
             tree.remove(key);
             entryBytes -= ENTRY_BYTES + key.length;

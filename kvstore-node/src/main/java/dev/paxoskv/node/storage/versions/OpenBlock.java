@@ -16,8 +16,8 @@ final class OpenBlock {
     private int count;
     private int bytes;
 
-    /** The number of versions that the index still refers to. Writer only. */
-    int live;
+    /** How much of it the index still refers to. Writer only. */
+    final BlockUsage usage = new BlockUsage();
 
     OpenBlock(long firstChange, BlockSizes sizes) {
         this.firstChange = firstChange;
@@ -35,7 +35,7 @@ final class OpenBlock {
 
     void append(StoredVersion stored) {
         versions[count++] = stored;
-        live++;
+        usage.add(stored.key().length, stored.version().value().length);
         bytes += stored.size();
     }
 
@@ -73,7 +73,7 @@ final class OpenBlock {
                 kept.append(each);
             }
         }
-        kept.live = live - (count - kept.count);
+        kept.usage.releaseAll(usage);
         return kept;
     }
 }

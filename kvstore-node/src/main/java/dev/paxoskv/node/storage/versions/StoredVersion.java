@@ -9,7 +9,8 @@ import dev.paxoskv.node.statemachine.Version;
  */
 record StoredVersion(long change, byte[] key, Version version) {
 
-    private static final int NUMBERS_BYTES = 24;
+    /** The approximate size of a version without its key and value. */
+    static final int NUMBERS_BYTES = 24;
 
     /** The approximate size in a block. */
     int size() {

@@ -64,7 +64,7 @@ public final class VersionStore implements StateStore {
         newest = kept;
         blocks = new Blocks(stored, new BlockCache(() -> cacheBytes - kept.usedBytes()), sizes);
         index = new KeyIndex();
-        compaction = new Compaction(blocks, index, sizes.runBlocks());
+        compaction = new Compaction(blocks, index, sizes);
         views = new OpenViews(nanoTime);
         byte[] saved = file.meta(META);
         lastChange = saved == null ? 0 : ByteBuffer.wrap(saved).getLong();
@@ -77,6 +77,16 @@ public final class VersionStore implements StateStore {
         blocks.save();
         file.putMeta(META, ByteBuffer.allocate(Long.BYTES).putLong(lastChange).array());
         savedHorizon = horizon;
+        compaction.saved();
+    }
+
+    /**
+     * Sets whether saving space has priority over writing less: then compaction frees every dead version. Thread-safe.
+     *
+     * @param copyBytes while it has priority, the approximate maximum that compaction copies between two checkpoints
+     */
+    public void reclaim(boolean urgent, long copyBytes) {
+        compaction.reclaim(urgent, copyBytes);
     }
 
     /** Another state has replaced this one: its views expire. */
@@ -135,7 +145,14 @@ public final class VersionStore implements StateStore {
 
     @Override
     public boolean compact(int maxVersions) {
-        return pinned.get() == 0 && compaction.step(Math.min(savedHorizon, views.horizon()), maxVersions);
+        boolean more = pinned.get() == 0 && compaction.step(Math.min(savedHorizon, views.horizon()), maxVersions);
+        measure(); // a cluster that rejects writes publishes nothing
+        return more;
+    }
+
+    private void measure() {
+        indexBytes = index.bytes();
+        deletionBytes = index.deletionBytes();
     }
 
     @Override
@@ -154,8 +171,7 @@ public final class VersionStore implements StateStore {
             horizonRevision = compactRevision;
             horizon = blocks.lastChangeByHead(compactRevision);
         }
-        indexBytes = index.bytes();
-        deletionBytes = index.deletionBytes();
+        measure();
         return new PublishedView(views.publish(horizon));
     }
 

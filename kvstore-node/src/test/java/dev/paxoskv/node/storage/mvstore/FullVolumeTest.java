@@ -190,6 +190,33 @@ class FullVolumeTest {
         }
     }
 
+    /** So few keys are deleted that a member with space keeps their blocks. */
+    @Test
+    void aMemberWithoutSpaceFreesAllDeletedKeys() {
+        try (NodeStorage storage = formed(disk)) {
+            StateStore state = storage.state();
+            long revision = 0;
+            for (int key = 0; key < 100; key++) {
+                state.put(key(key), Workload.version(++revision, new byte[100]));
+            }
+            state.put(key(7), Version.tombstone(++revision, 0));
+            state.put(key(100), Workload.version(++revision, new byte[100]));
+            publishAndSave(storage, revision);
+            publishAndSave(storage, revision);
+            assertThat(state.versionCount()).isEqualTo(101);
+            leave(32 << 20, disk);
+
+            storage.space().reclaim(true);
+            publishAndSave(storage, revision);
+
+            assertThat(state.versionCount()).isEqualTo(100);
+        }
+        try (NodeStorage reopened = open(disk)) {
+            assertThat(reopened.state().versionCount()).isEqualTo(100);
+            assertThat(reopened.state().get(key(7))).isNull();
+        }
+    }
+
     private static byte[] key(int number) {
         return new byte[] {(byte) number};
     }

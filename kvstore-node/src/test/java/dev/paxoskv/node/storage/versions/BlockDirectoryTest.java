@@ -26,7 +26,7 @@ class BlockDirectoryTest {
     }
 
     private static Block block(long change) {
-        return new Block(change, change / 10, 1, 1, 1);
+        return new Block(change, change / 10, 1, new BlockUsage());
     }
 
     /** Compares random changes with those of a list. Directories that readers still have do not change. */

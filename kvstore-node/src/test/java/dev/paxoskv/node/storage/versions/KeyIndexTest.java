@@ -122,7 +122,7 @@ class KeyIndexTest {
             KeyEntry entry = index.find(key);
             if (entry != null) {
                 index.trim(key, horizon, horizon, removed -> {
-                    if (!deletions.contains(removed)) {
+                    if (!deletions.contains(KeyEntry.number(removed))) {
                         entry.dropBuried();
                     }
                 });

@@ -1,0 +1,76 @@
+package dev.paxoskv.node.storage.versions;
+
+/**
+ * The size of the versions in a block, and of the <em>dead</em> ones among them: those to which the index no longer refers.
+ * Writer only.
+ */
+final class BlockUsage {
+    private int versions;
+    private int keyBytes;
+    private int valueBytes;
+    private int deadVersions;
+    private int deadKeyBytes;
+    private int deadValueBytes;
+
+    /** Counts a version to which the index refers. */
+    void add(int keyLength, int valueLength) {
+        versions++;
+        keyBytes += keyLength;
+        valueBytes += Math.min(valueLength, KeyEntry.MOST_VALUE_BYTES);
+    }
+
+    /** Counts a version of the block as dead. */
+    void release(int keyLength, int valueLength) {
+        deadVersions++;
+        deadKeyBytes += keyLength;
+        deadValueBytes += Math.min(valueLength, KeyEntry.MOST_VALUE_BYTES);
+    }
+
+    /** Takes over the dead versions of another block, which this one contains too. */
+    void releaseAll(BlockUsage other) {
+        deadVersions += other.deadVersions;
+        deadKeyBytes += other.deadKeyBytes;
+        deadValueBytes += other.deadValueBytes;
+    }
+
+    /** Adds all counts of another block. */
+    void addAll(BlockUsage other) {
+        versions += other.versions;
+        keyBytes += other.keyBytes;
+        valueBytes += other.valueBytes;
+        releaseAll(other);
+    }
+
+    boolean hasDead() {
+        return deadVersions > 0;
+    }
+
+    boolean hasLive() {
+        return deadVersions < versions;
+    }
+
+    /** The approximate number of bytes that a rewrite copies. */
+    long liveBytes() {
+        return bytes() - deadBytes();
+    }
+
+    /**
+     * Whether at least a third is dead: of the bytes on disk, or of the memory that a start needs to index the versions.
+     *
+     * <p>It must be less than half. A dead value can keep a deletion of its key alive, which is never larger than the value
+     * with its key. So if less than a third is dead, such deletions are less than another third, and reads need the rest.
+     */
+    boolean isWasteful() {
+        long indexBytes = KeyIndex.bytesOf(versions, keyBytes);
+        long deadIndexBytes = KeyIndex.bytesOf(deadVersions, deadKeyBytes);
+        return hasDead() && (3 * deadBytes() >= bytes() || 3 * deadIndexBytes >= indexBytes);
+    }
+
+    private long bytes() {
+        return (long) versions * StoredVersion.NUMBERS_BYTES + keyBytes + valueBytes;
+    }
+
+    private long deadBytes() {
+        return (long) deadVersions * StoredVersion.NUMBERS_BYTES + deadKeyBytes + deadValueBytes;
+    }
+}
