@@ -40,10 +40,12 @@ final class Installer {
         }
         SnapshotHeader header;
         try (StateInstall install = storage.install()) {
-            StateFiller filler = StateFiller.sameCluster(new CheckedSink(install.state(), room), limits);
+            CheckedSink sink = new CheckedSink(install.state(), room);
+            StateFiller filler = StateFiller.sameCluster(sink, limits);
             staged.readInto(filler);
             header = filler.complete();
-            install.complete(header.slot(), header.configurations());
+            staged.deleteFile(); // the last step needs its space
+            install.complete(header.slot(), header.configurations(), sink::beforeWrite);
         }
         checkpoints.installed(header.slot());
         room.installed();
@@ -53,6 +55,9 @@ final class Installer {
     /** Stops before the volume is full: the storage itself would wait for space, while the snapshot uses it. */
     private static final class CheckedSink implements StateSink {
         private static final int CHECK_BYTES = 4 << 20;
+
+        /** The approximate size of a version on disk, without its key and value. */
+        private static final int VERSION_BYTES = 48;
 
         private final StateSink sink;
         private final InstallRoom room;
@@ -65,12 +70,16 @@ final class Installer {
 
         @Override
         public void add(byte[] key, Version version) {
-            unchecked += key.length + version.value().length;
+            beforeWrite(key.length + version.value().length);
+            sink.add(key, version);
+        }
+
+        void beforeWrite(int bytes) {
+            unchecked += VERSION_BYTES + bytes;
             if (unchecked >= CHECK_BYTES) {
                 unchecked = 0;
                 requireRoom();
             }
-            sink.add(key, version);
         }
 
         private void requireRoom() {

@@ -111,6 +111,11 @@ final class StagedSnapshot implements AutoCloseable {
         }
     }
 
+    /** Frees the space of a complete snapshot that was read. The next transfer still waits for {@link #close}. */
+    void deleteFile() throws IOException {
+        Files.deleteIfExists(file);
+    }
+
     /** Whether the file is no longer needed, so that there can be another one. Thread-safe. */
     boolean isClosed() {
         return closed;

@@ -3,6 +3,7 @@ package dev.paxoskv.node.storage;
 import dev.paxoskv.node.paxos.model.Configuration;
 import dev.paxoskv.node.statemachine.StateSink;
 import java.util.SortedMap;
+import java.util.function.IntConsumer;
 
 /**
  * Replaces the state of a data directory by another one, for example by a snapshot of another member. The new state is
@@ -20,7 +21,8 @@ public interface StateInstall extends AutoCloseable {
      * Makes the new state the state of this directory. It is durable when this returns. The log entries up to the slot
      * are removed, and the chosen prefix reaches at least up to it. The configuration commands up to it are the given
      * ones. The promise and the entries that were accepted above the slot stay. {@link NodeStorage#state()} returns the
-     * new store from now on; views of the old one stay readable.
+     * new store from now on. Views of the old one stay readable if the heap has space for both states. Otherwise their reads
+     * may throw a {@link dev.paxoskv.node.statemachine.DamagedStateException}.
      *
      * @param slot the last slot that the new state has applied
      * @param configurations the configuration commands up to it, by slot, without the genesis
@@ -29,6 +31,16 @@ public interface StateInstall extends AutoCloseable {
      * @throws StorageException if anything failed; nothing is written any more, and the next open finds one state or the other
      */
     void complete(long slot, SortedMap<Long, Configuration> configurations);
+
+    /**
+     * Like {@link #complete(long, SortedMap)}, for a caller that watches the space on the volume: an engine may write all
+     * versions once more.
+     *
+     * @param beforeWrite gets the size of each version before that. Its exception abandons the installation and is passed on
+     */
+    default void complete(long slot, SortedMap<Long, Configuration> configurations, IntConsumer beforeWrite) {
+        complete(slot, configurations);
+    }
 
     /** Abandons the installation, unless it is complete. The current state stays. */
     @Override

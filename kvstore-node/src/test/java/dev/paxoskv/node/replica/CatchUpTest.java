@@ -115,6 +115,22 @@ class CatchUpTest {
         }
     }
 
+    /** The storage writes all versions again in the last step of an installation. */
+    @Test
+    void installationThatFillsTheVolumeInItsLastStepIsAbandonedAndRetried() {
+        List<FillingInstalls> volumes = new ArrayList<>();
+        try (LocalReplicas cluster = new LocalReplicas(directory, 3, options(), storage -> {
+            volumes.add(new FillingInstalls(storage, directory.resolve("n2").resolve("incoming.snapshot")));
+            return volumes.getLast().volume();
+        })) {
+            Replica first = cluster.start(0);
+            cluster.start(1);
+            writeUntilTruncated(cluster, first);
+            assertSameState(cluster.start(2), first);
+            assertThat(volumes.getLast().events()).startsWith("file deleted", "abandoned", "file deleted", "installed");
+        }
+    }
+
     private static List<String> openFiles() throws IOException {
         List<String> open = new ArrayList<>();
         try (DirectoryStream<Path> descriptors = Files.newDirectoryStream(Path.of("/proc/self/fd"))) {

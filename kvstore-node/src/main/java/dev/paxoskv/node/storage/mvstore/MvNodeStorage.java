@@ -114,7 +114,8 @@ final class MvNodeStorage implements NodeStorage {
             long generation = states.next();
             VersionSorter sorter = states.sorter(generation);
             states.readFormat1(sorter);
-            states.replace(generation, sorter);
+            states.write(generation, sorter, _ -> {});
+            states.replace(generation, sorter.indexBytes());
         }
         meta.stateConverted();
         join(commit(meta.applied()));
@@ -327,11 +328,16 @@ final class MvNodeStorage implements NodeStorage {
         InstallChecks.check(meta.applied(), slot, configurations);
     }
 
-    /** Replaces the current state with the received one, in one commit. */
+    /** Writes the received state next to the current one. */
+    void writeInstallation(long generation, VersionSorter received, IntConsumer beforeWrite) {
+        useMaps(() -> states.write(generation, received, beforeWrite));
+    }
+
+    /** Replaces the current state with the written one, in one commit. */
     void completeInstallation(
-            long generation, VersionSorter received, long slot, SortedMap<Long, Configuration> configurations) {
+            long generation, long indexBytes, long slot, SortedMap<Long, Configuration> configurations) {
         useMaps(() -> {
-            states.replace(generation, received);
+            states.replace(generation, indexBytes);
             installing = null;
             log.install(slot, configurations);
         });

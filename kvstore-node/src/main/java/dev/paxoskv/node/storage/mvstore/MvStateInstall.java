@@ -6,6 +6,7 @@ import dev.paxoskv.node.statemachine.StateSink;
 import dev.paxoskv.node.storage.StateInstall;
 import dev.paxoskv.node.storage.versions.VersionSorter;
 import java.util.SortedMap;
+import java.util.function.IntConsumer;
 
 /** A new state, in the maps of the next generation. */
 final class MvStateInstall implements StateInstall {
@@ -28,11 +29,22 @@ final class MvStateInstall implements StateInstall {
 
     @Override
     public void complete(long slot, SortedMap<Long, Configuration> configurations) {
+        complete(slot, configurations, _ -> {});
+    }
+
+    @Override
+    public void complete(long slot, SortedMap<Long, Configuration> configurations, IntConsumer beforeWrite) {
         requireOpen();
         storage.requireCompletable(slot, configurations);
+        try {
+            storage.writeInstallation(generation, sorter, beforeWrite);
+        } catch (RuntimeException stopped) {
+            close(); // the sorter has passed on a part of its versions
+            throw stopped;
+        }
         ended = true;
         try {
-            storage.completeInstallation(generation, sorter, slot, configurations);
+            storage.completeInstallation(generation, sorter.indexBytes(), slot, configurations);
         } catch (DamagedStateException unusable) {
             storage.abandonInstallation(generation);
             throw unusable;

@@ -53,7 +53,12 @@ final class MvStorageSpace implements StorageSpace {
 
     @Override
     public boolean isIndexFull() {
-        return state.get().map(VersionStore::indexBytes).orElse(0L) > Runtime.getRuntime().maxMemory() / INDEX_SHARE_OF_HEAP;
+        return state.get().map(VersionStore::indexBytes).orElse(0L) > mostIndexBytes();
+    }
+
+    /** The memory for the indexes of all open states. */
+    static long mostIndexBytes() {
+        return Runtime.getRuntime().maxMemory() / INDEX_SHARE_OF_HEAP;
     }
 
     @Override

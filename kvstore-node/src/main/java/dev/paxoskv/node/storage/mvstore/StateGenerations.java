@@ -6,6 +6,7 @@ import dev.paxoskv.node.statemachine.Version;
 import dev.paxoskv.node.storage.StorageOptions;
 import dev.paxoskv.node.storage.versions.BlockFile;
 import dev.paxoskv.node.storage.versions.BlockSizes;
+import dev.paxoskv.node.storage.versions.BlockWriter;
 import dev.paxoskv.node.storage.versions.VersionSorter;
 import dev.paxoskv.node.storage.versions.VersionStore;
 import java.util.ArrayList;
@@ -13,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.IntConsumer;
 import java.util.function.LongSupplier;
+import java.util.stream.Stream;
 import org.h2.mvstore.Cursor;
 import org.h2.mvstore.MVMap;
 import org.h2.mvstore.MVStoreException;
@@ -139,16 +141,54 @@ final class StateGenerations {
         return new VersionSorter(stateFile(file.states().sorting(generation), generation));
     }
 
-    /** Makes the received state the current one. The caller makes a checkpoint. */
-    void replace(long generation, VersionSorter received) {
-        VersionStore next = open(generation);
-        received.moveTo(next);
+    /**
+     * Writes the blocks of the received state. The current state does not change, also if this fails.
+     *
+     * @param beforeWrite gets the size of each version before it is written; may throw
+     */
+    void write(long generation, VersionSorter received, IntConsumer beforeWrite) {
+        BlockWriter writer = new BlockWriter(blocks(generation), heads(generation), BlockSizes.DEFAULT);
+        received.moveTo((key, version) -> {
+            beforeWrite.accept(key.length + version.value().length);
+            writer.add(key, version);
+        });
+        writer.finish();
         file.states().removeSorting(generation);
+    }
+
+    /**
+     * Makes a written state the current one. The caller makes a checkpoint.
+     *
+     * @param indexBytes an upper limit for the size of its index
+     */
+    void replace(long generation, long indexBytes) {
+        VersionStore next = hasRoomFor(indexBytes) ? open(generation) : openInstead(generation);
         current.retire();
         replaced.add(new Replaced(meta.generation(), current, damaged.what() != null));
         current = next;
         meta.generation(generation);
         damaged.replacedBy(generation);
+    }
+
+    private boolean hasRoomFor(long indexBytes) {
+        long used = inMemory().mapToLong(VersionStore::indexBytes).sum();
+        return used == 0 || used + indexBytes <= MvStorageSpace.mostIndexBytes();
+    }
+
+    private Stream<VersionStore> inMemory() {
+        return Stream.concat(Stream.of(current), replaced.stream().map(Replaced::state));
+    }
+
+    /** Opens a state whose index needs the memory of the other ones. */
+    private VersionStore openInstead(long generation) {
+        inMemory().forEach(VersionStore::discardIndex);
+        try {
+            return open(generation);
+        } catch (DamagedStateException unusable) {
+            // the current state has no index, so it needs a replacement too
+            damaged.found(meta.generation(), "cannot read the state that replaces it: " + unusable.getMessage());
+            throw unusable;
+        }
     }
 
     void remove(long generation) {

@@ -72,7 +72,8 @@ final class InnerNode extends TreeNode {
     }
 
     @Override
-    @Nullable KeyEntry find(byte[] key) {
+    @Nullable
+    KeyEntry find(byte[] key) {
         return child(indexOf(key)).find(key);
     }
 
@@ -228,6 +229,13 @@ final class InnerNode extends TreeNode {
         System.arraycopy(counts, index + 1, counts, index, moved);
         System.arraycopy(deletions, index + 1, deletions, index, moved);
         cutAt(size - 1);
+    }
+
+    @Override
+    void discardEntries() {
+        for (int i = 0; i < size; i++) {
+            child(i).discardEntries();
+        }
     }
 
     @Override

@@ -14,7 +14,7 @@ final class KeyIndex {
     private static final int ENTRY_BYTES = 120;
 
     /** The size of a superseded change in its array. */
-    private static final int CHANGE_BYTES = 12;
+    static final int CHANGE_BYTES = 12;
 
     /** The size of a deletion in a block, without the key. */
     private static final int DELETION_BYTES = 32;
@@ -67,7 +67,8 @@ final class KeyIndex {
         return 2 * (keyBytes + size() * DELETION_BYTES);
     }
 
-    @Nullable KeyEntry find(byte[] key) {
+    @Nullable
+    KeyEntry find(byte[] key) {
         return tree.root().find(key);
     }
 

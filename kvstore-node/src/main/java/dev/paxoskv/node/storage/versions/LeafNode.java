@@ -1,7 +1,9 @@
 package dev.paxoskv.node.storage.versions;
 
+import dev.paxoskv.node.statemachine.DamagedStateException;
 import dev.paxoskv.node.statemachine.Keys;
 import java.util.Arrays;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** A node with entries. */
@@ -15,7 +17,8 @@ final class LeafNode extends TreeNode {
     KeyEntry entry(int index) {
         KeyEntry entry = entries[index];
         if (entry == null) {
-            throw new IndexOutOfBoundsException(index);
+            Objects.checkIndex(index, size);
+            throw new DamagedStateException("the state is being replaced by a snapshot");
         }
         return entry;
     }
@@ -36,7 +39,8 @@ final class LeafNode extends TreeNode {
     }
 
     @Override
-    @Nullable KeyEntry find(byte[] key) {
+    @Nullable
+    KeyEntry find(byte[] key) {
         int index = indexOf(key);
         return index < size && Keys.compare(entry(index).key, key) == 0 ? entry(index) : null;
     }
@@ -137,6 +141,11 @@ final class LeafNode extends TreeNode {
         System.arraycopy(leaf.entries, index + 1, leaf.entries, index, leaf.size - index - 1);
         leaf.cutAt(leaf.size - 1);
         return leaf;
+    }
+
+    @Override
+    void discardEntries() {
+        Arrays.fill(entries, null);
     }
 
     @Override

@@ -75,6 +75,14 @@ final class NewestVersions {
         }
     }
 
+    /** Removes all versions. */
+    void clear() {
+        while (!keys.isEmpty()) {
+            drop(keys.getLast());
+        }
+        usedBytes = bytes;
+    }
+
     private static int size(StoredVersion version) {
         return OBJECT_BYTES + version.size();
     }

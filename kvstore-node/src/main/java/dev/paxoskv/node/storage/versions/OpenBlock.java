@@ -40,7 +40,8 @@ final class OpenBlock {
     }
 
     /** Returns the version that a change wrote. */
-    @Nullable StoredVersion get(long change) {
+    @Nullable
+    StoredVersion get(long change) {
         return versions[(int) (change - firstChange)];
     }
 

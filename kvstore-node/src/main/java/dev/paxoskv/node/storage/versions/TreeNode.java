@@ -42,6 +42,9 @@ abstract sealed class TreeNode permits LeafNode, InnerNode {
 
     abstract TreeNode remove(KeyTree tree, byte[] key);
 
+    /** Removes the entries from all leaves, although they are frozen. Readers that miss an entry fail. */
+    abstract void discardEntries();
+
     /** Appends the content of the right neighbor, whose keys are not before {@code bound}. */
     abstract void append(TreeNode right, byte[] bound);
 }

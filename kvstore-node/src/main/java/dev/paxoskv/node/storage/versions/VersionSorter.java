@@ -4,10 +4,13 @@ import dev.paxoskv.node.statemachine.StateSink;
 import dev.paxoskv.node.statemachine.Version;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.PriorityQueue;
 import java.util.Queue;
+import java.util.function.BiConsumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Receives the versions of a state in any order, and passes them on in the order of their revisions: an external merge sort.
@@ -24,6 +27,8 @@ public final class VersionSorter implements StateSink {
     private int runBytes;
     private final List<Run> runs = new ArrayList<>();
     private long nextBlock;
+    private byte @Nullable [] lastKey;
+    private long indexBytes;
 
     /** The position of a version in the order. */
     private record Position(long revision, int subRevision) implements Comparable<Position> {
@@ -49,6 +54,8 @@ public final class VersionSorter implements StateSink {
 
     @Override
     public void add(byte[] key, Version version) {
+        indexBytes += Arrays.equals(key, lastKey) ? KeyIndex.CHANGE_BYTES : KeyIndex.bytesOf(1, key.length);
+        lastKey = key;
         StoredVersion stored = new StoredVersion(run.size(), key, version);
         run.add(stored);
         runBytes += stored.size();
@@ -60,6 +67,14 @@ public final class VersionSorter implements StateSink {
     @Override
     public void putMeta(String name, byte[] value) {
         file.putMeta(name, value);
+    }
+
+    /**
+     * An upper limit for {@link VersionStore#indexBytes} of these versions. A key counts once for each time that it follows
+     * another key, so at most twice in a snapshot.
+     */
+    public long indexBytes() {
+        return indexBytes;
     }
 
     private void writeRun() {
@@ -88,11 +103,11 @@ public final class VersionSorter implements StateSink {
         file.limitMemory();
     }
 
-    /** Adds all versions to an empty store, in order. */
-    public void moveTo(VersionStore store) {
+    /** Passes on all keys with their versions, in order. */
+    public void moveTo(BiConsumer<byte[], Version> receiver) {
         if (runs.isEmpty()) {
             run.sort(ORDER);
-            run.forEach(each -> store.put(each.key(), each.version()));
+            run.forEach(each -> receiver.accept(each.key(), each.version()));
             return;
         }
         if (!run.isEmpty()) {
@@ -102,7 +117,7 @@ public final class VersionSorter implements StateSink {
         while (!sources.isEmpty()) {
             Run least = sources.remove();
             StoredVersion next = least.take();
-            store.put(next.key(), next.version());
+            receiver.accept(next.key(), next.version());
             if (!least.isAtEnd()) {
                 sources.add(least);
             }

@@ -75,9 +75,13 @@ public final class VersionStore implements StateStore {
     /** Writes everything to the file, for a checkpoint. */
     public void save() {
         blocks.save();
-        file.putMeta(META, ByteBuffer.allocate(Long.BYTES).putLong(lastChange).array());
+        saveLastChange(file, lastChange);
         savedHorizon = horizon;
         compaction.saved();
+    }
+
+    static void saveLastChange(StateFile file, long lastChange) {
+        file.putMeta(META, ByteBuffer.allocate(Long.BYTES).putLong(lastChange).array());
     }
 
     /**
@@ -92,6 +96,19 @@ public final class VersionStore implements StateStore {
     /** Another state has replaced this one: its views expire. */
     public void retire() {
         views.retire();
+    }
+
+    /**
+     * Frees the memory of the index for that of another state, even if views are still held. From now on, a read of keys
+     * returns the correct result or throws a {@link dev.paxoskv.node.statemachine.DamagedStateException}. The file does not
+     * change, and the store must not be written any more.
+     */
+    public void discardIndex() {
+        if (index.freeze() instanceof InnerNode root) { // a single leaf is small, and knows the number of keys
+            root.discardEntries();
+        }
+        newest.clear();
+        indexBytes = 0;
     }
 
     /** Whether a view of a retired store may still be read. */

@@ -204,6 +204,13 @@ class BoundsTest {
                 .contains("installed 300");
     }
 
+    /** Each index is within its limit, but the heap has no space for both. */
+    @Test
+    void anInstallationNeedsNoMemoryForTheOldIndex(@TempDir Path directory) throws IOException, InterruptedException {
+        assertThat(runWithSmallHeap(LargeIndexInstaller.class, directory.toString()))
+                .contains("installed 2");
+    }
+
     private static String runWithSmallHeap(Class<?> main, String... arguments)
             throws IOException, InterruptedException {
         Process process = new ProcessBuilder(

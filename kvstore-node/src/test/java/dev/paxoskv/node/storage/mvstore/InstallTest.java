@@ -1,6 +1,7 @@
 package dev.paxoskv.node.storage.mvstore;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.paxoskv.node.paxos.Recovered;
 import dev.paxoskv.node.storage.NodeStorage;
@@ -13,6 +14,8 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.IntConsumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -87,6 +90,35 @@ class InstallTest {
             skipped.add(step);
         }
         return Oracle.violations(storage, new Oracle.Acknowledged(STEPS, applied, 0, skipped));
+    }
+
+    /** The caller stops an installation whose last step would fill the volume. */
+    @Test
+    void anInstallationThatIsStoppedInItsLastStepLeavesTheOldState() {
+        long oldSlot = Workload.firstSlot(APPLIED_STEPS + 1) - 1;
+        RuntimeException full = new IllegalStateException("no space");
+        try (NodeStorage storage = written(disk)) {
+            try (StateInstall install = storage.install()) {
+                for (int key = 1; key <= 100; key++) {
+                    install.state().add(new byte[] {(byte) key}, Workload.version(key, new byte[999]));
+                }
+                long[] written = {0};
+                IntConsumer halfFits = bytes -> {
+                    written[0] += bytes;
+                    if (written[0] > 50_000) {
+                        throw full;
+                    }
+                };
+                assertThatThrownBy(() -> install.complete(1_000, new TreeMap<>(), halfFits))
+                        .isSameAs(full);
+            }
+            storage.scrub(_ -> {});
+            assertThat(storage.stateDamage()).isEmpty();
+            assertThat(violationsIn(storage, 0, oldSlot)).isEmpty();
+            storage.checkpoint(oldSlot).join();
+            assertThat(generationsIn(disk)).containsExactly(0L);
+        }
+        assertThat(examine(disk.copy(), oldSlot, 1_000, 0)).isFalse();
     }
 
     @Test

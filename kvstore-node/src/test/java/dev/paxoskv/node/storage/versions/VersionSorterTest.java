@@ -40,8 +40,12 @@ class VersionSorterTest {
         assertThat(temporary.bytes()).isGreaterThan(30 << 20);
 
         HeapStateFile file = new HeapStateFile();
+        BlockWriter writer = new BlockWriter(file, file.heads(), BlockSizes.DEFAULT);
+        sorter.moveTo(writer::add);
+        writer.finish();
         VersionStore store = new VersionStore(file, file.heads(), 0, BlockSizes.DEFAULT, System::nanoTime);
-        sorter.moveTo(store);
+        store.publish(0);
+        assertThat(sorter.indexBytes()).isEqualTo(store.indexBytes());
         assertThat(temporary.size()).isZero();
         VersionCursor sorted = store.changes(0, 0);
         for (int change = 0; change < VERSIONS; change++) {

@@ -136,6 +136,25 @@ class VersionStoreTest {
         assertThatThrownBy(() -> value("a")).isInstanceOf(DamagedStateException.class);
     }
 
+    /** A missing entry must not look like a key that does not exist. */
+    @Test
+    void readersOfADiscardedIndexFail() {
+        for (int i = 0; i < 1_000; i++) {
+            put(key(i), new byte[1]);
+        }
+        StateView view = store.publish(0);
+        VersionCursor begun = view.range(FIRST_KEY, null);
+        assertThat(begun.next()).isTrue();
+
+        store.discardIndex();
+
+        assertThatThrownBy(begun::next).isInstanceOf(DamagedStateException.class);
+        assertThatThrownBy(() -> view.get(bytes(key(5)))).isInstanceOf(DamagedStateException.class);
+        assertThatThrownBy(() -> view.count(bytes(key(5)), null)).isInstanceOf(DamagedStateException.class);
+        assertThat(view.size()).isEqualTo(1_000);
+        assertThat(view.changes(1, 0).next()).isTrue();
+    }
+
     @Test
     void rollbackReadsNoBlocksOfTheDeletedKeys() {
         List<String> keys = new ArrayList<>();
