@@ -78,7 +78,7 @@ final class OpenViews {
         private final long begun;
         private long supersededAt;
 
-        /** The number of readers, plus {@link #EXPIRED} as soon as no more may enter. */
+        /** The number of readers, plus {@link #EXPIRED} once the lifetime is over. The group ends with its last reader. */
         private final AtomicInteger readers = new AtomicInteger();
 
         private Group(long horizon, long begun) {
@@ -87,8 +87,8 @@ final class OpenViews {
         }
 
         boolean enter() {
-            int before = readers.getAndUpdate(count -> count >= EXPIRED ? count : count + 1);
-            return before < EXPIRED;
+            int before = readers.getAndUpdate(count -> count == EXPIRED ? count : count + 1);
+            return before != EXPIRED;
         }
 
         void exit() {

@@ -136,6 +136,23 @@ class VersionStoreTest {
         assertThatThrownBy(() -> value("a")).isInstanceOf(DamagedStateException.class);
     }
 
+    /** A long list holds its view, and enters it again for each page. */
+    @Test
+    void anOldViewCanBeEnteredUntilItsLastReaderLeaves() {
+        put("a", bytes("1"));
+        StateView old = store.publish(0);
+        assertThat(old.enter()).isTrue();
+        put("a", bytes("2"));
+        allowCompaction();
+        finishCompaction();
+
+        assertThat(old.enter()).isTrue();
+        assertThat(old.get(bytes("a"))).extracting(Version::value).isEqualTo(bytes("1"));
+        old.exit();
+        old.exit();
+        assertThat(old.enter()).isFalse();
+    }
+
     /** A missing entry must not look like a key that does not exist. */
     @Test
     void readersOfADiscardedIndexFail() {
