@@ -5,17 +5,22 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.util.concurrent.Uninterruptibles;
 import com.google.protobuf.ByteString;
+import com.google.protobuf.InvalidProtocolBufferException;
+import dev.paxoskv.etcd.Newer.RangeStreamResponse;
 import dev.paxoskv.node.api.LocalKeyValueService;
 import dev.paxoskv.node.api.limits.ReadThreads;
 import dev.paxoskv.node.cluster.Await;
 import dev.paxoskv.node.replica.KeyValueService.Consistency;
+import dev.paxoskv.node.statemachine.Operation.Compact;
 import dev.paxoskv.node.statemachine.Operation.Put;
 import dev.paxoskv.node.statemachine.Operation.Range;
 import dev.paxoskv.node.statemachine.Operation.Txn;
 import dev.paxoskv.node.statemachine.ReadView;
 import io.etcd.jetcd.api.KVGrpc;
+import io.etcd.jetcd.api.KeyValue;
 import io.etcd.jetcd.api.RangeRequest;
 import io.etcd.jetcd.api.RangeResponse;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Future;
@@ -76,6 +81,29 @@ class RangeReadsTest {
         Txn twice = new Txn(List.of(), List.of(all, all), List.of());
         assertThat(view.examinesAtMost(twice, 10)).isTrue();
         assertThat(view.examinesAtMost(twice, 9)).isFalse();
+        store.watches().close();
+    }
+
+    @Test
+    void aStreamContinuesAfterALongPauseOfItsClient() throws InvalidProtocolBufferException {
+        LocalKeyValueService store = new LocalKeyValueService();
+        fill(store, 40);
+        Range all = Range.of(new byte[] {'k'}, new byte[] {'l'});
+        List<KeyValue> entries = new ArrayList<>();
+        try (RangeParts parts =
+                new RangeParts(store.read(Consistency.STALE).join(), all, new EtcdReplies(new Headers(store)))) {
+            for (RangeStreamResponse part = parts.next(); part != null; part = parts.next()) {
+                entries.addAll(RangeResponse.parseFrom(part.getRangeResponse()).getKvsList());
+                for (int minute = 0; minute < 2; minute++) {
+                    store.write(new Compact(store.write(Put.of("k9".getBytes(UTF_8), new byte[1]))
+                                    .join()
+                                    .revision()))
+                            .join();
+                    store.compact();
+                }
+            }
+        }
+        assertThat(entries).hasSize(40).allMatch(entry -> entry.getValue().size() == VALUE_BYTES);
         store.watches().close();
     }
 }
