@@ -10,7 +10,8 @@ import java.util.regex.Pattern;
  */
 public record Address(String host, int port) {
     private static final int LAST_PORT = 65_535;
-    private static final Pattern LOOPBACK = Pattern.compile("localhost|127(\\.\\d{1,3}){3}|\\[?::1]?");
+    private static final Pattern LOOPBACK =
+            Pattern.compile("localhost|127(\\.\\d{1,3}){3}|\\[?(::|(0{1,4}:){7})0{0,3}1]?", Pattern.CASE_INSENSITIVE);
 
     /**
      * Checks the port.
@@ -27,11 +28,12 @@ public record Address(String host, int port) {
      * Parses {@code host:port} or {@code :port}; an IPv6 address needs brackets. Rejects the address of all interfaces as a
      * host, because no client can connect to it.
      *
-     * @param text the address
+     * @param typed the address
      * @param what the name of the address, for the message
      * @throws ConfigException if it is invalid
      */
-    public static Address parse(String text, String what) {
+    public static Address parse(String typed, String what) {
+        String text = typed.strip();
         int colon = text.lastIndexOf(':');
         String host = text.substring(0, Math.max(colon, 0));
         boolean bracketed = host.startsWith("[") && host.endsWith("]");

@@ -48,6 +48,7 @@ public record Binds(Address peer, Address http, Address grpc) {
     private static boolean namesAllInterfaces(NodeSettings settings) {
         return Stream.of(settings.addr(), settings.peerAddr(), settings.httpAddr(), settings.grpcAddr())
                 .flatMap(Optional::stream)
+                .map(String::strip)
                 .anyMatch(text -> text.startsWith(ALL_INTERFACES + ":") || text.startsWith("[::]:"));
     }
 

@@ -1,12 +1,16 @@
 package dev.paxoskv.node.config;
 
+import com.fasterxml.jackson.core.JsonLocation;
+import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.paxoskv.node.config.Topology.Addresses;
+import dev.paxoskv.node.input.TextReader;
 import java.io.IOException;
-import java.nio.file.Files;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -22,7 +26,11 @@ import org.jspecify.annotations.Nullable;
  */
 final class ClusterFile {
     private static final Set<String> FIELDS = Set.of("data", "badger", "rpc", "store", "grpc");
-    private static final ObjectMapper JSON = new ObjectMapper().enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
+    private static final ObjectMapper JSON = new ObjectMapper()
+            .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
+            .enable(JsonParser.Feature.STRICT_DUPLICATE_DETECTION);
+    private static final String DUPLICATE = "Duplicate field ";
+    private static final int MAX_CHARS = 1 << 20;
 
     private final Path file;
 
@@ -60,15 +68,31 @@ final class ClusterFile {
 
     private JsonNode parsed() {
         try {
-            return JSON.readTree(Files.readAllBytes(file));
+            return JSON.readTree(TextReader.readString(file, MAX_CHARS));
         } catch (JsonProcessingException broken) {
-            String problem = broken.getOriginalMessage();
-            int internals = problem.indexOf(" (start marker");
-            throw wrong("is not JSON: " + (internals < 0 ? problem : problem.substring(0, internals)) + " at line "
-                    + broken.getLocation().getLineNr());
+            throw wrong(problemOf(broken));
+        } catch (NoSuchFileException missing) {
+            throw wrong("cannot be read: it does not exist");
+        } catch (AccessDeniedException denied) {
+            throw wrong("cannot be read: permission denied");
         } catch (IOException unreadable) {
-            throw new ConfigException("the cluster file " + file + " cannot be read: " + unreadable);
+            throw wrong("cannot be read: " + unreadable.getMessage());
         }
+    }
+
+    private static String problemOf(JsonProcessingException broken) {
+        JsonLocation location = broken.getLocation();
+        String line = location == null ? "" : " at line " + location.getLineNr();
+        String problem = broken.getOriginalMessage();
+        if (problem.startsWith(DUPLICATE)) {
+            return "has the field " + problem.substring(DUPLICATE.length()) + " twice" + line + "; remove one of them";
+        }
+        // the parser adds the names of its classes and features
+        return "is not JSON: "
+                + problem.replaceFirst(
+                        "(?s)( \\((start marker|for \\w+ starting|not recognized as|bound as)|[:,] (enable|from) `).*",
+                        "")
+                + line;
     }
 
     private Addresses addresses(JsonNode node, int index) {

@@ -6,6 +6,7 @@ import dev.paxoskv.node.paxos.formation.ListedPeer;
 import dev.paxoskv.node.paxos.formation.PeerList;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 
 /** Validates the settings that decide how a node gets a cluster. */
 final class ClusterSettings {
@@ -38,7 +39,7 @@ final class ClusterSettings {
     }
 
     private static Mode mode(String text) {
-        return switch (text) {
+        return switch (text.strip().toLowerCase(Locale.ROOT)) {
             case "static" -> Mode.STATIC;
             case "join" -> Mode.JOIN;
             case "managed" -> Mode.MANAGED;

@@ -12,7 +12,8 @@ final class HostNames {
     private HostNames() {}
 
     static Set<String> of(Topology.Addresses self, NodeSettings settings) {
-        Set<String> names = new HashSet<>(settings.allowedHosts().orElse(List.of()));
+        Set<String> names = new HashSet<>();
+        settings.allowedHosts().orElse(List.of()).forEach(name -> names.add(name.strip()));
         for (String name : names) {
             if (!NAME.matcher(name).matches()) {
                 throw new ConfigException("invalid --allowed-hosts \"" + name

@@ -1,6 +1,7 @@
 package dev.paxoskv.node.config;
 
 import dev.paxoskv.node.api.auth.IssuerOptions;
+import dev.paxoskv.node.input.Sizes;
 import dev.paxoskv.node.paxos.Tuning;
 import dev.paxoskv.node.paxos.formation.FormationPlan;
 import dev.paxoskv.node.paxos.formation.ListedPeer;
@@ -14,6 +15,7 @@ import dev.paxoskv.node.transport.TransportOptions;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 
@@ -61,6 +63,7 @@ public record NodeConfig(
     static final Path DEFAULT_DATA = Path.of("data", "single");
 
     private static final int DEFAULT_PEER_PORT = 3000;
+    private static final long DEFAULT_TAIL_ENTRIES = 100_000;
 
     /** The reply of one read uses at most this fraction of the heap. */
     private static final int READ_SHARE_OF_HEAP = 8;
@@ -79,9 +82,12 @@ public record NodeConfig(
     public static NodeConfig of(NodeSettings settings) {
         try {
             Topology topology = topology(settings);
-            StorageOptions storage = new StorageOptions(
-                    settings.storage().segmentBytes(), settings.storage().cacheMegabytes(), StorageListener.NONE);
-            Optional<TlsOptions> tls = TlsSettings.options(settings.tls(), topology.self());
+            StorageOptions storage = storage(settings.storage());
+            FormationPlan formation = ClusterSettings.plan(settings, topology);
+            boolean isAlone = formation.mode() == FormationPlan.Mode.STATIC
+                    && topology.nodes().size() == 1
+                    && formation.seeds().isEmpty();
+            Optional<TlsOptions> tls = TlsSettings.options(settings.tls(), topology.self(), isAlone);
             boolean isOpen = tls.isPresent() || settings.insecure();
             Binds binds = Binds.of(topology, settings, isOpen);
             return new NodeConfig(
@@ -92,13 +98,13 @@ public record NodeConfig(
                     tls,
                     !isOpen && binds.areBeyondLoopback(),
                     settings.auditFile(),
-                    ClusterSettings.plan(settings, topology),
-                    settings.engine(),
+                    formation,
+                    settings.engine().strip().toLowerCase(Locale.ROOT),
                     storage,
                     space(settings, storage),
                     replica(settings),
                     TransportOptions.defaults(),
-                    notNegative(settings.compaction().retention()),
+                    settings.compaction().retention(),
                     notNegative(settings.compaction().maxRevisions()),
                     new ScrubOptions(
                             settings.storage().scrubInterval(),
@@ -125,11 +131,21 @@ public record NodeConfig(
                 settings.storage().reserve().orElse(usual));
     }
 
-    private static Duration notNegative(Duration retention) {
-        if (retention.isNegative()) {
-            throw new IllegalArgumentException("paxoskv.compaction.retention must not be negative, got " + retention);
+    private static StorageOptions storage(NodeSettings.Storage settings) {
+        if (settings.segmentBytes() > Integer.MAX_VALUE) {
+            throw new IllegalArgumentException(
+                    "paxoskv.storage.segment-bytes must be less than 2GiB, got " + settings.segmentBytes() + " bytes");
         }
-        return retention;
+        long cacheMebibytes = settings.cacheBytes() / Sizes.MIB;
+        if (cacheMebibytes < 1 || cacheMebibytes > Integer.MAX_VALUE) {
+            throw new IllegalArgumentException("paxoskv.storage.cache-megabytes must be from 1 to " + Integer.MAX_VALUE
+                    + " MiB, got " + settings.cacheBytes() + " bytes");
+        }
+        return new StorageOptions((int) settings.segmentBytes(), (int) cacheMebibytes, StorageListener.NONE);
+    }
+
+    private static long tailEntries(NodeSettings.Storage settings) {
+        return settings.tailEntries().orElse(settings.tailSlots().orElse(DEFAULT_TAIL_ENTRIES));
     }
 
     private static long notNegative(long revisions) {
@@ -154,7 +170,7 @@ public record NodeConfig(
                 settings.storage().checkpointBytes(),
                 settings.storage().checkpointInterval(),
                 new ReplicaOptions.Tail(
-                        settings.storage().tailEntries(), settings.storage().tailBytes()),
+                        tailEntries(settings.storage()), settings.storage().tailBytes()),
                 Math.min(ReplicaOptions.defaults().applyQueueBytes(), heap / QUEUE_SHARE_OF_HEAP));
     }
 
@@ -211,6 +227,12 @@ public record NodeConfig(
         Path directory =
                 data.orElse(settings.name().map(name -> Path.of("data", name)).orElse(DEFAULT_DATA));
         return new Topology(1, directory, List.of(Topology.Addresses.fromPeer(1, peer)));
+    }
+
+    /** Whether other machines can send requests to a client port without a client certificate. */
+    public boolean admitsRemoteClientsWithoutCertificate() {
+        boolean isLocal = binds.http().isLoopback() && binds.grpc().isLoopback();
+        return !isLocal && tls.filter(TlsOptions::requiresClientCertificate).isEmpty();
     }
 
     /** Returns the number of this node. */

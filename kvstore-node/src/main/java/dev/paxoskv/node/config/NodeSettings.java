@@ -3,6 +3,7 @@ package dev.paxoskv.node.config;
 import io.smallrye.config.ConfigMapping;
 import io.smallrye.config.WithConverter;
 import io.smallrye.config.WithDefault;
+import io.smallrye.config.WithName;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -65,6 +66,7 @@ public interface NodeSettings {
 
     /** The timeout of client requests. */
     @WithDefault("5s")
+    @WithConverter(DurationSetting.class)
     Duration requestTimeout();
 
     /** The alpha window of a new cluster, in slots. */
@@ -100,6 +102,7 @@ public interface NodeSettings {
 
         /** The retention time of an old revision; 0 for no limit. */
         @WithDefault("5m")
+        @WithConverter(DurationSetting.class)
         Duration retention();
 
         /** The number of revisions that stay readable; 0 for no limit. */
@@ -116,8 +119,19 @@ public interface NodeSettings {
         /** Its private key. */
         Optional<Path> keyFile();
 
-        /** The CA certificates that verify members and clients. */
+        /** The CA certificates that verify members, and by default clients. */
         Optional<Path> caFile();
+
+        /** The only CA certificates that verify clients. */
+        Optional<Path> clientCaFile();
+
+        /** Certificate revocation lists for members and clients. */
+        Optional<Path> crlFile();
+
+        /** Whether both client ports require a client certificate, except for probes and metrics. */
+        @WithDefault("false")
+        @WithConverter(StrictBoolean.class)
+        boolean clientCertAuth();
 
         /** {@code required}, or {@code optional} to enable TLS in a running cluster. */
         @WithDefault("required")
@@ -132,6 +146,7 @@ public interface NodeSettings {
 
         /** The interval at which the files are checked for changes. */
         @WithDefault("10s")
+        @WithConverter(DurationSetting.class)
         Duration reloadInterval();
     }
 
@@ -197,40 +212,52 @@ public interface NodeSettings {
 
         /** The size of a journal segment in bytes. */
         @WithDefault("16777216")
-        int segmentBytes();
+        @WithConverter(SizeSetting.class)
+        long segmentBytes();
 
-        /** The size of the cache for stored data, in MiB. */
+        /** The size of the cache for stored data in bytes; a number without a unit counts MiB. */
         @WithDefault("64")
-        int cacheMegabytes();
+        @WithName("cache-megabytes")
+        @WithConverter(SizeSetting.PlainMebibytes.class)
+        long cacheBytes();
 
         /** The number of journal bytes after which a checkpoint is written. */
         @WithDefault("16777216")
+        @WithConverter(SizeSetting.class)
         long checkpointBytes();
 
         /** The time after which a checkpoint is written, if there were changes. */
         @WithDefault("30s")
+        @WithConverter(DurationSetting.class)
         Duration checkpointInterval();
 
         /** The maximum size of the data; by default the size of the volume minus the reserve. */
-        OptionalLong quota();
+        @WithConverter(SizeSetting.class)
+        Optional<Long> quota();
 
         /** The bytes of the volume that new data cannot use. */
-        OptionalLong reserve();
+        @WithConverter(SizeSetting.class)
+        Optional<Long> reserve();
 
-        /** The number of applied entries that stay in the log for lagging members. */
-        @WithDefault("100000")
-        long tailEntries();
+        /** The number of applied entries that stay in the log for lagging members; 100,000 by default. */
+        OptionalLong tailEntries();
+
+        /** A deprecated alias of {@link #tailEntries()}, which takes precedence. */
+        OptionalLong tailSlots();
 
         /** The maximum size of these entries in bytes. */
         @WithDefault("67108864")
+        @WithConverter(SizeSetting.class)
         long tailBytes();
 
         /** The time between two scrubs; 0 for no scrubs. */
         @WithDefault("168h")
+        @WithConverter(DurationSetting.class)
         Duration scrubInterval();
 
         /** The maximum read rate of a scrub, in bytes per second. */
         @WithDefault("16777216")
+        @WithConverter(SizeSetting.class)
         long scrubBytesPerSecond();
     }
 
@@ -239,6 +266,7 @@ public interface NodeSettings {
 
         /** The length of a tick. */
         @WithDefault("20ms")
+        @WithConverter(DurationSetting.class)
         Duration tick();
 
         /** The number of ticks between heartbeats, and between rounds of an election. */

@@ -1,11 +1,11 @@
 package dev.paxoskv.node.config;
 
-import dev.paxoskv.node.tls.CertificateHosts;
 import dev.paxoskv.node.tls.TlsException;
 import dev.paxoskv.node.tls.TlsIdentity;
 import dev.paxoskv.node.tls.TlsOptions;
 import dev.paxoskv.node.tls.TlsOptions.Mode;
 import java.nio.file.Path;
+import java.util.Locale;
 import java.util.Optional;
 
 /** Validates the TLS settings together with the files that they name. */
@@ -16,24 +16,36 @@ final class TlsSettings {
      * Creates the options from the settings.
      *
      * @param self the addresses of this node, which its certificate must be valid for
-     * @return empty if no file is configured
+     * @param isAlone whether no other nodes are configured, so that the certificate is only used by servers
+     * @return empty if nothing is configured
      * @throws ConfigException if a setting is missing or a file cannot be used
      */
-    static Optional<TlsOptions> options(NodeSettings.Tls settings, Topology.Addresses self) {
+    static Optional<TlsOptions> options(NodeSettings.Tls settings, Topology.Addresses self, boolean isAlone) {
+        Mode mode = mode(settings.mode());
         if (settings.certFile().isEmpty()
                 && settings.keyFile().isEmpty()
-                && settings.caFile().isEmpty()) {
+                && settings.caFile().isEmpty()
+                && settings.clientCaFile().isEmpty()
+                && settings.crlFile().isEmpty()
+                && !settings.clientCertAuth()) {
             return Optional.empty();
         }
-        Mode mode = mode(settings.mode());
+        if (settings.clientCertAuth() && mode == Mode.OPTIONAL) {
+            throw new ConfigException("--client-cert-auth cannot be combined with --tls-mode optional, because clients"
+                    + " without TLS have no certificate: enable TLS first");
+        }
         TlsOptions options = new TlsOptions(
                 required(settings.certFile(), "--tls-cert"),
                 required(settings.keyFile(), "--tls-key"),
                 required(settings.caFile(), "--tls-ca"),
                 mode,
                 settings.protectAdministration().orElse(mode == Mode.REQUIRED),
-                settings.reloadInterval());
-        check(options, self.peer().host());
+                settings.reloadInterval(),
+                self.peer().host(),
+                settings.clientCaFile().orElse(null),
+                settings.crlFile().orElse(null),
+                settings.clientCertAuth());
+        check(options, isAlone);
         return Optional.of(options);
     }
 
@@ -43,18 +55,18 @@ final class TlsSettings {
     }
 
     private static Mode mode(String text) {
-        return switch (text) {
+        return switch (text.strip().toLowerCase(Locale.ROOT)) {
             case "required" -> Mode.REQUIRED;
             case "optional" -> Mode.OPTIONAL;
             default -> throw new ConfigException("invalid --tls-mode \"" + text + "\": expected required or optional");
         };
     }
 
-    private static void check(TlsOptions options, String host) {
+    private static void check(TlsOptions options, boolean isAlone) {
         try (TlsIdentity identity = new TlsIdentity(options)) {
-            if (!host.isEmpty() && !CertificateHosts.include(identity.certificate(), host)) {
-                throw new ConfigException("the certificate in " + options.certificate() + " is not valid for " + host
-                        + ", the address for other members: add this host to its subject alternative names");
+            Optional<String> missing = identity.missingClientUsage();
+            if (missing.isPresent() && !isAlone) {
+                throw new ConfigException("cannot use TLS: " + missing.get());
             }
         } catch (TlsException unusable) {
             throw new ConfigException("cannot use TLS: " + unusable.getMessage());

@@ -18,8 +18,8 @@ import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLException;
 
 /**
- * Turns the HTTP port into an HTTPS port if the node has a certificate. Client certificates are optional, and verified if
- * present.
+ * Turns the HTTP port into an HTTPS port if the node has a certificate. The handshake verifies a client certificate if there
+ * is one, and {@code CertificateGuard} decides whether a request needs one.
  */
 @Singleton
 final class HttpsPort implements HttpServerOptionsCustomizer {
@@ -40,7 +40,7 @@ final class HttpsPort implements HttpServerOptionsCustomizer {
         options.setSsl(true)
                 .setUseAlpn(true)
                 .setKeyCertOptions(KeyCertOptions.wrap(identity.keyManager()))
-                .setTrustOptions(TrustOptions.wrap(identity.trustManager()))
+                .setTrustOptions(TrustOptions.wrap(identity.clientTrustManager()))
                 .setClientAuth(ClientAuth.REQUEST)
                 .setSslEngineOptions(new ShortSessions())
                 .setEnabledSecureTransportProtocols(Set.of("TLSv1.2", "TLSv1.3"))

@@ -51,6 +51,7 @@ public final class NodeProcess {
     private final PeerServer peers;
     private final Node node;
     private final PeriodicGc gc = new PeriodicGc();
+    private final OpenAccessWarning openAccess;
     private volatile boolean failed;
 
     private NodeProcess(NodeConfig config, NodeTls tls, AuditLog audit) {
@@ -59,6 +60,8 @@ public final class NodeProcess {
         this.config = config;
         this.tls = tls;
         NodeMetrics metrics = new NodeMetrics(registry);
+        CertificateMetrics.register(registry, tls);
+        openAccess = new OpenAccessWarning(config, service);
         node = new Node(config, service, endpoint, watches, tls, metrics, this::fail);
         leases = new LeaseKeeper(service, node, System::nanoTime);
         metrics.leases(leases);
@@ -107,6 +110,7 @@ public final class NodeProcess {
             started.peers.start();
             started.etcd.start(clients.host(), clients.port());
             started.gc.start(GC_INTERVAL);
+            started.openAccess.start();
         } catch (IOException | RuntimeException e) {
             started.stop();
             throw e;
@@ -193,6 +197,7 @@ public final class NodeProcess {
     void stop() {
         current = null;
         gc.close();
+        openAccess.close();
         watches.close();
         etcd.stop(PATIENCE);
         leases.close();

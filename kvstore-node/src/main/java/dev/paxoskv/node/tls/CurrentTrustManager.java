@@ -7,16 +7,23 @@ import java.security.KeyStore;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.util.List;
+import java.util.function.Supplier;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509ExtendedTrustManager;
 
-/** Verifies certificates with the current CA certificates. Thread-safe. */
+/** Verifies certificates with the current CA certificates and revocation lists. Thread-safe. */
 final class CurrentTrustManager extends X509ExtendedTrustManager {
+    private final Supplier<Revocations> revocations;
     private volatile X509ExtendedTrustManager current;
     private volatile List<X509Certificate> authorities;
 
     CurrentTrustManager(List<X509Certificate> authorities) {
+        this(authorities, () -> Revocations.NONE);
+    }
+
+    CurrentTrustManager(List<X509Certificate> authorities, Supplier<Revocations> revocations) {
+        this.revocations = revocations;
         this.authorities = authorities;
         current = trusting(authorities);
     }
@@ -49,34 +56,46 @@ final class CurrentTrustManager extends X509ExtendedTrustManager {
     public void checkClientTrusted(X509Certificate[] chain, String authType, SSLEngine engine)
             throws CertificateException {
         current.checkClientTrusted(chain, authType, engine);
+        requireNotRevoked(chain);
     }
 
     @Override
     public void checkServerTrusted(X509Certificate[] chain, String authType, SSLEngine engine)
             throws CertificateException {
         current.checkServerTrusted(chain, authType, engine);
+        requireNotRevoked(chain);
     }
 
     @Override
     public void checkClientTrusted(X509Certificate[] chain, String authType, Socket socket)
             throws CertificateException {
         current.checkClientTrusted(chain, authType, socket);
+        requireNotRevoked(chain);
     }
 
     @Override
     public void checkServerTrusted(X509Certificate[] chain, String authType, Socket socket)
             throws CertificateException {
         current.checkServerTrusted(chain, authType, socket);
+        requireNotRevoked(chain);
     }
 
     @Override
     public void checkClientTrusted(X509Certificate[] chain, String authType) throws CertificateException {
         current.checkClientTrusted(chain, authType);
+        requireNotRevoked(chain);
     }
 
     @Override
     public void checkServerTrusted(X509Certificate[] chain, String authType) throws CertificateException {
         current.checkServerTrusted(chain, authType);
+        requireNotRevoked(chain);
+    }
+
+    private void requireNotRevoked(X509Certificate[] chain) throws CertificateException {
+        if (revocations.get().includeAny(List.of(chain))) {
+            throw new CertificateException("the certificate of " + chain[0].getSubjectX500Principal() + " is revoked");
+        }
     }
 
     @Override

@@ -39,6 +39,9 @@ final class Der {
         element.write(tag);
         if (content.length < 0x80) {
             element.write(content.length);
+        } else if (content.length <= 0xff) {
+            element.write(0x81);
+            element.write(content.length);
         } else {
             element.write(0x82); // two length bytes are enough for any key
             element.write(content.length >> 8);

@@ -1,6 +1,8 @@
 package dev.paxoskv.node.tls;
 
+import io.grpc.Grpc;
 import io.grpc.ManagedChannel;
+import io.grpc.ServerInterceptor;
 import io.grpc.netty.GrpcSslContexts;
 import io.grpc.netty.InternalProtocolNegotiator.ProtocolNegotiator;
 import io.grpc.netty.InternalProtocolNegotiators;
@@ -11,13 +13,11 @@ import io.netty.handler.ssl.ClientAuth;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslContextBuilder;
 import io.netty.handler.ssl.SslProvider;
-import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
+import java.time.Instant;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.stream.Stream;
 import javax.net.ssl.SSLException;
-import javax.net.ssl.SSLPeerUnverifiedException;
 import javax.net.ssl.SSLSession;
 import org.jspecify.annotations.Nullable;
 
@@ -27,11 +27,12 @@ public final class NodeTls implements AutoCloseable {
     /** Plain text everywhere. */
     public static final NodeTls OFF = new NodeTls(null, false);
 
+    private static final String CLIENT = "paxoskv.client";
     private static final String[] PROTOCOLS = {"TLSv1.3", "TLSv1.2"};
     /**
      * The time in seconds during which a client can resume a session without a new verification. It is short, because
      * certificates expire and CA certificates can be removed. Connections between nodes are long-lived, so they lose
-     * nothing. Java does not enforce it for clients with session tickets: see {@link #clientOf}.
+     * nothing. Java does not enforce it for clients with session tickets: see {@link Presented}.
      */
     public static final int SESSION_SECONDS = 1;
 
@@ -120,6 +121,8 @@ public final class NodeTls implements AutoCloseable {
         SslContext context = build(SslContextBuilder.forServer(identity.keyManager())
                 .trustManager(identity.trustManager())
                 .clientAuth(ClientAuth.REQUIRE));
+        server.addTransportFilter(new MemberVerification(identity.trustManager()))
+                .intercept(new CallGuard(MemberVerification::rejectionOf));
         return optional
                 ? server.protocolNegotiator(new TlsOrPlaintext(
                         InternalProtocolNegotiators.serverTls(context), InternalProtocolNegotiators.serverPlaintext()))
@@ -127,7 +130,7 @@ public final class NodeTls implements AutoCloseable {
     }
 
     /**
-     * Secures the gRPC server for clients. Client certificates are optional.
+     * Secures the gRPC server for clients. The handshake needs no client certificate: see {@link #clientGuard}.
      *
      * @param protocols the protocols that TLS clients can choose
      * @param secured serves TLS connections
@@ -144,29 +147,67 @@ public final class NodeTls implements AutoCloseable {
         return optional ? new TlsOrPlaintext(tls, plaintext) : tls;
     }
 
-    /**
-     * Returns the certificate of a client, if it is valid now; else null. Java has verified it when the session began. A
-     * client can resume the session much later, because its session ticket contains the certificate.
-     */
+    /** Returns the certificate of a client, if it is valid now; else null. */
     public @Nullable X509Certificate clientOf(SSLSession session) {
-        if (identity == null) {
-            return null;
+        Presented client = identity == null ? Presented.NOTHING : Presented.in(session, identity.clientTrustManager());
+        return client.isValid() ? client.chain().getFirst() : null;
+    }
+
+    /**
+     * Returns why a client's request is rejected: its certificate is revoked, or it lacks a required one. This is decided
+     * for each request and not in the handshake, so that probes work, and a revocation reaches open connections.
+     *
+     * @param session of the connection; null for plain text
+     * @return empty if the request may proceed
+     */
+    public Optional<String> rejectionOf(@Nullable SSLSession session) {
+        boolean isRequired = identity != null && identity.options().requiresClientCertificate();
+        if (identity == null || !(isRequired || hasRevocationLists())) {
+            return Optional.empty();
         }
-        try {
-            X509Certificate[] chain = Stream.of(session.getPeerCertificates())
-                    .map(X509Certificate.class::cast)
-                    .toArray(X509Certificate[]::new);
-            identity.trustManager().checkClientTrusted(chain, "UNKNOWN");
-            return chain[0];
-        } catch (SSLPeerUnverifiedException | CertificateException noneOrInvalid) {
-            return null;
+        Presented client = session == null ? Presented.NOTHING : client(session, identity);
+        if (identity.isRevoked(client.chain())) {
+            return Optional.of("the client certificate is revoked; connect with a new one");
         }
+        return isRequired && !client.isValid()
+                ? Optional.of("this node requires a valid client certificate; connect with --cert and --key")
+                : Optional.empty();
+    }
+
+    private static Presented client(SSLSession session, TlsIdentity identity) {
+        if (session.getValue(CLIENT) instanceof Presented known) {
+            return known;
+        }
+        Presented client = Presented.in(session, identity.clientTrustManager());
+        session.putValue(CLIENT, client);
+        return client;
+    }
+
+    /** Applies {@link #rejectionOf} to the calls of a gRPC service for clients. */
+    public ServerInterceptor clientGuard() {
+        return new CallGuard(connection -> rejectionOf(connection.get(Grpc.TRANSPORT_ATTR_SSL_SESSION)));
+    }
+
+    /** Returns when the node's current certificate expires; empty without TLS. */
+    public Optional<Instant> certificateExpiry() {
+        return Optional.ofNullable(identity)
+                .map(current -> current.certificate().getNotAfter().toInstant());
+    }
+
+    /** Whether the node has a file with revocation lists. */
+    public boolean hasRevocationLists() {
+        return identity != null && identity.options().revocationLists() != null;
+    }
+
+    /** Returns when the first of the current revocation lists expires; empty if none does. */
+    public Optional<Instant> revocationsExpiry() {
+        return identity == null ? Optional.empty() : identity.revocationsExpiry();
     }
 
     private static SslContext forClients(TlsIdentity identity, ApplicationProtocolConfig protocols) {
         try {
             return SslContextBuilder.forServer(identity.keyManager())
-                    .trustManager(identity.trustManager())
+                    .trustManager(identity.clientTrustManager())
                     .clientAuth(ClientAuth.OPTIONAL)
                     .applicationProtocolConfig(protocols)
                     .protocols(PROTOCOLS)

@@ -1,7 +1,9 @@
 package dev.paxoskv.node.tls;
 
+import dev.paxoskv.node.input.TextReader;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
@@ -13,6 +15,7 @@ import java.security.PrivateKey;
 import java.security.PublicKey;
 import java.security.cert.CertificateException;
 import java.security.cert.CertificateFactory;
+import java.security.cert.X509CRL;
 import java.security.cert.X509Certificate;
 import java.security.spec.PKCS8EncodedKeySpec;
 import java.util.ArrayList;
@@ -21,10 +24,13 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Reads certificates and private keys from PEM files. */
+/** Reads certificates, private keys and revocation lists from PEM files. */
 final class Pem {
     private static final Pattern BLOCK =
             Pattern.compile("-----BEGIN ([A-Z0-9 ]+)-----(.*?)-----END \\1-----", Pattern.DOTALL);
+
+    private static final Pattern BEGIN = Pattern.compile("-----BEGIN [A-Z0-9 ]+-----");
+    private static final int MAX_BYTES = 16 << 20;
 
     private Pem() {}
 
@@ -47,7 +53,7 @@ final class Pem {
      */
     static List<X509Certificate> certificates(Path file) throws TlsException {
         List<X509Certificate> certificates = new ArrayList<>();
-        for (Block block : blocks(file)) {
+        for (Block block : blocks(content(file), file)) {
             if (block.label().equals("CERTIFICATE")) {
                 certificates.add(certificate(block.bytes(file), file));
             }
@@ -68,13 +74,43 @@ final class Pem {
     }
 
     /**
+     * Returns all revocation lists of a file. It may also contain a single list as DER, which is the format for etcd.
+     *
+     * @throws TlsException if it cannot be read or contains none
+     */
+    static List<X509CRL> revocationLists(Path file) throws TlsException {
+        byte[] content = content(file);
+        List<X509CRL> lists = new ArrayList<>();
+        for (Block block : blocks(content, file)) {
+            if (block.label().equals("X509 CRL")) {
+                lists.add(revocationList(block.bytes(file), file));
+            }
+        }
+        return lists.isEmpty() ? List.of(revocationList(content, file)) : List.copyOf(lists);
+    }
+
+    private static X509CRL revocationList(byte[] der, Path file) throws TlsException {
+        ByteArrayInputStream in = new ByteArrayInputStream(der);
+        try {
+            X509CRL list = (X509CRL) CertificateFactory.getInstance("X.509").generateCRL(in);
+            if (in.available() == 0) { // otherwise, a second list would be ignored
+                return list;
+            }
+            throw new TlsException(file + " has more data after a revocation list: use PEM for several lists");
+        } catch (GeneralSecurityException damaged) {
+            throw new TlsException(file + " has no valid revocation list: expected DER, or PEM with a line"
+                    + " -----BEGIN X509 CRL-----");
+        }
+    }
+
+    /**
      * Returns the private key of a file: PKCS #8, or the older formats for RSA and EC keys.
      *
      * @param certified the matching public key, which determines the algorithm
      * @throws TlsException if it cannot be read, is encrypted or has another algorithm
      */
     static PrivateKey key(Path file, PublicKey certified) throws TlsException {
-        for (Block block : blocks(file)) {
+        for (Block block : blocks(content(file), file)) {
             if (block.label().endsWith("PRIVATE KEY")) {
                 if (block.label().startsWith("ENCRYPTED") || block.text().contains("ENCRYPTED")) {
                     throw new TlsException(
@@ -103,18 +139,39 @@ final class Pem {
         return Der.sequence(Der.integer(0), algorithm, Der.octets(key));
     }
 
-    private static List<Block> blocks(Path file) throws TlsException {
+    private static List<Block> blocks(byte[] content, Path file) throws TlsException {
         List<Block> blocks = new ArrayList<>();
-        Matcher matcher = BLOCK.matcher(text(file));
+        String text = text(content);
+        Matcher matcher = BLOCK.matcher(text);
         while (matcher.find()) {
             blocks.add(new Block(matcher.group(1), matcher.group(2)));
+        }
+        if (BEGIN.matcher(text).results().count() != blocks.size()) {
+            throw new TlsException(file + " is incomplete: a BEGIN line has no END line");
         }
         return blocks;
     }
 
-    private static String text(Path file) throws TlsException {
-        try {
-            return Files.readString(file, StandardCharsets.ISO_8859_1);
+    /** The blocks are ASCII, and the comments between them may have any encoding. */
+    private static String text(byte[] content) {
+        try (TextReader text = new TextReader(new ByteArrayInputStream(content), "PEM")) {
+            return text.readRest(MAX_BYTES);
+        } catch (IOException notUnicode) {
+            return new String(content, StandardCharsets.ISO_8859_1);
+        }
+    }
+
+    private static byte[] content(Path file) throws TlsException {
+        byte[] content = start(file);
+        if (content.length > MAX_BYTES) {
+            throw new TlsException(file + " is larger than the limit of 16 MiB");
+        }
+        return content;
+    }
+
+    private static byte[] start(Path file) throws TlsException {
+        try (InputStream in = Files.newInputStream(file)) {
+            return in.readNBytes(MAX_BYTES + 1);
         } catch (NoSuchFileException missing) {
             throw new TlsException(file + " does not exist");
         } catch (AccessDeniedException denied) {

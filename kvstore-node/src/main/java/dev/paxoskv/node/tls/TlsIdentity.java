@@ -1,35 +1,56 @@
 package dev.paxoskv.node.tls;
 
+import java.nio.file.Path;
+import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
+import java.time.Instant;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import javax.net.ssl.X509ExtendedKeyManager;
 import javax.net.ssl.X509ExtendedTrustManager;
 import org.jboss.logging.Logger;
 
 /**
- * A node's certificate and key, and the CA certificates that it trusts. Reloads the files when they change: new connections
- * use the new certificates, and existing connections continue. Thread-safe.
+ * A node's certificate and key, the CA certificates that it trusts, and their revocation lists. Reloads the files when they
+ * change: new connections use the new certificates, and existing connections continue. Thread-safe.
  */
 public final class TlsIdentity implements AutoCloseable {
     private static final Logger LOG = Logger.getLogger(TlsIdentity.class);
 
     private final TlsOptions options;
     private final CurrentKeyManager keys;
-    private final CurrentTrustManager trust;
+    private final CurrentTrustManager members;
+    private final CurrentTrustManager clients;
     private final CountDownLatch closed = new CountDownLatch(1);
-    private String lastProblem = "";
+    private volatile Revocations revocations = Revocations.NONE;
+    private Set<String> lastProblems = Set.of();
 
     /**
-     * Reads the files.
+     * Reads and checks the files.
      *
      * @throws TlsException if a file cannot be used
      */
     public TlsIdentity(TlsOptions options) throws TlsException {
+        this(options, NodeCertificate.read(options));
+    }
+
+    TlsIdentity(TlsOptions options, Credentials credentials) throws TlsException {
         this.options = options;
-        keys = new CurrentKeyManager(Credentials.read(options.certificate(), options.key()));
-        trust = new CurrentTrustManager(Pem.certificates(options.authorities()));
+        keys = new CurrentKeyManager(credentials);
+        members = new CurrentTrustManager(Pem.certificates(options.authorities()), () -> revocations);
+        Path clientAuthorities = options.clientAuthorities();
+        clients = clientAuthorities == null
+                ? members
+                : new CurrentTrustManager(Pem.certificates(clientAuthorities), () -> revocations);
+        revocations = readRevocations();
+        if (isRevoked(credentials.chain())) {
+            throw new TlsException("the certificate in " + options.certificate() + " is revoked: issue a new one");
+        }
     }
 
     /** Presents the current certificate. */
@@ -37,9 +58,14 @@ public final class TlsIdentity implements AutoCloseable {
         return keys;
     }
 
-    /** Uses the current CA certificates. */
+    /** Verifies members with the current CA certificates and revocation lists. */
     public X509ExtendedTrustManager trustManager() {
-        return trust;
+        return members;
+    }
+
+    /** Verifies clients with the current CA certificates and revocation lists. */
+    public X509ExtendedTrustManager clientTrustManager() {
+        return clients;
     }
 
     /** Returns the node's certificate. */
@@ -47,8 +73,26 @@ public final class TlsIdentity implements AutoCloseable {
         return keys.credentials().certificate();
     }
 
+    /** Returns why this node cannot connect to other members; empty if the usages of its certificate permit that. */
+    public Optional<String> missingClientUsage() {
+        return NodeCertificate.missingClientUsage(certificate(), options.certificate());
+    }
+
+    TlsOptions options() {
+        return options;
+    }
+
+    boolean isRevoked(List<X509Certificate> chain) {
+        return revocations.includeAny(chain);
+    }
+
+    Optional<Instant> revocationsExpiry() {
+        return revocations.expiry();
+    }
+
     /** Checks the files for changes in the background until this is closed. */
     public void follow() {
+        warnIfDistrusted();
         Thread.ofVirtual().name("tls-reload").start(this::run);
     }
 
@@ -62,29 +106,123 @@ public final class TlsIdentity implements AutoCloseable {
         }
     }
 
-    /** Reloads the files. If one cannot be used, for example because it is being written, keeps the previous ones. */
+    private interface Reload {
+        void run() throws TlsException;
+    }
+
+    /**
+     * Reloads the files. If one cannot be used, for example because it is being written, keeps the previous one. The node's
+     * certificate, its key and the members' CA change only together, but a problem with them does not delay a revocation.
+     */
     public synchronized void reload() {
-        try {
-            Credentials credentials = Credentials.read(options.certificate(), options.key());
-            List<X509Certificate> authorities = Pem.certificates(options.authorities());
-            if (!authorities.equals(trust.authorities())) {
-                trust.trust(authorities);
-                LOG.infof("loaded %d trusted certificates from %s", authorities.size(), options.authorities());
-            }
-            if (!credentials.equals(keys.credentials())) {
-                keys.present(credentials);
-                LOG.infof(
-                        "loaded a new certificate from %s, valid until %s",
-                        options.certificate(), certificate().getNotAfter().toInstant());
-            }
-            lastProblem = "";
-        } catch (TlsException unusable) {
-            String problem = String.valueOf(unusable.getMessage());
-            if (!problem.equals(lastProblem)) {
-                lastProblem = problem;
-                LOG.errorf("cannot reload the TLS files: %s; the previous files stay in use", problem);
+        Set<String> problems = new HashSet<>();
+        for (Reload part : List.<Reload>of(this::reloadMember, this::reloadClients, this::reloadRevocations)) {
+            try {
+                part.run();
+            } catch (TlsException unusable) {
+                String problem = String.valueOf(unusable.getMessage());
+                if (problems.add(problem) && !lastProblems.contains(problem)) {
+                    LOG.errorf("cannot reload the TLS files: %s; the previous files stay in use", problem);
+                }
             }
         }
+        lastProblems = problems;
+    }
+
+    private void reloadMember() throws TlsException {
+        Credentials credentials = NodeCertificate.read(options);
+        List<X509Certificate> authorities = Pem.certificates(options.authorities());
+        boolean isRenewed = !credentials.equals(keys.credentials());
+        if (isRenewed) {
+            requireNoLossOfTrust(credentials, authorities);
+        }
+        boolean hasOtherAuthorities = trust(members, authorities, options.authorities());
+        if (isRenewed) {
+            keys.present(credentials);
+            LOG.infof(
+                    "loaded a new certificate from %s, valid until %s",
+                    options.certificate(), certificate().getNotAfter().toInstant());
+        }
+        if (isRenewed || hasOtherAuthorities) {
+            warnIfDistrusted();
+        }
+    }
+
+    /**
+     * Members usually share one CA file, so they would reject a certificate that this node rejects. This does not hold if
+     * the file lists only the issuers of the other members, which shows in that it rejects the current certificate too.
+     * Likewise, a single node that has started without the usage for clients can renew without it.
+     */
+    private void requireNoLossOfTrust(Credentials next, List<X509Certificate> authorities) throws TlsException {
+        if (isRevoked(next.chain())) {
+            throw new TlsException("the certificate in " + options.certificate() + " is revoked: issue a new one");
+        }
+        Optional<String> missing = NodeCertificate.missingClientUsage(next.certificate(), options.certificate());
+        if (missing.isPresent() && missingClientUsage().isEmpty()) {
+            throw new TlsException(missing.get());
+        }
+        Optional<String> distrust = distrust(next, authorities);
+        if (distrust.isPresent()
+                && distrust(keys.credentials(), members.authorities()).isEmpty()) {
+            throw new TlsException(distrust.get());
+        }
+    }
+
+    private void warnIfDistrusted() {
+        missingClientUsage()
+                .or(() -> distrust(keys.credentials(), members.authorities()))
+                .ifPresent(LOG::warn);
+    }
+
+    private Optional<String> distrust(Credentials credentials, List<X509Certificate> authorities) {
+        try {
+            new CurrentTrustManager(authorities)
+                    .checkClientTrusted(credentials.chain().toArray(X509Certificate[]::new), "UNKNOWN");
+            return Optional.empty();
+        } catch (CertificateException rejected) {
+            Throwable cause = rejected.getCause() == null ? rejected : rejected.getCause();
+            return Optional.of("members with the CA certificates in " + options.authorities()
+                    + " reject the certificate in " + options.certificate() + " (" + cause.getMessage()
+                    + "): add its CA, or its intermediate CA certificates");
+        }
+    }
+
+    private void reloadClients() throws TlsException {
+        Path file = options.clientAuthorities();
+        if (file != null) {
+            trust(clients, Pem.certificates(file), file);
+        }
+    }
+
+    /** Returns whether the certificates have changed. */
+    private static boolean trust(CurrentTrustManager manager, List<X509Certificate> authorities, Path file) {
+        if (authorities.equals(manager.authorities())) {
+            return false;
+        }
+        manager.trust(authorities);
+        LOG.infof("loaded %d trusted certificates from %s", authorities.size(), file);
+        return true;
+    }
+
+    private void reloadRevocations() throws TlsException {
+        Revocations next = readRevocations();
+        if (!next.equals(revocations)) {
+            revocations = next;
+            LOG.infof("loaded %d revocation lists from %s", next.lists().size(), options.revocationLists());
+        }
+    }
+
+    private Revocations readRevocations() throws TlsException {
+        Path file = options.revocationLists();
+        if (file == null) {
+            return Revocations.NONE;
+        }
+        List<X509Certificate> chain = keys.credentials().chain();
+        List<X509Certificate> issuers = Stream.of(
+                        members.authorities(), clients.authorities(), chain.subList(1, chain.size()))
+                .flatMap(List::stream)
+                .toList();
+        return Revocations.read(file, issuers);
     }
 
     @Override

@@ -2,16 +2,21 @@ package dev.paxoskv.node.tls;
 
 import java.nio.file.Path;
 import java.time.Duration;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The TLS settings of a node.
  *
  * @param certificate the PEM file with the node's certificate, followed by intermediate CA certificates
  * @param key the PEM file with its private key
- * @param authorities the PEM file with the CA certificates that verify members and clients
+ * @param authorities the PEM file with the CA certificates that verify members, and by default clients
  * @param mode whether to accept plain text too
  * @param protectsAdministration whether administration needs the certificate of the user root even without users
  * @param reloadInterval how often the files are checked for changes
+ * @param host the host of the node's peer address, which its certificate must be valid for; empty if it is not known
+ * @param clientAuthorities the PEM file with the only CA certificates that verify clients; null for those of the members
+ * @param revocationLists the file with revocation lists for members and clients; null for none
+ * @param requiresClientCertificate whether clients without a valid certificate are rejected
  */
 public record TlsOptions(
         Path certificate,
@@ -19,7 +24,11 @@ public record TlsOptions(
         Path authorities,
         Mode mode,
         boolean protectsAdministration,
-        Duration reloadInterval) {
+        Duration reloadInterval,
+        String host,
+        @Nullable Path clientAuthorities,
+        @Nullable Path revocationLists,
+        boolean requiresClientCertificate) {
 
     /** Whether plain text is accepted. */
     public enum Mode {
@@ -39,5 +48,16 @@ public record TlsOptions(
             throw new IllegalArgumentException(
                     "paxoskv.tls.reload-interval must be positive (got " + reloadInterval + ")");
         }
+    }
+
+    /** Creates options with one CA file, optional client certificates, and no check of the host. */
+    public TlsOptions(
+            Path certificate,
+            Path key,
+            Path authorities,
+            Mode mode,
+            boolean protectsAdministration,
+            Duration reloadInterval) {
+        this(certificate, key, authorities, mode, protectsAdministration, reloadInterval, "", null, null, false);
     }
 }

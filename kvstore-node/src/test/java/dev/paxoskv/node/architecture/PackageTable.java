@@ -33,6 +33,7 @@ final class PackageTable {
             entry(
                     "recovery",
                     Set.of(
+                            "apply",
                             "paxos.model",
                             "paxos.message",
                             "paxos",
@@ -41,6 +42,7 @@ final class PackageTable {
                             "snapshot",
                             "snapshot.etcd",
                             "codec")),
+            entry("apply", Set.of("paxos.model", "statemachine")),
             entry("watch", Set.of("statemachine")),
             entry("codec", Set.of("paxos.model", "paxos.message", "paxos.formation", "statemachine")),
             entry("input", Set.of()),
@@ -52,6 +54,7 @@ final class PackageTable {
             entry(
                     "replica",
                     Set.of(
+                            "apply",
                             "paxos.model",
                             "paxos.message",
                             "paxos",
@@ -163,15 +166,18 @@ final class PackageTable {
                             "runtime")));
 
     /** Libraries that only some packages may use, by package prefix. */
-    private static final Map<String, Set<String>> KNOWN_TO = Map.of(
-            "software.amazon.", Set.of("cli"),
-            "dev.paxoskv.command.", Set.of("codec"),
-            "dev.paxoskv.peer.", Set.of("codec", "transport"),
-            "com.google.protobuf.", Set.of("codec", "transport", "api.etcd", "cli", "snapshot.etcd"),
-            "io.grpc.", Set.of("codec", "tls", "transport", "api.etcd", "cli"),
-            "io.etcd.", Set.of("api.etcd", "cli", "snapshot.etcd"),
-            "io.quarkus.", Set.of("replica", "runtime", "api.limits", "api.rest", "api.etcd", "api.admin", "cli"),
-            "jakarta.",
+    private static final Map<String, Set<String>> KNOWN_TO = Map.ofEntries(
+            entry("software.amazon.", Set.of("cli")),
+            entry("dev.paxoskv.command.", Set.of("codec")),
+            entry("dev.paxoskv.peer.", Set.of("codec", "transport")),
+            entry("com.google.protobuf.", Set.of("codec", "transport", "api.etcd", "cli", "snapshot.etcd")),
+            entry("io.grpc.", Set.of("codec", "tls", "transport", "api.etcd", "cli")),
+            entry("io.etcd.", Set.of("api.etcd", "cli", "snapshot.etcd")),
+            entry(
+                    "io.quarkus.",
+                    Set.of("replica", "runtime", "api.limits", "api.rest", "api.etcd", "api.admin", "cli")),
+            entry(
+                    "jakarta.",
                     Set.of(
                             "transport",
                             "replica",
@@ -180,9 +186,10 @@ final class PackageTable {
                             "api.rest",
                             "api.etcd",
                             "api.admin",
-                            "cli"),
-            "org.h2.", Set.of("storage.mvstore"),
-            "picocli.", Set.of("cli"));
+                            "cli")),
+            entry("org.h2.", Set.of("storage.mvstore")),
+            entry("org.jline.", Set.of("cli")),
+            entry("picocli.", Set.of("cli")));
 
     private final String root;
 

@@ -362,12 +362,8 @@ class NodeConfigTest {
     private static NodeConfig config(Map<String, String> settings) {
         Map<String, String> named = new HashMap<>();
         settings.forEach((name, value) -> named.put("paxoskv." + name, value));
-        return NodeConfig.of(new SmallRyeConfigBuilder()
-                .withSources(new PropertiesConfigSource(named, "test", 100))
-                .addDiscoveredConverters()
-                .withMapping(NodeSettings.class)
-                .build()
-                .getConfigMapping(NodeSettings.class));
+        return NodeConfig.of(SettingSources.read(
+                new SmallRyeConfigBuilder().withSources(new PropertiesConfigSource(named, "test", 100)), _ -> {}));
     }
 
     private static void rejects(Map<String, String> settings, String... parts) {

@@ -7,6 +7,7 @@ import dev.paxoskv.node.api.auth.Certificates;
 import dev.paxoskv.node.cluster.Await;
 import dev.paxoskv.node.tls.ClientTls;
 import dev.paxoskv.node.tls.NodeTls;
+import dev.paxoskv.node.tls.TestAuthority;
 import dev.paxoskv.node.tls.TestCertificates;
 import dev.paxoskv.node.tls.TlsIdentity;
 import io.vertx.core.Vertx;
@@ -60,6 +61,25 @@ class HttpsPortTest {
             }
         } finally {
             System.clearProperty(TICKETS);
+            vertx.close().toCompletionStage().toCompletableFuture().join();
+        }
+    }
+
+    @Test
+    void theCaForClientsReplacesThatOfTheMembers() throws IOException {
+        TestAuthority cluster = new TestAuthority(directory, "cluster");
+        TestAuthority clients = new TestAuthority(directory, "clients");
+        TlsIdentity identity = new TlsIdentity(cluster.options(cluster.node(), clients.certificate(), null, false));
+        Vertx vertx = Vertx.vertx();
+        try {
+            int port = listen(vertx, new NodeTls(identity, false));
+            assertThat(answer(
+                            port, clients.user("root").client(cluster).context().getSocketFactory(), "TLSv1.3"))
+                    .endsWith("root");
+            assertThat(answer(
+                            port, cluster.user("root").client(cluster).context().getSocketFactory(), "TLSv1.3"))
+                    .isEmpty();
+        } finally {
             vertx.close().toCompletionStage().toCompletableFuture().join();
         }
     }

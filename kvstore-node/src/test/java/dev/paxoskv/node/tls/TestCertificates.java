@@ -131,9 +131,13 @@ public enum TestCertificates {
         }
     }
 
-    /** Returns the TLS of a node with these files. */
+    /** Returns the TLS of a node with these files, even if the certificate is not that of a node. */
     public NodeTls node() {
-        return new NodeTls(identity(options()), false);
+        try {
+            return new NodeTls(new TlsIdentity(options(), Credentials.read(certificate(), key())), false);
+        } catch (TlsException unusable) {
+            throw new IllegalStateException(unusable);
+        }
     }
 
     /** Reads valid files. */

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import dev.paxoskv.node.tls.TlsOptions.Mode;
 import java.io.IOException;
+import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -41,6 +42,24 @@ class TlsIdentityTest {
         rejects(node.certificate(), TestCertificates.USER.key(), node.authority(), "does not match the certificate");
         rejects(TestCertificates.EXPIRED.certificate(), TestCertificates.EXPIRED.key(), node.authority(), "expired on");
         rejects(node.certificate(), node.key(), none, "none.pem does not exist");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"UTF-8, true", "UTF-16LE, true", "UTF-16BE, false", "ISO-8859-1, false"})
+    void readsFilesInAnyEncoding(String encoding, boolean hasMark) throws IOException {
+        Path original = TestCertificates.NODE.certificate();
+        String text = (hasMark ? Character.toString(0xFEFF) : "") + "# Zürich\n" + Files.readString(original);
+        Path saved =
+                Files.writeString(directory.resolve("node.pem"), text.replace("\n", "\r\n"), Charset.forName(encoding));
+        assertThat(Pem.certificates(saved)).isEqualTo(Pem.certificates(original));
+    }
+
+    @Test
+    void rejectsATruncatedBundle() throws IOException {
+        TestCertificates node = TestCertificates.NODE;
+        String authority = Files.readString(node.authority());
+        Path bundle = Files.writeString(directory.resolve("ca.pem"), authority + authority.substring(0, 100));
+        rejects(node.certificate(), node.key(), bundle, "ca.pem is incomplete");
     }
 
     private static void rejects(Path certificate, Path key, Path authorities, String reason) {

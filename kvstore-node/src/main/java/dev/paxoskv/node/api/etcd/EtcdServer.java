@@ -221,7 +221,7 @@ public final class EtcdServer {
                                         metrics)
                                 .definition(),
                         new AuthService(clients, authenticator, metrics).definition())
-                .map(each -> ServerInterceptors.intercept(each, callers, audited))
+                .map(each -> ServerInterceptors.intercept(each, callers, tls.clientGuard(), audited))
                 .toList();
     }
 

@@ -1,8 +1,10 @@
 package dev.paxoskv.node.cli.node;
 
+import com.fasterxml.jackson.core.io.JsonStringEncoder;
 import dev.paxoskv.node.cli.console.CommandFailure;
 import dev.paxoskv.node.cli.console.Console;
 import dev.paxoskv.node.cli.console.ExitCode;
+import dev.paxoskv.node.input.TextReader;
 import dev.paxoskv.node.storage.PrivateFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -35,6 +37,7 @@ final class LocalCluster {
     private static final Duration STOP_LIMIT = Duration.ofSeconds(15);
     private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
     private static final int LAST_LINES = 8;
+    private static final int MAX_FILE_CHARS = 1 << 20;
 
     private final Path data;
     private final Supplier<Path> launcher;
@@ -57,7 +60,8 @@ final class LocalCluster {
      *
      * @param secure whether to create certificates if there are none
      */
-    @Nullable LocalTls tls(boolean secure) {
+    @Nullable
+    LocalTls tls(boolean secure) {
         LocalTls tls = new LocalTls(data.resolve("tls"));
         if (tls.exists()) {
             return tls;
@@ -79,7 +83,8 @@ final class LocalCluster {
     void requireStopped() {
         if (!running().isEmpty()) {
             throw new CommandFailure(
-                    ExitCode.ERROR, "a cluster is already running in " + data + "; stop it with deploy/local/down");
+                    ExitCode.ERROR,
+                    "a cluster is already running in " + data + "; stop it with " + LocalHints.stopCommand(data));
         }
     }
 
@@ -110,7 +115,7 @@ final class LocalCluster {
         String wanted = clusterJson(nodes);
         if (!Files.exists(file)) {
             Files.writeString(file, wanted);
-        } else if (!Files.readString(file).equals(wanted)) {
+        } else if (!TextReader.readString(file, MAX_FILE_CHARS).equals(wanted)) {
             throw new CommandFailure(
                     ExitCode.ERROR,
                     data + " contains another cluster: " + file + " does not list " + nodes
@@ -124,7 +129,8 @@ final class LocalCluster {
         List<String> lines = new ArrayList<>();
         for (int index = 0; index < nodes; index++) {
             lines.add("  {\"data\": \""
-                    + data.resolve("n" + (index + 1)).toString().replace("\\", "\\\\")
+                    + String.valueOf(JsonStringEncoder.getInstance()
+                            .quoteAsString(data.resolve("n" + (index + 1)).toString()))
                     + "\", \"rpc\": \"" + LocalNode.peerAddress(index) + "\", \"store\": \""
                     + LocalNode.httpAddress(index) + "\", \"grpc\": \"" + LocalNode.grpcAddress(index) + "\"}");
         }

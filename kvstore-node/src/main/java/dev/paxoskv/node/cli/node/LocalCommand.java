@@ -3,6 +3,8 @@ package dev.paxoskv.node.cli.node;
 import dev.paxoskv.node.cli.console.CommandFailure;
 import dev.paxoskv.node.cli.console.Console;
 import dev.paxoskv.node.cli.console.ExitCode;
+import dev.paxoskv.node.config.ConfigException;
+import dev.paxoskv.node.config.Variables;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -30,7 +32,7 @@ public final class LocalCommand implements Callable<Integer> {
     private int nodes = 3;
 
     @Option(
-            names = "--data",
+            names = {"--data", "--data-dir"},
             paramLabel = "DIR",
             defaultValue = "data",
             description = "Directory for data and logs (default: ./data).")
@@ -58,12 +60,14 @@ public final class LocalCommand implements Callable<Integer> {
         if (nodes < 1 || nodes > MOST_NODES) {
             throw new CommandFailure(ExitCode.USAGE, "--nodes must be from 1 to " + MOST_NODES + ", got " + nodes);
         }
-        LocalCluster cluster = new LocalCluster(data.toAbsolutePath().normalize(), NodeJvm::launcher);
+        Path directory = data.toAbsolutePath().normalize();
+        LocalCluster cluster = new LocalCluster(directory, NodeJvm::launcher);
         if (stop) {
             int stopped = cluster.stop();
             console.out().println(stopped == 0 ? "No nodes were running." : stopped + " nodes stopped.");
             return ExitCode.OK;
         }
+        checkVariables();
         LocalTls tls = cluster.tls(secure);
         if (!detach) {
             cluster.requireStopped();
@@ -73,8 +77,17 @@ public final class LocalCommand implements Callable<Integer> {
             Runtime.getRuntime().addShutdownHook(new Thread(() -> cluster.stopWith(all)));
         }
         cluster.awaitReady(all, tls);
-        console.out().println(new LocalHints(all, tls).text(data, detach));
+        console.out().println(new LocalHints(all, tls).text(directory, detach));
         console.out().flush();
         return detach ? ExitCode.OK : cluster.awaitEnd(all, console);
+    }
+
+    /** The nodes inherit the variables, but report only in their log files. */
+    private void checkVariables() {
+        try {
+            Variables.check(System.getenv()).forEach(warning -> console.err().println("warning: " + warning));
+        } catch (ConfigException misspelled) {
+            throw new CommandFailure(ExitCode.USAGE, String.valueOf(misspelled.getMessage()));
+        }
     }
 }

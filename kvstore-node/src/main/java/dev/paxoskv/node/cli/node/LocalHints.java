@@ -36,8 +36,7 @@ final class LocalHints {
             Try (from the top of the repository):
               curl{secured} -X PUT --data-binary 'hello' {first}/api/v1/kv/greeting
               curl{secured} {last}/api/v1/kv/greeting
-              curl{secured} "{first}/kvstore_next"
-              curl{secured} -d 'hi' "{first}/kvstore/greeting?token=$(curl{secured} -s {first}/kvstore_next)"
+              curl{secured} '{first}/api/v1/kv?prefix=gr'
               deploy/local/paxoskv --help
               deploy/local/paxoskv status{secured} --endpoints {http}
               ETCDCTL_API=3 etcdctl{secured} --endpoints {grpc} put color blue
@@ -52,7 +51,18 @@ final class LocalHints {
                 .replace("{last}", last)
                 .replace("{http}", http)
                 .replace("{grpc}", grpc)
-                .replace("{stop}", detached ? "Stop with: deploy/local/down" : "Stop with Ctrl-C.");
+                .replace("{stop}", detached ? "Stop with: " + stopCommand(data) : "Stop with Ctrl-C.");
+    }
+
+    /** Returns the command that stops the cluster in this directory. */
+    static String stopCommand(Path data) {
+        return "deploy/local/down --data " + quoted(data);
+    }
+
+    /** Returns a path as one word of a shell command. */
+    static String quoted(Path path) {
+        String text = path.toString();
+        return text.matches("[\\w@%+=:,./-]+") ? text : "'" + text.replace("'", "'\\''") + "'";
     }
 
     private String url(String address) {

@@ -68,7 +68,8 @@ record LocalTls(Path directory) {
 
     /** The options with which curl, paxoskv and etcdctl verify the nodes, and log in as root. */
     String clientOptions() {
-        return "--cacert " + authority() + " --cert " + rootCertificate() + " --key " + rootKey();
+        return "--cacert " + LocalHints.quoted(authority()) + " --cert " + LocalHints.quoted(rootCertificate())
+                + " --key " + LocalHints.quoted(rootKey());
     }
 
     /** Verifies the nodes, and logs in as root. */

@@ -4,15 +4,13 @@ import dev.paxoskv.node.cli.console.CommandFailure;
 import dev.paxoskv.node.cli.console.ExitCode;
 import dev.paxoskv.node.config.ConfigException;
 import dev.paxoskv.node.config.NodeConfig;
-import dev.paxoskv.node.config.NodeSettings;
-import dev.paxoskv.node.config.SettingErrors;
+import dev.paxoskv.node.config.SettingSources;
+import dev.paxoskv.node.config.Variables;
 import dev.paxoskv.node.runtime.NodeApplication;
 import dev.paxoskv.node.runtime.NodeProcess;
 import dev.paxoskv.node.storage.StorageException;
 import io.quarkus.runtime.LaunchMode;
 import io.quarkus.runtime.configuration.ConfigUtils;
-import io.smallrye.config.ConfigValidationException;
-import io.smallrye.config.SmallRyeConfig;
 import java.io.IOException;
 import java.util.LinkedHashSet;
 import java.util.Objects;
@@ -83,19 +81,31 @@ public final class NodeCommand implements Callable<Integer> {
             description = "Peer addresses of existing members: host:port, ... Default: the other nodes given.")
     private @Nullable String seeds;
 
-    @Option(names = "--data", paramLabel = "DIR", description = "The data directory.")
+    @Option(
+            names = {"--data", "--data-dir"},
+            paramLabel = "DIR",
+            description = "The data directory.")
     private @Nullable String data;
 
     @Option(names = "--engine", paramLabel = "NAME", description = "The storage engine: mvstore (default) or memory.")
     private @Nullable String engine;
 
-    @Option(names = "--peer-addr", paramLabel = "ADDR", description = "The address for peers.")
+    @Option(
+            names = {"--peer-addr", "--peer"},
+            paramLabel = "ADDR",
+            description = "The address for peers.")
     private @Nullable String peerAddr;
 
-    @Option(names = "--http-addr", paramLabel = "ADDR", description = "The address for HTTP.")
+    @Option(
+            names = {"--http-addr", "--http"},
+            paramLabel = "ADDR",
+            description = "The address for HTTP.")
     private @Nullable String httpAddr;
 
-    @Option(names = "--grpc-addr", paramLabel = "ADDR", description = "The address for gRPC clients.")
+    @Option(
+            names = {"--grpc-addr", "--grpc"},
+            paramLabel = "ADDR",
+            description = "The address for gRPC clients.")
     private @Nullable String grpcAddr;
 
     @Option(
@@ -116,27 +126,8 @@ public final class NodeCommand implements Callable<Integer> {
             description = "More host names that HTTP clients may use for this node: kv.example.org,*.example.org.")
     private @Nullable String allowedHosts;
 
-    @Option(
-            names = "--tls-cert",
-            paramLabel = "FILE",
-            description = "This node's certificate (PEM). With it, all ports use TLS.")
-    private @Nullable String tlsCert;
-
-    @Option(names = "--tls-key", paramLabel = "FILE", description = "The private key of that certificate (PEM).")
-    private @Nullable String tlsKey;
-
-    @Option(
-            names = "--tls-ca",
-            paramLabel = "FILE",
-            description = "The CA certificates that verify members and clients (PEM).")
-    private @Nullable String tlsCa;
-
-    @Option(
-            names = "--tls-mode",
-            paramLabel = "MODE",
-            description =
-                    "required (default), or optional: also accept plain text, to enable TLS in a running cluster.")
-    private @Nullable String tlsMode;
+    @Mixin
+    private TlsFlags tls = new TlsFlags();
 
     @Mixin
     private IssuerFlags issuers = new IssuerFlags();
@@ -151,6 +142,9 @@ public final class NodeCommand implements Callable<Integer> {
     public Integer call() {
         NodeCommand.class.getClassLoader().setPackageAssertionStatus("dev.paxoskv", true);
         limitEarlyLog();
+        if (data != null && data.isBlank()) {
+            throw new CommandFailure(ExitCode.USAGE, "--data is empty; name a directory, or omit the option");
+        }
         set("cluster-file", clusterFile);
         set("index", index);
         set("id", id);
@@ -167,10 +161,7 @@ public final class NodeCommand implements Callable<Integer> {
         set("listen", listen);
         set("insecure", insecure ? true : null);
         set("allowed-hosts", allowedHosts);
-        set("tls.cert-file", tlsCert);
-        set("tls.key-file", tlsKey);
-        set("tls.ca-file", tlsCa);
-        set("tls.mode", tlsMode);
+        tls.settings().forEach(NodeCommand::set);
         issuers.settings().forEach(NodeCommand::set);
         set("audit-file", auditFile);
         NodeConfig config = config();
@@ -229,17 +220,12 @@ public final class NodeCommand implements Callable<Integer> {
 
     /** Returns the node's configuration, to validate it before anything is started. */
     private static NodeConfig config() {
+        Logger log = Logger.getLogger(NodeCommand.class.getName());
         try {
-            SmallRyeConfig settings = ConfigUtils.configBuilder()
-                    .addDefaultSources()
-                    .addDiscoveredConverters()
-                    .withMapping(NodeSettings.class)
-                    .build();
-            return NodeConfig.of(settings.getConfigMapping(NodeSettings.class));
+            Variables.check(System.getenv()).forEach(log::warning);
+            return NodeConfig.of(SettingSources.read(ConfigUtils.configBuilder().addDefaultSources(), log::warning));
         } catch (ConfigException wrong) {
             throw new CommandFailure(ExitCode.USAGE, String.valueOf(wrong.getMessage()));
-        } catch (ConfigValidationException wrong) {
-            throw new CommandFailure(ExitCode.USAGE, SettingErrors.of(wrong));
         }
     }
 

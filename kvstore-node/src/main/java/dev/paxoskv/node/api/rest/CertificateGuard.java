@@ -1,0 +1,57 @@
+package dev.paxoskv.node.api.rest;
+
+import dev.paxoskv.node.api.metrics.RequestMetrics;
+import dev.paxoskv.node.api.metrics.RequestMetrics.Recorder;
+import dev.paxoskv.node.replica.KeyValueService;
+import dev.paxoskv.node.tls.NodeTls;
+import io.vertx.core.http.HttpServerRequest;
+import io.vertx.ext.web.Router;
+import io.vertx.ext.web.RoutingContext;
+import jakarta.enterprise.event.Observes;
+import jakarta.inject.Singleton;
+import java.util.Optional;
+import java.util.Set;
+
+/** Rejects clients whose certificate is revoked, or that lack a required one, before they can log in. */
+@Singleton
+public final class CertificateGuard {
+    /** Before {@link Logins}. */
+    private static final int ORDER = CrossSiteGuard.ORDER;
+
+    /** Probes and scrapers have no certificate. The paths must match exactly, so that none can lead to another route. */
+    private static final Set<String> OPEN = Set.of(
+            "/version",
+            "/health",
+            "/livez",
+            "/readyz",
+            "/q/health",
+            "/q/health/live",
+            "/q/health/ready",
+            "/q/health/started",
+            "/q/metrics");
+
+    private final NodeTls tls;
+    private final KeyValueService service;
+    private final Recorder logins;
+
+    CertificateGuard(NodeTls tls, KeyValueService service, RequestMetrics metrics) {
+        this.tls = tls;
+        this.service = service;
+        logins = metrics.recorder("rest", "login");
+    }
+
+    void register(@Observes Router router) {
+        router.route().order(ORDER).handler(this::check);
+    }
+
+    private void check(RoutingContext routing) {
+        HttpServerRequest request = routing.request();
+        Optional<String> rejection = tls.rejectionOf(request.sslSession());
+        if (rejection.isEmpty() || OPEN.contains(RequestTarget.pathOf(request.uri()))) {
+            routing.next();
+        } else {
+            Problem problem = new Problem(403, "client_certificate_rejected", rejection.get(), Problem.Effect.NONE);
+            new Exchange(routing, logins).end(problem, service.status());
+        }
+    }
+}

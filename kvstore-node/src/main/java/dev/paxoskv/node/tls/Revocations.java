@@ -1,0 +1,76 @@
+package dev.paxoskv.node.tls;
+
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.cert.X509CRL;
+import java.security.cert.X509Certificate;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.Date;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Certificate revocation lists (CRLs) from a file. A certificate is revoked if a list of its issuer names it. Unlike the
+ * revocation checker of Java, this needs no list of each CA, and never uses the network.
+ *
+ * @param lists have the signatures of trusted CAs
+ */
+record Revocations(List<X509CRL> lists) {
+    static final Revocations NONE = new Revocations(List.of());
+
+    /**
+     * Reads the lists of a file.
+     *
+     * @param authorities the CA certificates that may have signed them
+     * @throws TlsException if the file cannot be read, or if a list has expired or has no trusted signature
+     */
+    static Revocations read(Path file, List<X509Certificate> authorities) throws TlsException {
+        List<X509CRL> lists = Pem.revocationLists(file);
+        for (X509CRL list : lists) {
+            String name = "the revocation list of " + list.getIssuerX500Principal() + " in " + file;
+            if (authorities.stream().noneMatch(authority -> hasSigned(authority, list))) {
+                throw new TlsException(name + " is not signed by a trusted CA: add the certificate of its issuer to"
+                        + " the CA file, or remove the list");
+            }
+            Optional<Instant> expiry = expiryOf(list);
+            if (expiry.isPresent() && expiry.get().isBefore(Instant.now())) {
+                throw new TlsException(name + " expired on " + expiry.get() + ": get a current one from the CA");
+            }
+        }
+        return new Revocations(lists);
+    }
+
+    private static boolean hasSigned(X509Certificate authority, X509CRL list) {
+        if (!authority.getSubjectX500Principal().equals(list.getIssuerX500Principal())) {
+            return false;
+        }
+        try {
+            list.verify(authority.getPublicKey());
+            return true;
+        } catch (GeneralSecurityException otherKey) {
+            return false;
+        }
+    }
+
+    private static Optional<Instant> expiryOf(X509CRL list) {
+        return Optional.ofNullable(list.getNextUpdate()).map(Date::toInstant);
+    }
+
+    /** Returns when the first list expires; empty if none does. */
+    Optional<Instant> expiry() {
+        return lists.stream().flatMap(list -> expiryOf(list).stream()).min(Comparator.naturalOrder());
+    }
+
+    /** Whether a certificate of this chain is revoked. */
+    boolean includeAny(List<X509Certificate> chain) {
+        for (X509CRL list : lists) {
+            for (X509Certificate certificate : chain) {
+                if (list.getRevokedCertificate(certificate) != null) {
+                    return true;
+                }
+            }
+        }
+        return false;
+    }
+}

@@ -1,0 +1,25 @@
+package dev.paxoskv.node.cli.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class LocalHintsTest {
+    private final LocalHints hints =
+            new LocalHints(List.of(new LocalNode(0, ProcessHandle.current(), null, Path.of("n1.log"))), null);
+
+    @Test
+    void theStopCommandNamesTheDirectory() {
+        assertThat(hints.text(Path.of("/srv/kv"), true)).endsWith("Stop with: deploy/local/down --data /srv/kv");
+        assertThat(hints.text(Path.of("/srv/ann's kv"), true)).endsWith("--data '/srv/ann'\\''s kv'");
+    }
+
+    @Test
+    void theExamplesUseTheRestApi() {
+        assertThat(hints.text(Path.of("data"), false).lines().filter(line -> line.contains("curl ")))
+                .hasSize(3)
+                .allMatch(line -> line.contains("/api/v1/kv"));
+    }
+}

@@ -1,0 +1,197 @@
+package dev.paxoskv.node.config;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+
+import dev.paxoskv.node.paxos.formation.FormationPlan.Mode;
+import dev.paxoskv.node.replica.space.SpaceLimits;
+import dev.paxoskv.node.tls.TestAuthority;
+import dev.paxoskv.node.tls.TestAuthority.Extension;
+import dev.paxoskv.node.tls.TestAuthority.Issued;
+import io.smallrye.config.EnvConfigSource;
+import io.smallrye.config.PropertiesConfigSource;
+import io.smallrye.config.SmallRyeConfigBuilder;
+import java.io.IOException;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Tests settings and files as people write them. */
+class SettingSourcesTest {
+    private static final String MARK = Character.toString(0xFEFF);
+
+    private final List<String> warnings = new ArrayList<>();
+
+    @TempDir
+    Path directory;
+
+    @Test
+    void sizesMayHaveAUnit() {
+        NodeConfig config = config(
+                "STORAGE_QUOTA=8GB",
+                "STORAGE_RESERVE=1Gi",
+                "STORAGE_SEGMENT_BYTES=4MiB",
+                "STORAGE_CACHE_MEGABYTES=1GiB",
+                "STORAGE_CHECKPOINT_BYTES=2MB",
+                "STORAGE_TAIL_BYTES=1MiB",
+                "STORAGE_SCRUB_BYTES_PER_SECOND=1kB");
+        assertThat(config.space()).isEqualTo(new SpaceLimits(8_000_000_000L, 1 << 30));
+        assertThat(config.storage().segmentBytes()).isEqualTo(4 << 20);
+        assertThat(config.storage().cacheMegabytes()).isEqualTo(1024);
+        assertThat(config.replica().checkpointBytes()).isEqualTo(2_000_000);
+        assertThat(config.replica().tail().bytes()).isEqualTo(1 << 20);
+        assertThat(config.scrub().bytesPerSecond()).isEqualTo(1000);
+        assertThat(config("STORAGE_CACHE_MEGABYTES=32").storage().cacheMegabytes())
+                .isEqualTo(32);
+        rejects("must be less than 2GiB", "STORAGE_SEGMENT_BYTES=4100MiB");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "request-timeout",
+                "compaction.retention",
+                "tls.reload-interval",
+                "storage.checkpoint-interval",
+                "storage.scrub-interval",
+                "protocol.tick"
+            })
+    void aDurationNeedsAUnit(String name) {
+        rejects("invalid paxoskv." + name + ": \"1\" has no unit", SettingNames.variable(name) + "=1");
+    }
+
+    @Test
+    void zeroNeedsNoUnit() {
+        assertThat(config("COMPACTION_RETENTION=0").retention()).isZero();
+        assertThat(config("COMPACTION_RETENTION=1h30m").retention()).hasMinutes(90);
+    }
+
+    @Test
+    void tailSlotsIsAnAliasOfTailEntries() {
+        assertThat(config().replica().tail().slots()).isEqualTo(100_000);
+        assertThat(config("STORAGE_TAIL_SLOTS=7").replica().tail().slots()).isEqualTo(7);
+        assertThat(config("STORAGE_TAIL_SLOTS=7", "STORAGE_TAIL_ENTRIES=9")
+                        .replica()
+                        .tail()
+                        .slots())
+                .isEqualTo(9);
+    }
+
+    @Test
+    void caseAndSpacesDoNotMatter() {
+        NodeConfig config =
+                config("NAME=a", "CLUSTER_MODE=Managed", "PEER_ADDR= LOCALHOST:3000 ", "ALLOWED_HOSTS=a.org, b.org");
+        assertThat(config.formation().mode()).isEqualTo(Mode.MANAGED);
+        assertThat(config.isUnprotected()).isFalse();
+        assertThat(config.httpBind().isLoopback()).isTrue();
+        assertThat(config.hostNames()).contains("a.org", "b.org");
+    }
+
+    @Test
+    void windowsLineEndsDoNotBecomePartOfValues() {
+        NodeConfig config = config("NAME=a\r", "AUDIT_FILE=audit.log\r");
+        assertThat(config.name()).isEqualTo("a");
+        assertThat(config.auditFile()).contains(Path.of("audit.log"));
+        rejects("paxoskv.data ends with a carriage return", "DATA=data\r");
+    }
+
+    @Test
+    void anEmptySettingIsNotSilent() {
+        config("TLS_CA_FILE=");
+        assertThat(warnings).containsExactly("paxoskv.tls.ca-file is empty, and is ignored");
+        rejects("paxoskv.request-timeout is empty; give it a value", "REQUEST_TIMEOUT=");
+        rejects("paxoskv.alpha is empty; give it a value", "ALPHA=");
+    }
+
+    @Test
+    void theTlsModeIsCheckedWithoutCertificates() {
+        rejects("invalid --tls-mode \"requierd\"", "TLS_MODE=requierd");
+    }
+
+    @Test
+    void onlyASingleNodeStartsWithACertificateForServers() throws IOException {
+        TestAuthority authority = new TestAuthority(directory, "cluster");
+        Issued node = authority.issue("node", Extension.LOOPBACK, Extension.ONLY_SERVER);
+        String certificate = "TLS_CERT_FILE=" + node.certificate();
+        String key = "TLS_KEY_FILE=" + node.key();
+        String ca = "TLS_CA_FILE=" + authority.certificate();
+        String address = "ADDR=127.0.0.1:5001";
+        assertThat(config(certificate, key, ca, address, "ID=1").tls()).isPresent();
+        for (String others : List.of("PEERS=2=b:5002", "CLUSTER_SEEDS=b:3000", "CLUSTER_MODE=managed")) {
+            rejects("lacks the extended key usage clientAuth", certificate, key, ca, address, "ID=1", others);
+        }
+    }
+
+    @Test
+    void aProtectionThatCannotWorkIsRejected() {
+        rejects("--tls-cert is missing", "TLS_CLIENT_CERT_AUTH=true");
+        rejects("--tls-cert is missing", "TLS_CLIENT_CA_FILE=clients.pem");
+        rejects("--tls-cert is missing", "TLS_CRL_FILE=crl.pem");
+        rejects("cannot be combined with --tls-mode optional", "TLS_CLIENT_CERT_AUTH=true", "TLS_MODE=optional");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"UTF-8", "UTF-16LE"})
+    void aPropertiesFileThatWouldBeMisreadIsRejected(String encoding) throws IOException {
+        Path file = Files.writeString(
+                directory.resolve("application.properties"), MARK + "paxoskv.name=a\r\n", Charset.forName(encoding));
+        SmallRyeConfigBuilder sources = new SmallRyeConfigBuilder()
+                .withSources(new PropertiesConfigSource(file.toUri().toURL()));
+        assertThatExceptionOfType(ConfigException.class)
+                .isThrownBy(() -> SettingSources.read(sources, warnings::add))
+                .withMessage(
+                        "cannot read the settings in " + file + ": save the file as UTF-8 without a byte order mark");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE"})
+    void readsAClusterFileFromWindows(String encoding) throws IOException {
+        Path file = Files.writeString(
+                directory.resolve("cluster.json"),
+                MARK + "[\r\n{\"data\": \"größe\", \"rpc\": \"localhost:3007\"}]\r\n",
+                Charset.forName(encoding));
+        assertThat(config("CLUSTER_FILE=" + file, "INDEX=0", "DATA=other")
+                        .peerBind()
+                        .port())
+                .isEqualTo(3007);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '~', textBlock = """
+        {"data": "a", "rpc": "a:3000", "rpc": "b:3000"}] | has the field 'rpc' twice at line 2; remove one of them
+        {"data": "größe", "rpc": "a:3000"}]              | line 2: byte 0xF6 is not valid UTF-8; save the text as UTF-8
+        // a comment                                     | maybe a (non-standard) comment? at line 2
+        {"data": "a", "rpc": "a:3000"}] []               | found after value at line 2
+        {"data": "a", "rpc": "a:3000"}                   | expected close marker for Array at line 2
+        """)
+    void namesTheCauseOfAnInvalidClusterFile(String line, String cause) throws IOException {
+        Path file = Files.writeString(directory.resolve("cluster.json"), "[\n" + line, StandardCharsets.ISO_8859_1);
+        rejects(cause, "CLUSTER_FILE=" + file, "INDEX=0");
+    }
+
+    private NodeConfig config(String... variables) {
+        Map<String, String> environment = new HashMap<>();
+        for (String variable : variables) {
+            String[] parts = variable.split("=", 2);
+            environment.put("PAXOSKV_" + parts[0], parts[1]);
+        }
+        return NodeConfig.of(SettingSources.read(
+                new SmallRyeConfigBuilder().withSources(new EnvConfigSource(environment, 300)), warnings::add));
+    }
+
+    private void rejects(String reason, String... variables) {
+        assertThatExceptionOfType(ConfigException.class)
+                .isThrownBy(() -> config(variables))
+                .withMessageContaining(reason);
+    }
+}

@@ -1,0 +1,116 @@
+package dev.paxoskv.node.input;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_16LE;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.SequenceInputStream;
+import java.nio.charset.Charset;
+import java.util.Arrays;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class TextReaderTest {
+    private static final String MARK = Character.toString(0xFEFF);
+
+    /** Longer than the buffers, so that characters and line ends are split between them. */
+    private static final String TEXT = "{\"größe\": \"鍵😀\"}\n\n".repeat(1500) + "last";
+
+    @ParameterizedTest
+    @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE"})
+    void readsTheSameTextWithAnyMarkAndLineEnd(String encoding) throws IOException {
+        for (String mark : List.of("", MARK)) {
+            for (String end : List.of("\n", "\r\n", "\r")) {
+                byte[] saved = (mark + TEXT.replace("\n", end)).getBytes(Charset.forName(encoding));
+                assertThat(reader(saved).readAllAsString()).isEqualTo(TEXT);
+                assertThat(new TextReader(byteByByte(saved), "in").readRest(TEXT.length()))
+                        .isEqualTo(TEXT);
+            }
+        }
+    }
+
+    @Test
+    void countsLines() throws IOException {
+        TextReader reader = reader("a\r\n\r\nb".getBytes(UTF_8));
+        assertThat(reader.readLine(1)).isEqualTo("a");
+        assertThat(reader.lineNumber()).isEqualTo(1);
+        assertThat(reader.readLine(1)).isEmpty();
+        assertThat(reader.readLine(1)).isEqualTo("b");
+        assertThat(reader.lineNumber()).isEqualTo(3);
+        assertThat(reader.readLine(1)).isNull();
+        assertThat(reader(new byte[0]).readLine(1)).isNull();
+        assertThat(reader(MARK.getBytes(UTF_16LE)).readLine(1)).isNull();
+    }
+
+    @Test
+    void returnsTheTextBeforeAnInvalidByteAndNamesItsLine() throws IOException {
+        TextReader reader = reader("one\r\nzwölf\r\n".getBytes(ISO_8859_1));
+        assertThat(reader.readLine(10)).isEqualTo("one");
+        assertThatExceptionOfType(InvalidTextException.class)
+                .isThrownBy(() -> reader.readLine(10))
+                .withMessage("in, line 2: byte 0xF6 is not valid UTF-8; save the text as UTF-8");
+    }
+
+    @Test
+    void rejectsTruncatedAndBinaryInput() {
+        rejects(Arrays.copyOf("a\nä".getBytes(UTF_8), 3), "line 2: byte 0xC3 is not valid UTF-8");
+        rejects(Arrays.copyOf("abc".getBytes(UTF_16LE), 5), "is not valid UTF-16LE");
+        rejects(Arrays.copyOf("ab😀".getBytes(UTF_16LE), 6), "is not valid UTF-16LE");
+        rejects("a\0bcdefg".getBytes(UTF_8), "line 1: found a NUL character");
+        rejects((MARK + "a").getBytes(Charset.forName("UTF-32LE")), "NUL character");
+    }
+
+    @Test
+    void limitsLinesAndTexts() {
+        assertThatExceptionOfType(InvalidTextException.class)
+                .isThrownBy(() -> reader("abcd\n".getBytes(UTF_8)).readLine(3))
+                .withMessage("in, line 1: the line is longer than 3 characters");
+        assertThatExceptionOfType(InvalidTextException.class)
+                .isThrownBy(() -> reader("abcd".getBytes(UTF_8)).readRest(3))
+                .withMessage("in is longer than 3 characters");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "y", "a longer line"})
+    void returnsATypedLineWithoutWaitingForMore(String line) throws IOException {
+        InputStream silent = new InputStream() {
+            @Override
+            public int read() {
+                throw new AssertionError("a terminal would block here");
+            }
+
+            @Override
+            public int read(byte[] target, int offset, int length) {
+                return read();
+            }
+        };
+        InputStream terminal = new SequenceInputStream(new ByteArrayInputStream((line + "\n").getBytes(UTF_8)), silent);
+        assertThat(new TextReader(terminal, "in").readLine(100)).isEqualTo(line);
+    }
+
+    private static void rejects(byte[] bytes, String reason) {
+        assertThatExceptionOfType(InvalidTextException.class)
+                .isThrownBy(() -> reader(bytes).readAllAsString())
+                .withMessageContaining(reason);
+    }
+
+    private static TextReader reader(byte[] bytes) {
+        return new TextReader(new ByteArrayInputStream(bytes), "in");
+    }
+
+    private static InputStream byteByByte(byte[] bytes) {
+        return new ByteArrayInputStream(bytes) {
+            @Override
+            public synchronized int read(byte[] target, int offset, int length) {
+                return super.read(target, offset, Math.min(length, 1));
+            }
+        };
+    }
+}

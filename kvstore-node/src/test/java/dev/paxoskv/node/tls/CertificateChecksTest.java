@@ -1,0 +1,161 @@
+package dev.paxoskv.node.tls;
+
+import static java.nio.file.StandardCopyOption.REPLACE_EXISTING;
+import static java.nio.file.StandardOpenOption.APPEND;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+
+import dev.paxoskv.node.tls.TestAuthority.Extension;
+import dev.paxoskv.node.tls.TestAuthority.Issued;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.cert.X509Certificate;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Tests that unusable certificates and revocation lists stop the start, and are not adopted by a reload. */
+class CertificateChecksTest {
+    @TempDir
+    Path directory;
+
+    private TestAuthority authority;
+    private Issued node;
+    private Path lists;
+    private TlsOptions options;
+    private TlsIdentity identity;
+
+    @BeforeEach
+    void start() throws IOException {
+        authority = new TestAuthority(directory, "cluster");
+        node = authority.node();
+        lists = Files.writeString(directory.resolve("crl.pem"), authority.revoking());
+        options = authority.options(node, null, lists, false);
+        identity = new TlsIdentity(options);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        LOOPBACK           | ONLY_CLIENT        | lacks the extended key usage serverAuth
+        LOOPBACK           | ONLY_KEY_AGREEMENT | lacks the key usage digitalSignature
+        ONLY_KEY_AGREEMENT | SERVER_AND_CLIENT  | is not valid for 127.0.0.1
+        """)
+    void anUnusableCertificateIsNeverUsed(Extension first, Extension second, String reason) throws IOException {
+        assertThat(adopts(authority.issue("node", first, second))).isFalse();
+        doesNotStart(reason);
+    }
+
+    @Test
+    void aRenewalCannotLoseTheUsageForClients() throws IOException {
+        assertThat(adopts(authority.issue("node", Extension.LOOPBACK, Extension.ONLY_SERVER)))
+                .isFalse();
+        identity = new TlsIdentity(options);
+        assertThat(adopts(authority.issue("node", Extension.LOOPBACK, Extension.ONLY_SERVER)))
+                .isTrue();
+    }
+
+    @Test
+    void aRenewalNeedsTheHostButNoUsages() throws IOException {
+        assertThat(adopts(authority.issue("node", Extension.SERVER_AND_CLIENT))).isFalse();
+        assertThat(adopts(authority.issue("node", Extension.LOOPBACK))).isTrue();
+        assertThat(adopts(new TestAuthority(directory, "intermediate", authority).node()))
+                .isTrue();
+    }
+
+    @Test
+    void aCertificateOfAnotherCaIsAdoptedOnceThatCaIsTrusted() throws IOException {
+        TestAuthority next = new TestAuthority(directory, "next");
+        Issued renewed = next.node();
+        assertThat(adopts(renewed)).isFalse();
+        Files.writeString(authority.certificate(), Files.readString(next.certificate()), APPEND);
+        assertThat(adopts(renewed)).isTrue();
+    }
+
+    @Test
+    void aNodeWhoseCaFileHasOnlyOtherIssuersCanStartAndRenew() throws IOException {
+        TestAuthority own = new TestAuthority(directory, "own");
+        node = own.node();
+        identity = new TlsIdentity(authority.options(node, null, null, false));
+        assertThat(adopts(own.node())).isTrue();
+    }
+
+    @Test
+    void aRevokedCertificateIsNeverUsed() throws IOException {
+        Issued renewed = authority.node();
+        Files.writeString(lists, authority.revoking(renewed.serial()));
+        identity.reload();
+        assertThat(adopts(renewed)).isFalse();
+        doesNotStart("is revoked");
+    }
+
+    @Test
+    void anUnusableCertificateDoesNotDelayARevocation() throws IOException {
+        Issued user = authority.user("alice");
+        Files.writeString(node.certificate(), "");
+        Files.writeString(lists, authority.revoking(user.serial()));
+        identity.reload();
+        assertThat(isRevoked(user)).isTrue();
+    }
+
+    @Test
+    void aListRevokesOnlyCertificatesOfItsIssuerAndThoseBelowThem() throws IOException {
+        TestAuthority other = new TestAuthority(directory, "other");
+        TestAuthority intermediate = new TestAuthority(directory, "intermediate", authority);
+        Issued sameSerial = other.user("bob");
+        Files.write(lists, authority.revocationList(TestAuthority.END, sameSerial.serial(), intermediate.serial()));
+        identity.reload();
+        assertThat(isRevoked(sameSerial)).isFalse();
+        assertThat(isRevoked(intermediate.user("carol"))).isTrue();
+    }
+
+    @Test
+    void anUnusableListStopsTheStartAndLeavesTheRevocationsInForce() throws IOException {
+        Issued user = authority.user("alice");
+        Files.writeString(lists, authority.revoking(user.serial()));
+        identity.reload();
+
+        Files.write(lists, authority.revocationList(Instant.now().minus(Duration.ofHours(1))));
+        keepsRevoked(user, "expired on");
+        Files.writeString(lists, new TestAuthority(directory, "cluster").revoking());
+        keepsRevoked(user, "is not signed by a trusted CA");
+        Files.writeString(lists, authority.revoking() + authority.revoking().substring(0, 50));
+        keepsRevoked(user, "is incomplete");
+        Files.write(lists, authority.revocationList(TestAuthority.END));
+        Files.write(lists, authority.revocationList(TestAuthority.END), APPEND);
+        keepsRevoked(user, "use PEM for several lists");
+        Files.writeString(lists, "");
+        keepsRevoked(user, "has no valid revocation list");
+        Files.delete(lists);
+        keepsRevoked(user, "does not exist");
+    }
+
+    private void keepsRevoked(Issued user, String reason) throws TlsException {
+        identity.reload();
+        assertThat(isRevoked(user)).isTrue();
+        doesNotStart(reason);
+    }
+
+    private boolean isRevoked(Issued issued) throws TlsException {
+        return identity.isRevoked(Pem.certificates(issued.certificate()));
+    }
+
+    private boolean adopts(Issued renewed) throws IOException {
+        Files.copy(renewed.certificate(), node.certificate(), REPLACE_EXISTING);
+        Files.copy(renewed.key(), node.key(), REPLACE_EXISTING);
+        identity.reload();
+        List<X509Certificate> chain = Pem.certificates(renewed.certificate());
+        return identity.certificate().equals(chain.getFirst());
+    }
+
+    private void doesNotStart(String reason) {
+        assertThatExceptionOfType(TlsException.class)
+                .isThrownBy(() -> new TlsIdentity(options))
+                .withMessageContaining(reason);
+    }
+}

@@ -1,0 +1,85 @@
+package dev.paxoskv.node.transport;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.paxoskv.node.tls.NodeTls;
+import dev.paxoskv.node.tls.TestAuthority;
+import dev.paxoskv.node.tls.TestAuthority.Issued;
+import dev.paxoskv.node.tls.TlsIdentity;
+import dev.paxoskv.peer.v1.ConnectRequest;
+import dev.paxoskv.peer.v1.PeerGrpc;
+import io.grpc.ManagedChannel;
+import io.grpc.Status;
+import io.grpc.netty.GrpcSslContexts;
+import io.grpc.netty.NettyChannelBuilder;
+import io.netty.handler.ssl.SslContext;
+import io.netty.handler.ssl.SslProvider;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Tests that the peer port rejects revoked certificates and those of the CA for clients, with real handshakes. */
+@Timeout(120)
+class PeerCertificatesTest {
+    @TempDir
+    Path directory;
+
+    @Test
+    void aCertificateOfTheCaForClientsIsNoMember() throws IOException, InterruptedException {
+        TestAuthority cluster = new TestAuthority(directory, "cluster");
+        TestAuthority clients = new TestAuthority(directory, "clients");
+        try (TestNode node =
+                node(new TlsIdentity(cluster.options(cluster.node(), clients.certificate(), null, true)))) {
+            assertThat(isAdmitted(node, context(cluster.node(), cluster))).isTrue();
+            assertThat(isAdmitted(node, context(clients.node(), cluster))).isFalse();
+        }
+    }
+
+    @Test
+    void aRevokedMemberIsRejectedEvenIfItResumesItsSession() throws IOException, InterruptedException {
+        TestAuthority cluster = new TestAuthority(directory, "cluster");
+        Path lists = Files.writeString(directory.resolve("crl.pem"), cluster.revoking());
+        TlsIdentity identity = new TlsIdentity(cluster.options(cluster.node(), null, lists, false));
+        Issued member = cluster.node();
+        SslContext withSession = context(member, cluster);
+        try (TestNode node = node(identity)) {
+            assertThat(isAdmitted(node, withSession)).isTrue();
+            Files.writeString(lists, cluster.revoking(member.serial()));
+            identity.reload();
+            assertThat(isAdmitted(node, withSession)).isFalse();
+            assertThat(isAdmitted(node, context(member, cluster))).isFalse();
+            assertThat(isAdmitted(node, context(cluster.node(), cluster))).isTrue();
+        }
+    }
+
+    private static TestNode node(TlsIdentity identity) {
+        TestNode node = new TestNode(TestNode.CLUSTER, 1, PeerTransportTest.OPTIONS, new NodeTls(identity, false));
+        node.start();
+        return node;
+    }
+
+    private static SslContext context(Issued caller, TestAuthority trusted) throws IOException {
+        return GrpcSslContexts.configure(GrpcSslContexts.forClient(), SslProvider.JDK)
+                .trustManager(trusted.certificate().toFile())
+                .keyManager(caller.certificate().toFile(), caller.key().toFile())
+                .build();
+    }
+
+    /** Whether a call reaches the service, which rejects its empty request. */
+    private static boolean isAdmitted(TestNode node, SslContext context) throws InterruptedException {
+        ManagedChannel channel = NettyChannelBuilder.forTarget(node.address())
+                .sslContext(context)
+                .build();
+        try {
+            Replies replies = new Replies();
+            PeerGrpc.newStub(channel).connect(replies).onNext(ConnectRequest.getDefaultInstance());
+            Status.Code code = replies.end().getCode();
+            return code != Status.Code.UNAVAILABLE && code != Status.Code.UNAUTHENTICATED;
+        } finally {
+            channel.shutdownNow();
+        }
+    }
+}
