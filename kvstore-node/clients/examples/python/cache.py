@@ -3,9 +3,8 @@
 import sys
 import time
 
-from paxoskv import Client, Compacted, Unavailable
-
 from connection import connect
+from paxoskv import Client, Compacted, Unavailable
 
 
 def list_and_watch(client: Client, prefix: str) -> None:

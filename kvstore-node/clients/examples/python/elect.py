@@ -3,9 +3,8 @@
 import sys
 import time
 
-from paxoskv import Client, KVError
-
 from connection import connect
+from paxoskv import Client, KVError
 
 
 def lead(client: Client) -> None:

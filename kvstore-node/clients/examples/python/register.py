@@ -4,9 +4,8 @@ import os
 import sys
 import time
 
-from paxoskv import Client, KVError, OutcomeUnknown, Unavailable
-
 from connection import connect
+from paxoskv import Client, KVError, OutcomeUnknown, Unavailable
 
 TTL = 10
 
