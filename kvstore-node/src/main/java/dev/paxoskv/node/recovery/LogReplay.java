@@ -1,13 +1,11 @@
 package dev.paxoskv.node.recovery;
 
+import dev.paxoskv.node.apply.EntryApplier;
 import dev.paxoskv.node.codec.OperationCodec;
 import dev.paxoskv.node.paxos.model.AcceptedEntry;
-import dev.paxoskv.node.paxos.model.Command;
 import dev.paxoskv.node.paxos.model.Configuration;
-import dev.paxoskv.node.paxos.model.Configurations;
 import dev.paxoskv.node.paxos.model.Entry;
 import dev.paxoskv.node.paxos.model.Genesis;
-import dev.paxoskv.node.paxos.model.MemberId;
 import dev.paxoskv.node.statemachine.StateMachine;
 import dev.paxoskv.node.storage.NodeStorage;
 import dev.paxoskv.node.storage.StorageException;
@@ -20,7 +18,7 @@ final class LogReplay {
 
     private final NodeStorage storage;
     private final StateMachine machine;
-    private final Configurations configurations;
+    private final EntryApplier entries;
     private long applied;
 
     /**
@@ -35,8 +33,8 @@ final class LogReplay {
         this.storage = storage;
         this.machine = machine;
         this.applied = machine.appliedSlot();
-        this.configurations = Configurations.of(genesis, chosen.headMap(applied + 1));
-        machine.featureLevel(configurations.latest().featureLevel());
+        this.entries = new EntryApplier(
+                machine, genesis, chosen.headMap(applied + 1), command -> OperationCodec.decode(command.payload()));
     }
 
     /** The last applied slot. */
@@ -46,7 +44,7 @@ final class LogReplay {
 
     /** The configuration commands that are needed after the applied slot, by slot. */
     SortedMap<Long, Configuration> configurations() {
-        return configurations.neededBehind(applied);
+        return entries.configurationsNeededBehind(applied);
     }
 
     /**
@@ -78,28 +76,11 @@ final class LogReplay {
     }
 
     private void apply(AcceptedEntry accepted) {
-        switch (accepted.entry()) {
-            case Entry.NoOp _ -> {}
-            case Entry.Batch batch -> batch.commands().forEach(this::apply);
-            case Entry.Reconfiguration(Configuration configuration) -> {
-                configurations.chosen(accepted.slot(), configuration);
-                machine.reconfigured(
-                        configuration.epoch(),
-                        configuration.removed().stream().map(MemberId::value).toList());
-                machine.featureLevel(configurations.latest().featureLevel());
-            }
-            case Entry.Unknown unknown ->
-                throw new StorageException("this version does not support log entry " + accepted.slot() + " of kind "
-                        + unknown.kind() + ". Use the version of PaxosKV that ran here last.");
+        if (accepted.entry() instanceof Entry.Unknown unknown) {
+            throw new StorageException("this version does not support log entry " + accepted.slot() + " of kind "
+                    + unknown.kind() + ". Use the version of PaxosKV that ran here last.");
         }
+        entries.apply(accepted.slot(), accepted.entry(), EntryApplier.Listener.NONE);
         applied = accepted.slot();
-    }
-
-    private void apply(Command command) {
-        machine.apply(
-                command.session(),
-                command.sequence(),
-                command.lowWaterMark(),
-                OperationCodec.decode(command.payload()));
     }
 }

@@ -1,15 +1,13 @@
 package dev.paxoskv.node.replica;
 
+import dev.paxoskv.node.apply.EntryApplier;
 import dev.paxoskv.node.codec.OperationCodec;
 import dev.paxoskv.node.paxos.Input;
 import dev.paxoskv.node.paxos.Recovered;
 import dev.paxoskv.node.paxos.model.AcceptedEntry;
 import dev.paxoskv.node.paxos.model.Command;
 import dev.paxoskv.node.paxos.model.Configuration;
-import dev.paxoskv.node.paxos.model.Configurations;
-import dev.paxoskv.node.paxos.model.Entry;
 import dev.paxoskv.node.paxos.model.Genesis;
-import dev.paxoskv.node.paxos.model.MemberId;
 import dev.paxoskv.node.paxos.session.SessionInput;
 import dev.paxoskv.node.paxos.session.SessionInput.ApplyOutcome;
 import dev.paxoskv.node.paxos.session.SessionInput.CommandResult;
@@ -27,6 +25,7 @@ import dev.paxoskv.node.storage.StorageException;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -57,12 +56,14 @@ final class Applier implements Worker.Task {
     private final Checkpointer checkpoints;
     private final Installer installer;
     private final StateRepair repair;
-    private final Configurations configurations;
+    private final Genesis genesis;
     private final Snapshots snapshots;
     private final CoreLoop core;
     private final ReplicaListener listener;
     private final Mailbox<Job> jobs = new Mailbox<>(Integer.MAX_VALUE);
+    private final EntryApplier.Listener ownResults = new CollectOwnResults();
     private volatile StateMachine machine;
+    private EntryApplier entryApplier;
     private List<CommandResult<Reply>> results = new ArrayList<>();
     private boolean compacting = true;
     private long applied;
@@ -124,13 +125,14 @@ final class Applier implements Worker.Task {
         this.listener = listener;
         this.applied = machine.appliedSlot();
         this.met = Math.min(applied, recovered.chosenUpTo());
-        this.configurations =
-                Configurations.of(genesis, recovered.configurations().headMap(met + 1));
-        followFeatureLevel();
+        this.genesis = genesis;
+        this.entryApplier =
+                entryApplier(machine, genesis, recovered.configurations().headMap(met + 1));
     }
 
-    private void followFeatureLevel() {
-        machine.featureLevel(configurations.latest().featureLevel());
+    private static EntryApplier entryApplier(
+            StateMachine machine, Genesis genesis, SortedMap<Long, Configuration> configurations) {
+        return new EntryApplier(machine, genesis, configurations, command -> OperationCodec.decode(command.payload()));
     }
 
     /** The state after the last completed group of slots. Thread-safe. */
@@ -231,7 +233,7 @@ final class Applier implements Worker.Task {
         } else if (met < applied) {
             made.completeExceptionally(Failures.notServing("the node is repairing its log"));
         } else {
-            made.complete(new Capture(machine.capture(), configurations.neededBehind(applied)));
+            made.complete(new Capture(machine.capture(), entryApplier.configurationsNeededBehind(applied)));
         }
     }
 
@@ -243,8 +245,7 @@ final class Applier implements Worker.Task {
                 applied = header.slot();
                 met = applied;
                 results = new ArrayList<>();
-                configurations.replace(header.configurations());
-                followFeatureLevel();
+                entryApplier = entryApplier(machine, genesis, header.configurations());
                 queue.installed(applied);
                 repair.ended();
                 LOG.infof("installed the state up to log index %d from another member", applied);
@@ -316,7 +317,7 @@ final class Applier implements Worker.Task {
                 continue;
             }
             int size = chosen.entry().size();
-            apply(chosen);
+            entryApplier.apply(chosen.slot(), chosen.entry(), ownResults);
             applied = chosen.slot();
             met = applied;
             checkpoints.applied(applied, size);
@@ -332,10 +333,7 @@ final class Applier implements Worker.Task {
     private void meetAgain(Chosen chosen) {
         if (chosen.slot() > met) {
             met = chosen.slot();
-            if (chosen.entry() instanceof Entry.Reconfiguration(Configuration configuration)) {
-                configurations.chosen(met, configuration);
-                followFeatureLevel();
-            }
+            entryApplier.recall(met, chosen.entry());
         }
     }
 
@@ -354,34 +352,21 @@ final class Applier implements Worker.Task {
         checkpoints.runIfDue(machine); // a node that catches up must not keep everything in memory
     }
 
-    private void apply(Chosen chosen) {
-        switch (chosen.entry()) {
-            case Entry.NoOp noOp -> {}
-            case Entry.Batch batch -> batch.commands().forEach(this::apply);
-            case Entry.Reconfiguration(Configuration configuration) -> apply(chosen.slot(), configuration);
-            case Entry.Unknown unknown ->
-                throw new IllegalStateException("the core must stop before an entry of kind " + unknown.kind());
+    /** Collects the results that concern the session of this node. */
+    private final class CollectOwnResults implements EntryApplier.Listener {
+        @Override
+        public void applied(Command command, Operation operation, Outcome outcome) {
+            if (command.session() == core.ownSession()) {
+                results.add(new CommandResult<>(
+                        command.session(), command.sequence(), OwnResults.outcome(machine, operation, outcome)));
+            }
         }
-    }
 
-    /** The core handles the members of a configuration; here, only the sessions of removed members end. */
-    private void apply(long slot, Configuration configuration) {
-        configurations.chosen(slot, configuration);
-        followFeatureLevel();
-        boolean counts = machine.reconfigured(
-                configuration.epoch(),
-                configuration.removed().stream().map(MemberId::value).toList());
-        if (counts && configuration.isRemoved(storage.member())) {
-            results.add(new CommandResult<>(core.ownSession(), 0, new ApplyOutcome.SessionUnknown<>()));
-        }
-    }
-
-    private void apply(Command command) {
-        Operation operation = OperationCodec.decode(command.payload());
-        Outcome outcome = machine.apply(command.session(), command.sequence(), command.lowWaterMark(), operation);
-        if (command.session() == core.ownSession()) {
-            results.add(new CommandResult<>(
-                    command.session(), command.sequence(), OwnResults.outcome(machine, operation, outcome)));
+        @Override
+        public void reconfigured(Configuration configuration) {
+            if (configuration.isRemoved(storage.member())) {
+                results.add(new CommandResult<>(core.ownSession(), 0, new ApplyOutcome.SessionUnknown<>()));
+            }
         }
     }
 

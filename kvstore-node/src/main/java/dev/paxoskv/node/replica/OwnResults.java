@@ -12,11 +12,11 @@ import java.util.List;
 import java.util.SortedMap;
 
 /** Converts the results of this node's own commands for the core. */
-final class OwnResults {
+public final class OwnResults {
     private OwnResults() {}
 
     /** Returns the results in the state for a session of this node: that it is open, and the replies; or that it is not open. */
-    static List<CommandResult<Reply>> kept(StateMachine machine, long session, MemberId self) {
+    public static List<CommandResult<Reply>> kept(StateMachine machine, long session, MemberId self) {
         SortedMap<Long, Reply> replies = machine.kept(session);
         if (replies == null) {
             return List.of(new CommandResult<>(session, 0, new ApplyOutcome.SessionUnknown<>()));
@@ -34,7 +34,7 @@ final class OwnResults {
     }
 
     /** Returns the result of a command that was applied or rejected. */
-    static ApplyOutcome<Reply> outcome(StateMachine machine, Operation operation, Outcome outcome) {
+    public static ApplyOutcome<Reply> outcome(StateMachine machine, Operation operation, Outcome outcome) {
         return switch (outcome) {
             case Outcome.Applied(Reply reply, boolean repeated) -> new ApplyOutcome.Applied<>(reply);
             case Outcome.Rejected(Outcome.Reason reason) ->

@@ -4,10 +4,8 @@ import dev.paxoskv.node.paxos.Input;
 import dev.paxoskv.node.paxos.model.AcceptedEntry;
 import dev.paxoskv.node.paxos.model.Entry;
 import dev.paxoskv.node.paxos.session.SessionInput;
-import dev.paxoskv.node.paxos.session.SessionInput.ApplyOutcome;
 import dev.paxoskv.node.paxos.session.SessionInput.CommandResult;
 import dev.paxoskv.node.simulation.ReplicaState.CommandOutcome;
-import dev.paxoskv.node.statemachine.Outcome;
 import dev.paxoskv.node.statemachine.Reply;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -144,8 +142,8 @@ final class Applier {
                 chosen.slot() == before + 1,
                 "no gap",
                 () -> node.name() + " would apply slot " + chosen.slot() + " after " + before);
-        List<CommandOutcome> outcomes = state.apply(
-                chosen.slot(), chosen.entry(), world.operations(), node.tamper().forgetsCommands());
+        List<CommandOutcome> outcomes =
+                state.apply(chosen.slot(), chosen.entry(), node.tamper().forgetsCommands());
         world.oracles().applied(node, chosen.slot(), chosen.entry(), outcomes, state);
         if (chosen.slot() % world.auditEvery() == 0) {
             digests.add(new SessionInput.Protocol<>(
@@ -154,23 +152,8 @@ final class Applier {
         for (CommandOutcome result : outcomes) {
             if (sessions.contains(result.command().session())) {
                 results.add(new CommandResult<>(
-                        result.command().session(), result.command().sequence(), outcome(result.outcome())));
+                        result.command().session(), result.command().sequence(), result.forCore()));
             }
         }
-    }
-
-    private ApplyOutcome<Reply> outcome(Outcome outcome) {
-        return switch (outcome) {
-            case Outcome.Applied(Reply reply, boolean repeated) -> new ApplyOutcome.Applied<>(reply);
-            case Outcome.Rejected(Outcome.Reason reason) ->
-                switch (reason) {
-                    case UNKNOWN_SESSION, MEMBER_REMOVED -> new ApplyOutcome.SessionUnknown<>();
-                    case BELOW_MARK -> new ApplyOutcome.BelowLowWaterMark<>();
-                    case BEYOND_WINDOW, TOO_MANY_SESSIONS -> new ApplyOutcome.TableFull<>();
-                    case STALE_INCARNATION ->
-                        new ApplyOutcome.IncarnationTooLow<>(
-                                state.incarnation(node.id().value()));
-                };
-        };
     }
 }

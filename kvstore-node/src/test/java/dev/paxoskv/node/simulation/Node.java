@@ -20,7 +20,7 @@ final class Node {
     private final Dice dice;
     private final Tamper.Factory tampers;
     private Tamper tamper = Tamper.NONE;
-    private ReplicaState checkpoint = ReplicaState.empty();
+    private ReplicaState checkpoint;
     private @Nullable NodeProcess process;
     private int incarnation;
     private int version;
@@ -36,6 +36,7 @@ final class Node {
         this.index = index;
         this.dice = dice;
         this.tampers = tampers;
+        this.checkpoint = ReplicaState.empty(world.cast().genesis(), world.operations());
         this.disk = new Disk(world, this);
     }
 
@@ -74,7 +75,8 @@ final class Node {
     }
 
     /** The process; null if none is running. */
-    @Nullable NodeProcess process() {
+    @Nullable
+    NodeProcess process() {
         return process;
     }
 

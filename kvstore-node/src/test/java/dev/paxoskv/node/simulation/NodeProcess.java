@@ -99,9 +99,7 @@ final class NodeProcess {
     void installed(ReplicaState state) {
         applier.installed(state);
         input(new SessionInput.Installed<>(
-                state.appliedSlot(),
-                state.configurations(),
-                state.kept(core.session(), node.id().value())));
+                state.appliedSlot(), state.configurations(), state.kept(core.session(), node.id())));
     }
 
     ReplicaState state() {

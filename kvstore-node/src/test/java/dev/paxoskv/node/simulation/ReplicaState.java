@@ -1,13 +1,17 @@
 package dev.paxoskv.node.simulation;
 
+import dev.paxoskv.node.apply.EntryApplier;
 import dev.paxoskv.node.paxos.model.Command;
 import dev.paxoskv.node.paxos.model.Configuration;
 import dev.paxoskv.node.paxos.model.Entry;
+import dev.paxoskv.node.paxos.model.Genesis;
 import dev.paxoskv.node.paxos.model.MemberId;
 import dev.paxoskv.node.paxos.session.SessionInput.ApplyOutcome;
 import dev.paxoskv.node.paxos.session.SessionInput.CommandResult;
+import dev.paxoskv.node.replica.OwnResults;
 import dev.paxoskv.node.statemachine.KeyValue;
 import dev.paxoskv.node.statemachine.Limits;
+import dev.paxoskv.node.statemachine.Operation;
 import dev.paxoskv.node.statemachine.Outcome;
 import dev.paxoskv.node.statemachine.ReadView;
 import dev.paxoskv.node.statemachine.Reply;
@@ -27,29 +31,37 @@ final class ReplicaState {
 
     private final MemoryStateStore store;
     private final StateMachine machine;
-    private final TreeMap<Long, Configuration> configurations = new TreeMap<>();
+    private final Genesis genesis;
+    private final Operations operations;
+    private final EntryApplier entries;
     private long appliedSlot;
     private long forgotten;
 
-    private ReplicaState(MemoryStateStore store, SortedMap<Long, Configuration> configurations) {
+    private ReplicaState(
+            MemoryStateStore store,
+            Genesis genesis,
+            SortedMap<Long, Configuration> configurations,
+            Operations operations) {
         this.store = store;
-        this.configurations.putAll(configurations);
+        this.genesis = genesis;
+        this.operations = operations;
         machine = new StateMachine(store, Limits.DEFAULT);
-        machine.featureLevel(Limits.LEASE_TIME_LEVEL);
+        entries = new EntryApplier(
+                machine, genesis, configurations, command -> operations.operation(Operations.payload(command)));
         appliedSlot = machine.appliedSlot();
     }
 
-    /** A command and its outcome. */
-    record CommandOutcome(Command command, Outcome outcome) {}
+    /** A command, its outcome, and the same as the core gets it. */
+    record CommandOutcome(Command command, Outcome outcome, ApplyOutcome<Reply> forCore) {}
 
-    static ReplicaState empty() {
-        return new ReplicaState(new MemoryStateStore(), new TreeMap<>());
+    static ReplicaState empty(Genesis genesis, Operations operations) {
+        return new ReplicaState(new MemoryStateStore(), genesis, new TreeMap<>(), operations);
     }
 
     /** Returns the state that a restart would load from a checkpoint taken now. */
     ReplicaState copy() {
         machine.saveMeta();
-        return new ReplicaState(store.copy(), configurations);
+        return new ReplicaState(store.copy(), genesis, configurations(), operations);
     }
 
     long appliedSlot() {
@@ -57,43 +69,33 @@ final class ReplicaState {
     }
 
     /** Applies the next slot. If {@code forgetful}, treats every command as new. */
-    List<CommandOutcome> apply(long slot, Entry entry, Operations operations, boolean forgetful) {
+    List<CommandOutcome> apply(long slot, Entry entry, boolean forgetful) {
+        List<Command> commands = entry instanceof Entry.Batch batch ? batch.commands() : List.of();
         List<CommandOutcome> outcomes = new ArrayList<>();
-        if (entry instanceof Entry.Batch batch) {
-            for (Command command : batch.commands()) {
-                outcomes.add(new CommandOutcome(command, apply(command, operations, forgetful)));
+        entries.apply(slot, forgetful && !commands.isEmpty() ? asNew(commands) : entry, new EntryApplier.Listener() {
+            @Override
+            public void applied(Command command, Operation operation, Outcome outcome) {
+                outcomes.add(new CommandOutcome(
+                        commands.get(outcomes.size()), outcome, OwnResults.outcome(machine, operation, outcome)));
             }
-        }
-        if (entry instanceof Entry.Reconfiguration(Configuration configuration)) {
-            apply(slot, configuration);
-        }
+        });
         appliedSlot = slot;
         machine.finishSlot(slot);
         return outcomes;
     }
 
-    /**
-     * Applies a configuration. Of two with the same epoch, only the first in the log counts: the other removes no
-     * member.
-     */
-    private void apply(long slot, Configuration configuration) {
-        boolean counts = machine.reconfigured(
-                configuration.epoch(),
-                configuration.removed().stream().map(MemberId::value).toList());
-        if (counts) {
-            configurations.put(slot, configuration);
+    private Entry asNew(List<Command> commands) {
+        List<Command> renumbered = new ArrayList<>();
+        for (Command command : commands) {
+            forgotten++;
+            renumbered.add(new Command(command.session(), forgotten, 0, Operations.payload(command)));
         }
-    }
-
-    private Outcome apply(Command command, Operations operations, boolean forgetful) {
-        long sequence = forgetful ? ++forgotten : command.sequence();
-        long mark = forgetful ? 0 : command.lowWaterMark();
-        return machine.apply(command.session(), sequence, mark, operations.operation(Operations.payload(command)));
+        return Entry.Batch.of(renumbered);
     }
 
     /** The configuration commands applied, by slot. */
     SortedMap<Long, Configuration> configurations() {
-        return configurations;
+        return entries.configurations();
     }
 
     /** The incarnation of a member's open session; 0 for none. */
@@ -101,21 +103,9 @@ final class ReplicaState {
         return machine.incarnation(member);
     }
 
-    /**
-     * The results for a member's session when its process installs this state: the opening and the stored replies, or
-     * that the session is unknown.
-     */
-    List<CommandResult<Reply>> kept(long session, long member) {
-        SortedMap<Long, Reply> replies = machine.kept(session);
-        if (replies == null) {
-            return List.of(new CommandResult<>(session, 0, new ApplyOutcome.SessionUnknown<>()));
-        }
-        List<CommandResult<Reply>> results = new ArrayList<>();
-        Reply opened = new Reply.SessionReply(revision(), session, member, machine.incarnation(member));
-        results.add(new CommandResult<>(session, 0, new ApplyOutcome.Applied<>(opened)));
-        replies.forEach((sequence, reply) ->
-                results.add(new CommandResult<>(session, sequence, new ApplyOutcome.Applied<>(reply))));
-        return results;
+    /** The results for a member's session when its process installs this state. */
+    List<CommandResult<Reply>> kept(long session, MemberId member) {
+        return OwnResults.kept(machine, session, member);
     }
 
     long revision() {
@@ -127,7 +117,8 @@ final class ReplicaState {
     }
 
     /** The value of a key; null if it does not exist. */
-    @Nullable String read(String key) {
+    @Nullable
+    String read(String key) {
         KeyValue found = machine.view().get(Operations.bytes(key));
         return found == null ? null : Operations.text(found.value());
     }

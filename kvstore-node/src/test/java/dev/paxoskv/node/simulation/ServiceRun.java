@@ -1,5 +1,6 @@
 package dev.paxoskv.node.simulation;
 
+import dev.paxoskv.node.paxos.message.Envelope;
 import dev.paxoskv.node.statemachine.Operation.Compact;
 import dev.paxoskv.node.statemachine.Operation.Put;
 import dev.paxoskv.node.statemachine.Operation.Txn;
@@ -56,7 +57,7 @@ final class ServiceRun {
         Dice seeded = new Dice(seed);
         Plan plan = Plan.draw(seeded.split()).peaceful();
         int nodes = seeded.chance(0.7) ? 3 : 5;
-        Cast cast = Cast.draw(seeded.split(), nodes, plan.alpha(), plan.featureLevel());
+        Cast cast = Cast.draw(seeded.split(), nodes, plan.alpha(), Envelope.PROTOCOL_VERSION);
         world = new World(
                 cast, plan.tuning(), seeded.split(), keepText ? Integer.MAX_VALUE : Trace.COUNT, Tamper.Factory.NONE);
         world.conditions().calm();

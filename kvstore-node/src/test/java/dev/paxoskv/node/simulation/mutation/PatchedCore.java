@@ -41,6 +41,7 @@ public class PatchedCore extends ClassLoader {
     private static final List<String> RELOADED = List.of(
             ROOT + "paxos.",
             ROOT + "statemachine.",
+            ROOT + "apply.",
             ROOT + "storage.",
             ROOT + "replica.",
             ROOT + "watch.",
