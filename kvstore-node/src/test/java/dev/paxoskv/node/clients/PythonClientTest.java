@@ -24,10 +24,12 @@ class PythonClientTest {
     void testsOfPythonClientPass() throws Exception {
         assumeTrue(isPythonPresent(), "skipped: no python3 of 3.9 or later on the PATH");
 
-        Run run = python("-B", "-W", "error", "-m", "unittest", "-v", "test_paxoskv");
+        Run run = python("-B", "-W", "error", "-m", "unittest", "discover", "-v");
 
         assertThat(run.exitCode()).as(run.output()).isZero();
-        assertThat(run.output()).containsPattern("Ran [1-9][0-9]+ tests").contains("test_any_text_is_a_key");
+        assertThat(run.output())
+                .containsPattern("Ran [1-9][0-9]+ tests")
+                .contains("test_any_text_is_a_key", "test_released_arguments_are_accepted");
     }
 
     private boolean isPythonPresent() throws InterruptedException {
