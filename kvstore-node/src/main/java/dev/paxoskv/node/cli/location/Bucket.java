@@ -2,18 +2,18 @@ package dev.paxoskv.node.cli.location;
 
 import dev.paxoskv.node.cli.console.CommandFailure;
 import dev.paxoskv.node.cli.console.ExitCode;
+import dev.paxoskv.node.tls.ClientTls;
+import dev.paxoskv.node.tls.TlsException;
 import java.io.IOException;
-import java.net.URI;
+import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Map;
-import java.util.Objects;
-import java.util.stream.Stream;
+import javax.net.ssl.SSLHandshakeException;
+import javax.net.ssl.TrustManager;
 import software.amazon.awssdk.awscore.exception.AwsServiceException;
 import software.amazon.awssdk.core.checksums.RequestChecksumCalculation;
 import software.amazon.awssdk.core.checksums.ResponseChecksumValidation;
 import software.amazon.awssdk.core.exception.SdkException;
 import software.amazon.awssdk.http.urlconnection.UrlConnectionHttpClient;
-import software.amazon.awssdk.regions.Region;
 import software.amazon.awssdk.services.s3.S3Client;
 import software.amazon.awssdk.services.s3.S3ClientBuilder;
 
@@ -24,9 +24,6 @@ import software.amazon.awssdk.services.s3.S3ClientBuilder;
  */
 final class Bucket implements AutoCloseable {
     private static final Duration SILENCE = Duration.ofSeconds(60);
-
-    /** Signatures need a region. Other services than Amazon's mostly ignore it. */
-    private static final Region ANY_REGION = Region.US_EAST_1;
 
     private final S3Client client;
 
@@ -40,19 +37,27 @@ final class Bucket implements AutoCloseable {
     }
 
     static Bucket open() {
-        Map<String, String> environment = System.getenv();
+        return open(BucketOptions.current());
+    }
+
+    static Bucket open(BucketOptions options) {
+        UrlConnectionHttpClient.Builder http = UrlConnectionHttpClient.builder().socketTimeout(SILENCE);
+        if (options.authorities() != null) {
+            TrustManager[] trust = trust(options.authorities());
+            http.tlsTrustManagersProvider(() -> trust);
+        }
         S3ClientBuilder builder = S3Client.builder()
-                .httpClientBuilder(UrlConnectionHttpClient.builder().socketTimeout(SILENCE))
-                // Some services do not support signatures of parts and the newer checksums. Snapshots have their own.
+                .httpClientBuilder(http)
+                .forcePathStyle(options.pathStyle())
+                // Some services do not support signatures of parts and the newer checksums. Uploads have Content-MD5.
                 .serviceConfiguration(service -> service.chunkedEncodingEnabled(false))
                 .requestChecksumCalculation(RequestChecksumCalculation.WHEN_REQUIRED)
                 .responseChecksumValidation(ResponseChecksumValidation.WHEN_REQUIRED);
-        String endpoint = endpoint(environment);
-        if (!endpoint.isEmpty()) {
-            builder.endpointOverride(URI.create(endpoint)).forcePathStyle(true);
-            if (!environment.containsKey("AWS_REGION") && !environment.containsKey("AWS_DEFAULT_REGION")) {
-                builder.region(ANY_REGION);
-            }
+        if (options.endpoint() != null) {
+            builder.endpointOverride(options.endpoint());
+        }
+        if (options.region() != null) {
+            builder.region(options.region());
         }
         try {
             return new Bucket(builder.build());
@@ -61,14 +66,12 @@ final class Bucket implements AutoCloseable {
         }
     }
 
-    private static String endpoint(Map<String, String> environment) {
-        return Stream.of(
-                        System.getProperty("aws.endpointUrlS3"),
-                        environment.get("AWS_ENDPOINT_URL_S3"),
-                        environment.get("AWS_ENDPOINT_URL"))
-                .filter(Objects::nonNull)
-                .findFirst()
-                .orElse("");
+    private static TrustManager[] trust(Path authorities) {
+        try {
+            return new TrustManager[] {ClientTls.read(authorities, null, null).trust()};
+        } catch (TlsException e) {
+            throw new CommandFailure(ExitCode.USAGE, "invalid AWS_CA_BUNDLE or ca_bundle: " + e.getMessage());
+        }
     }
 
     /** Sends requests. Failures become {@link IOException}s that say why. */
@@ -81,7 +84,10 @@ final class Bucket implements AutoCloseable {
                     : ": " + e.awsErrorDetails().errorMessage();
             throw new IOException("S3 responded with status " + e.statusCode() + reason, e);
         } catch (SdkException e) {
-            throw new IOException("S3 request failed: " + e.getMessage(), e);
+            String advice = e.getCause() instanceof SSLHandshakeException
+                    ? "; if the service has a private CA, set AWS_CA_BUNDLE to its PEM file"
+                    : "";
+            throw new IOException("S3 request failed: " + e.getMessage() + advice, e);
         }
     }
 

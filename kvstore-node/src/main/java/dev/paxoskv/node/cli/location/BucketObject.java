@@ -4,8 +4,6 @@ import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.NoSuchFileException;
-import software.amazon.awssdk.core.ResponseInputStream;
-import software.amazon.awssdk.services.s3.model.GetObjectResponse;
 import software.amazon.awssdk.services.s3.model.MultipartUpload;
 import software.amazon.awssdk.services.s3.model.S3Exception;
 
@@ -39,12 +37,11 @@ record BucketObject(String bucket, String key) implements SnapshotLocation {
     public InputStream read() throws IOException {
         Bucket s3 = Bucket.open();
         try {
-            ResponseInputStream<GetObjectResponse> content = open(s3);
+            ObjectDownload content = open(s3);
             return new FilterInputStream(content) {
-                // Does not read the rest first, which may be long.
                 @Override
                 public void close() {
-                    content.abort();
+                    content.close();
                     s3.close();
                 }
             };
@@ -54,10 +51,11 @@ record BucketObject(String bucket, String key) implements SnapshotLocation {
         }
     }
 
-    ResponseInputStream<GetObjectResponse> open(Bucket s3) throws IOException {
+    ObjectDownload open(Bucket s3) throws IOException {
         return s3.call(client -> {
             try {
-                return client.getObject(request -> request.bucket(bucket).key(key));
+                return new ObjectDownload(
+                        client.getObject(request -> request.bucket(bucket).key(key)));
             } catch (S3Exception e) {
                 if (e.statusCode() == NOT_FOUND) {
                     throw new NoSuchFileException(toString());

@@ -1,9 +1,14 @@
 package dev.paxoskv.node.cli.location;
 
+import dev.paxoskv.node.cli.console.CommandFailure;
+import dev.paxoskv.node.cli.console.ExitCode;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.io.InputStream;
+import java.nio.file.NoSuchFileException;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import software.amazon.awssdk.core.sync.RequestBody;
@@ -52,7 +57,8 @@ final class ObjectUpload extends SnapshotOutput {
                         request -> request.bucket(object.bucket())
                                 .key(object.key())
                                 .uploadId(id)
-                                .partNumber(number),
+                                .partNumber(number)
+                                .contentMD5(md5()),
                         body())
                 .eTag());
         parts.add(CompletedPart.builder().partNumber(number).eTag(tag).build());
@@ -77,6 +83,20 @@ final class ObjectUpload extends SnapshotOutput {
                 () -> new ByteArrayInputStream(buffer, 0, length), length, "application/octet-stream");
     }
 
+    /**
+     * Returns the Content-MD5 of the buffer, with which the service rejects a damaged upload. Buckets with Object Lock
+     * require it. It is null in a Java runtime without MD5, such as one in FIPS mode.
+     */
+    private @Nullable String md5() {
+        try {
+            MessageDigest digest = MessageDigest.getInstance("MD5");
+            digest.update(buffer, 0, filled);
+            return Base64.getEncoder().encodeToString(digest.digest());
+        } catch (NoSuchAlgorithmException _) {
+            return null;
+        }
+    }
+
     @Override
     public long length() {
         return (long) parts.size() * PART_BYTES + filled;
@@ -94,31 +114,68 @@ final class ObjectUpload extends SnapshotOutput {
         }
     }
 
-    /** An object can only be read when it has its name. One that does not pass the check is deleted. */
+    /**
+     * An object can only be read when it has its name, and by then it has replaced the previous backup. Therefore it is
+     * deleted only if the check proves that it is damaged.
+     */
     @Override
     public void complete(@Nullable Check check) throws IOException {
-        if (upload == null) {
-            var _ = s3.call(client ->
-                    client.putObject(request -> request.bucket(object.bucket()).key(object.key()), body()));
-        } else {
-            sendPart();
-            var _ = s3.call(client -> client.completeMultipartUpload(request -> request.bucket(object.bucket())
-                    .key(object.key())
-                    .uploadId(upload)
-                    .multipartUpload(all -> all.parts(parts))));
-            upload = null;
-        }
+        String tag = upload == null ? putWhole() : completeParts();
         if (check == null) {
             return;
         }
-        boolean checked = false;
-        try (InputStream written = object.open(s3)) {
+        String readTag = null;
+        try (ObjectDownload written = object.open(s3)) {
+            readTag = written.tag();
             check.of(written);
-            checked = true;
-        } finally {
-            if (!checked) {
-                object.delete(s3);
-            }
+        } catch (CommandFailure difference) {
+            throw discard(difference, tag, readTag);
+        } catch (IOException unreadable) {
+            String reason = unreadable instanceof NoSuchFileException ? "S3 does not find it" : unreadable.getMessage();
+            throw new CommandFailure(
+                    ExitCode.ERROR,
+                    object + " was uploaded, but could not be read back: " + reason
+                            + ". It was not deleted; verify it with paxoskv snapshot status");
+        }
+    }
+
+    /** Returns the entity tag of the object. */
+    private @Nullable String putWhole() throws IOException {
+        return s3.call(client -> client.putObject(
+                        request -> request.bucket(object.bucket())
+                                .key(object.key())
+                                .contentMD5(md5()),
+                        body()))
+                .eTag();
+    }
+
+    /** Returns the entity tag of the object. */
+    private @Nullable String completeParts() throws IOException {
+        sendPart();
+        String tag = s3.call(client -> client.completeMultipartUpload(request -> request.bucket(object.bucket())
+                        .key(object.key())
+                        .uploadId(upload)
+                        .multipartUpload(all -> all.parts(parts))))
+                .eTag();
+        upload = null;
+        return tag;
+    }
+
+    /** Deletes an object that differs from the upload, unless it comes from another upload. Returns what to report. */
+    private CommandFailure discard(CommandFailure difference, @Nullable String sentTag, @Nullable String readTag) {
+        if (sentTag != null && readTag != null && !sentTag.replace("\"", "").equals(readTag.replace("\"", ""))) {
+            return new CommandFailure(
+                    ExitCode.ERROR,
+                    object + " was uploaded, but S3 returned another version of it, which was not deleted;"
+                            + " check whether another process writes to this key");
+        }
+        try {
+            object.delete(s3);
+            return difference;
+        } catch (IOException e) {
+            return new CommandFailure(
+                    ExitCode.ERROR,
+                    object + " differs from the data that was written, and could not be deleted: " + e.getMessage());
         }
     }
 

@@ -8,7 +8,10 @@ import org.jspecify.annotations.Nullable;
 /** A snapshot that is being written. Readers see it only when it is complete. Closing it before that discards it. */
 public abstract class SnapshotOutput extends OutputStream {
 
-    /** Reads the written bytes again, and throws an exception if they are not what was written. */
+    /**
+     * Reads the written bytes again. It throws a {@code CommandFailure} if they are not what was written, and an
+     * {@link IOException} if it cannot read them.
+     */
     public interface Check {
         void of(InputStream written) throws IOException;
     }

@@ -1,0 +1,4 @@
+@NullMarked
+package dev.paxoskv.node.cli.location;
+
+import org.jspecify.annotations.NullMarked;
