@@ -30,7 +30,17 @@ final class EtcdRecords {
         return ByteBuffer.wrap(encoded).getLong();
     }
 
-    /** Reads an element of the bucket of all changes. */
+    /**
+     * Whether an element of the bucket of all changes only raises the revision. {@code etcdutl snapshot restore
+     * --bump-revision} writes such a marker, and etcd never compacts it.
+     */
+    static boolean isMarker(byte[] revision, byte[] value) {
+        return value.length == 0
+                && revision.length == REVISION_BYTES
+                && ByteBuffer.wrap(revision).getLong(SUB_REVISION_AT) == 0;
+    }
+
+    /** Reads an element of the bucket of all changes that is no marker. */
     static Change change(byte[] revision, byte[] value) {
         long main = revision(revision);
         long sub = ByteBuffer.wrap(revision).getLong(SUB_REVISION_AT);

@@ -10,11 +10,13 @@ import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import java.util.TreeMap;
+import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A snapshot of etcd 3.5 to 3.7: the file that {@code etcdctl snapshot save} writes, or a copy of the database of a stopped
- * member. It is read in the order of revisions, with memory for the changes of one revision.
+ * member. It is read twice in the order of revisions: first to find {@link OrphanedKeys}, then with memory for the changes of
+ * one revision.
  *
  * <p>For one thread.
  */
@@ -82,14 +84,24 @@ public final class EtcdSnapshot implements AutoCloseable {
      * @throws SnapshotException if it is damaged, or if it exceeds a limit: then the state must not be used
      */
     public EtcdSummary readInto(StateSink sink, Limits limits, long slot) throws IOException {
-        Changes changes = new Changes(sink, limits);
+        return readInto(sink, limits, slot, OrphanedKeys.MAX_BYTES);
+    }
+
+    EtcdSummary readInto(StateSink sink, Limits limits, long slot, long orphanBytes) throws IOException {
+        ImportedState state = new ImportedState();
+        long[] leases = readLeases(state);
+        OrphanedKeys orphans = OrphanedKeys.find(file, leases, orphanBytes);
+        Changes changes = new Changes(sink, limits, orphans);
         BoltCursor all = file.bucket("key");
         while (all.next()) {
-            changes.add(EtcdRecords.change(all.key(), all.value()));
+            byte[] value = all.value();
+            if (EtcdRecords.isMarker(all.key(), value)) {
+                changes.advanceTo(EtcdRecords.revision(all.key()));
+            } else {
+                changes.add(EtcdRecords.change(all.key(), value));
+            }
         }
         changes.pass();
-        ImportedState state = new ImportedState();
-        long leases = readLeases(state);
         EtcdUsers users = new EtcdUsers(file, state);
         users.read();
         long compacted = Math.max(compactRevision("finishedCompactRev"), compactRevision("scheduledCompactRev"));
@@ -99,7 +111,8 @@ public final class EtcdSnapshot implements AutoCloseable {
                 revision,
                 compacted,
                 changes.count,
-                leases,
+                leases.length,
+                orphans.detached(),
                 users.users(),
                 users.roles(),
                 users.isLoginRequired(),
@@ -107,14 +120,16 @@ public final class EtcdSnapshot implements AutoCloseable {
                 sha256);
     }
 
-    private long readLeases(ImportedState state) throws IOException {
+    /** Returns the ids in ascending order. */
+    private long[] readLeases(ImportedState state) throws IOException {
         BoltCursor all = file.bucket("lease");
-        long count = 0;
-        for (; all.next(); count++) {
+        LongStream.Builder ids = LongStream.builder();
+        while (all.next()) {
             EtcdRecords.Lease lease = EtcdRecords.lease(all.value());
             restore(() -> state.addLease(lease.id(), lease.ttl()));
+            ids.add(lease.id());
         }
-        return count;
+        return ids.build().sorted().toArray();
     }
 
     /** Adds something to the state, which rejects what exceeds its limits. */
@@ -144,22 +159,28 @@ public final class EtcdSnapshot implements AutoCloseable {
     private static final class Changes {
         private final StateSink sink;
         private final Limits limits;
+        private final OrphanedKeys orphans;
         private final TreeMap<byte[], Version> current = new TreeMap<>(Keys.ORDER);
         private long currentBytes;
         private long revision = 1;
         private long count;
 
-        Changes(StateSink sink, Limits limits) {
+        Changes(StateSink sink, Limits limits, OrphanedKeys orphans) {
             this.sink = sink;
             this.limits = limits;
+            this.orphans = orphans;
+        }
+
+        void advanceTo(long next) {
+            if (next != revision) {
+                pass();
+                revision = next;
+            }
         }
 
         void add(EtcdRecords.Change change) {
             requireLimits(change);
-            if (change.version().modRevision() != revision) {
-                pass();
-                revision = change.version().modRevision();
-            }
+            advanceTo(change.version().modRevision());
             currentBytes += change.version().value().length;
             if (currentBytes > MAX_REVISION_BYTES) {
                 throw BoltFile.damaged(
@@ -169,7 +190,7 @@ public final class EtcdSnapshot implements AutoCloseable {
         }
 
         void pass() {
-            current.forEach(sink::add);
+            current.forEach((key, version) -> sink.add(key, orphans.repaired(key, version)));
             count += current.size();
             current.clear();
             currentBytes = 0;

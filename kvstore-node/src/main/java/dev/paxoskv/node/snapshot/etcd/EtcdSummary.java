@@ -9,6 +9,7 @@ import org.jspecify.annotations.Nullable;
  * @param compactRevision the least revision that can be read; 0 if nothing was compacted
  * @param versions the number of versions of keys, deletions included
  * @param leases the number of leases
+ * @param detached the number of versions that are imported without their lease, because it does not exist
  * @param users the number of users
  * @param roles the number of roles
  * @param loginRequired whether clients have to log in
@@ -20,6 +21,7 @@ public record EtcdSummary(
         long compactRevision,
         long versions,
         long leases,
+        long detached,
         long users,
         long roles,
         boolean loginRequired,

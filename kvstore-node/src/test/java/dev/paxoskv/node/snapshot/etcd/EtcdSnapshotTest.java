@@ -1,13 +1,20 @@
 package dev.paxoskv.node.snapshot.etcd;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.google.protobuf.CodedOutputStream;
 import dev.paxoskv.node.snapshot.SnapshotException;
+import dev.paxoskv.node.statemachine.Limits;
+import dev.paxoskv.node.statemachine.StateSink;
+import dev.paxoskv.node.statemachine.Version;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -53,6 +60,68 @@ class EtcdSnapshotTest {
         Path file = write(copy);
         assertThat(EtcdSnapshot.isOne(file)).isTrue();
         assertThat(EtcdSnapshot.check(file).revision()).isEqualTo(13);
+    }
+
+    /**
+     * The file is {@code member/snap/db} after {@code etcdutl snapshot restore --bump-revision 1000 --mark-compacted} of the
+     * snapshot of 3.7.
+     */
+    @Test
+    void revisionMarkerRaisesRevisionAndIsNoKey() throws IOException {
+        EtcdSummary plain = EtcdSnapshot.check(EtcdSnapshots.in(directory));
+        EtcdSummary bumped = EtcdSnapshot.check(EtcdSnapshots.in(directory, "3.7-bumped"));
+        assertThat(bumped.revision()).isEqualTo(1013);
+        assertThat(bumped.compactRevision()).isEqualTo(1013);
+        assertThat(bumped.versions()).isEqualTo(plain.versions());
+    }
+
+    @Test
+    void currentVersionLosesLeaseThatDoesNotExist() throws IOException {
+        Leased intact = leased(EtcdSnapshots.in(directory), OrphanedKeys.MAX_BYTES);
+        long lease = intact.leases().getFirst();
+        assertThat(lease).isNotZero();
+        assertThat(intact).isEqualTo(new Leased(List.of(lease, lease), 0));
+
+        Path file = withAnotherLeaseId(lease);
+        assertThat(leased(file, OrphanedKeys.MAX_BYTES)).isEqualTo(new Leased(List.of(lease, 0L), 1));
+        assertThat(leased(file, 1)).as("without memory").isEqualTo(new Leased(List.of(0L, 0L), 2));
+    }
+
+    /** The leases of the versions of the key "leased", oldest first, and the number of detached versions. */
+    private record Leased(List<Long> leases, long detached) {}
+
+    private static Leased leased(Path file, long orphanBytes) throws IOException {
+        List<Long> leases = new ArrayList<>();
+        StateSink sink = new StateSink() {
+            @Override
+            public void add(byte[] key, Version version) {
+                if (new String(key, ISO_8859_1).equals("leased")) {
+                    leases.add(version.lease());
+                }
+            }
+
+            @Override
+            public void putMeta(String name, byte[] value) {}
+        };
+        try (EtcdSnapshot snapshot = EtcdSnapshot.open(file)) {
+            long detached =
+                    snapshot.readInto(sink, Limits.DEFAULT, 1, orphanBytes).detached();
+            return new Leased(leases, detached);
+        }
+    }
+
+    /** Changes the id in the record of the lease, but not in the keys that name it. */
+    private Path withAnotherLeaseId(long lease) throws IOException {
+        byte[] whole = EtcdSnapshots.bytes();
+        String database = new String(whole, 0, whole.length - SHA256_BYTES, ISO_8859_1);
+        return write(
+                database.replace(leaseRecord(lease), leaseRecord(lease ^ 1)).getBytes(ISO_8859_1));
+    }
+
+    private static String leaseRecord(long id) throws IOException {
+        byte[] record = new byte[CodedOutputStream.computeInt64Size(1, id)];
+        CodedOutputStream.newInstance(record).writeInt64(1, id);
+        return new String(record, ISO_8859_1);
     }
 
     @Test
