@@ -47,6 +47,7 @@ public record SnapshotReport(SnapshotFile.Verified snapshot) {
         ObjectNode json = Json.object();
         json.put("cluster_id", header.genesis().cluster().toString())
                 .put("log_index", Long.toString(header.slot()))
+                .put("slot", Long.toString(header.slot())) // a deprecated alias
                 .put("revision", Long.toString(header.revision()))
                 .put("compact_revision", Long.toString(header.compactRevision()))
                 .put("keys", Long.toString(header.liveEntries()))

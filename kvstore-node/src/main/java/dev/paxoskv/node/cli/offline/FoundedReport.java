@@ -34,6 +34,7 @@ final class FoundedReport {
                 Origin origin = founded.origin();
                 json.put("done_before", false)
                         .put("log_index", Long.toString(origin.slot()))
+                        .put("slot", Long.toString(origin.slot())) // a deprecated alias
                         .put("revision", Long.toString(origin.revision()))
                         .put("keys", Long.toString(origin.keys()));
                 origin.cluster().ifPresent(cluster -> json.put("from_cluster_id", cluster.toString()));
