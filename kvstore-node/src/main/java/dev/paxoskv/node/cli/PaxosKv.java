@@ -5,6 +5,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.paxoskv.node.cli.console.CommandFailure;
 import dev.paxoskv.node.cli.console.Console;
 import dev.paxoskv.node.cli.console.ExitCode;
+import dev.paxoskv.node.cli.usage.CommandWords;
+import dev.paxoskv.node.cli.usage.Quantities;
+import dev.paxoskv.node.cli.usage.UsageErrors;
 import io.quarkus.runtime.LaunchMode;
 import io.quarkus.runtime.annotations.QuarkusMain;
 import java.io.PrintWriter;
@@ -12,7 +15,6 @@ import java.util.List;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.IExecutionExceptionHandler;
-import picocli.CommandLine.IParameterExceptionHandler;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ScopeType;
 
@@ -38,7 +40,12 @@ import picocli.CommandLine.ScopeType;
             "4:the condition did not hold, or the cluster rejected the change; nothing was changed",
             "5:no endpoint could serve the request, the outcome is unknown, or the command timed out"
         },
-        footer = {"", "Run 'paxoskv COMMAND --help' for details about a command."})
+        footer = {
+            "",
+            "Options for the connection, such as --endpoints, and -o can stand before or after the command.",
+            "Aliases: ls for keys and list, set for put, rm and delete for del and remove.",
+            "Run 'paxoskv help COMMAND' for details about a command."
+        })
 @SuppressWarnings("unused") // picocli reads the fields of the options
 public final class PaxosKv {
     static final String VERSION = "0.1.0";
@@ -111,8 +118,8 @@ public final class PaxosKv {
 
     /** Returns the command line with the subcommand that these arguments need, or with all for the help and errors. */
     static CommandLine commandLine(Console console, String... args) {
-        boolean one = args.length > 0 && Subcommands.NAMES.contains(args[0]);
-        return commandLine(console, one ? List.of(args[0]) : Subcommands.NAMES);
+        String name = CommandWords.command(List.of(args), Subcommands.NAMES);
+        return commandLine(console, name.isEmpty() ? Subcommands.NAMES : List.of(name));
     }
 
     private static CommandLine commandLine(Console console, List<String> subcommands) {
@@ -122,18 +129,12 @@ public final class PaxosKv {
         top.setExpandAtFiles(false); // @alice is a value, not a file with arguments
         top.setOut(new PrintWriter(console.out(), true, UTF_8));
         top.setErr(new PrintWriter(console.err(), true, UTF_8));
-        top.setParameterExceptionHandler(usageErrors(console));
+        top.getCommandSpec().preprocessor(CommandWords.preprocessor());
+        Quantities.register(top);
+        top.setExecutionStrategy(new Execution(console));
+        top.setParameterExceptionHandler(new UsageErrors(console));
         top.setExecutionExceptionHandler(failures(console));
         return top;
-    }
-
-    private static IParameterExceptionHandler usageErrors(Console console) {
-        return (problem, args) -> {
-            String command = problem.getCommandLine().getCommandSpec().qualifiedName();
-            console.err().println("paxoskv: " + problem.getMessage());
-            console.err().println("Try '" + command + " --help'.");
-            return ExitCode.USAGE;
-        };
     }
 
     private static IExecutionExceptionHandler failures(Console console) {

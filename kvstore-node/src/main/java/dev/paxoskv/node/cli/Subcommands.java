@@ -77,6 +77,8 @@ final class Subcommands {
             "recover",
             "shell",
             "completion",
+            "help",
+            "version",
             COMPLETE);
 
     /** All commands, on the streams of the command that runs them. */
@@ -126,8 +128,10 @@ final class Subcommands {
             case "log" -> LogCommand.commandLine(console);
             case "snapshot" -> SnapshotCommand.commandLine(console);
             case "recover" -> new RecoverCommand(console);
-            case "shell" -> new ShellCommand(console, new AllCommands(console));
+            case "shell" -> new ShellCommand(console, AllCommands::new);
             case "completion" -> new CompletionCommand(console);
+            case "help" -> new HelpCommand(new AllCommands(console));
+            case "version" -> new VersionCommand(console);
             case COMPLETE -> new CompleteCommand(console, new AllCommands(console));
             default -> throw new IllegalArgumentException("no such command: " + name);
         };

@@ -30,7 +30,7 @@ public record CommandLineRun(int exitCode, byte[] output, String errors) {
 
     private static int execute(InputStream in, OutputStream out, OutputStream err, String... arguments) {
         Console console = new Console(in, new PrintStream(out, true, UTF_8), new PrintStream(err, true, UTF_8));
-        return PaxosKv.commandLine(console).execute(arguments);
+        return PaxosKv.commandLine(console, arguments).execute(arguments);
     }
 
     public String text() {

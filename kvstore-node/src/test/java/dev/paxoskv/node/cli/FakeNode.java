@@ -30,6 +30,7 @@ public final class FakeNode implements AutoCloseable {
     private final Map<String, Queue<Scripted>> scriptedFor = new HashMap<>();
     private final List<String> bodies = new ArrayList<>();
     private final List<String> lastEventIds = new ArrayList<>();
+    private final List<String> authorizations = new ArrayList<>();
     private long revision = 1;
     private String cluster = "{}";
 
@@ -92,6 +93,11 @@ public final class FakeNode implements AutoCloseable {
         return List.copyOf(lastEventIds);
     }
 
+    /** The header {@code Authorization} of the requests that had one. */
+    public synchronized List<String> authorizations() {
+        return List.copyOf(authorizations);
+    }
+
     public synchronized FakeNode saysOfItsCluster(String json) {
         cluster = json;
         return this;
@@ -138,6 +144,7 @@ public final class FakeNode implements AutoCloseable {
         requests.add(method + " " + exchange.getRequestURI());
         bodies.add(new String(body, UTF_8));
         lastEventIds.addAll(exchange.getRequestHeaders().getOrDefault("Last-Event-ID", List.of()));
+        authorizations.addAll(exchange.getRequestHeaders().getOrDefault("Authorization", List.of()));
         Reply next = scripted.poll();
         if (next != null) {
             return next;

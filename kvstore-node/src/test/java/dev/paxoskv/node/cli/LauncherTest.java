@@ -144,6 +144,21 @@ class LauncherTest {
     }
 
     @Test
+    void findsTheCommandAfterGlobalOptions() throws Exception {
+        file("opt/aot/client.options", "");
+
+        assertThat(inTheImage(
+                        "", "--context", "node", "--timeout=5s", "-ojson", "snapshot", "-o", "raw", "restore", "f"))
+                .contains("-XX:MaxRAMPercentage=50", "-jar")
+                .doesNotContain(G1);
+        assertThat(inTheImage("", "--endpoints", "a:1", "bench")).contains("-Xmx512m", "-jar");
+        assertThat(inTheImage("", "--context", "bench", "get", "node"))
+                .contains("-Xmx256m")
+                .endsWith("--context", "bench", "get", "node")
+                .doesNotContain("-jar");
+    }
+
+    @Test
     void aNodeIsStartedFromTheCache() throws Exception {
         withACache();
 

@@ -6,8 +6,11 @@ import dev.paxoskv.node.cli.console.ExitCode;
 import dev.paxoskv.node.cli.console.Output;
 import dev.paxoskv.node.cli.console.Settings;
 import dev.paxoskv.node.cli.console.TlsClientOptions;
+import dev.paxoskv.node.cli.http.Endpoints;
+import dev.paxoskv.node.cli.usage.Quantities;
 import dev.paxoskv.node.tls.ClientTls;
 import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -39,7 +42,6 @@ public final class BenchCommand implements Callable<Integer> {
     private static final int MAX_RATE = 10_000_000;
     private static final int MAX_CONNECTIONS = 1_000;
     private static final int MAX_THREADS = 256;
-    private static final int MAX_ENDPOINTS = 100;
     private static final int MAX_WATCHERS = 100_000;
 
     private final Console console;
@@ -54,8 +56,7 @@ public final class BenchCommand implements Callable<Integer> {
 
     @Option(
             names = "--endpoints",
-            split = ",",
-            paramLabel = "HOST:PORT",
+            paramLabel = "HOST:PORT[,HOST:PORT...]",
             description =
                     "The servers; clients are spread over them. Use https://HOST:PORT for TLS. Default: localhost:5000 for etcd,"
                             + " localhost:4000 for rest, localhost:2379 for etcd-json.")
@@ -84,10 +85,11 @@ public final class BenchCommand implements Callable<Integer> {
 
     @Option(
             names = "--seconds",
-            defaultValue = "20",
-            paramLabel = "N",
+            defaultValue = "20s",
+            paramLabel = "DURATION",
+            converter = Quantities.Seconds.class,
             description = "Measured time (default: ${DEFAULT-VALUE}).")
-    private int seconds;
+    private long seconds;
 
     @Option(
             names = "--operations",
@@ -99,17 +101,19 @@ public final class BenchCommand implements Callable<Integer> {
 
     @Option(
             names = "--warmup",
-            defaultValue = "20",
-            paramLabel = "N",
-            description = "Warm-up in seconds, under the same load (default: ${DEFAULT-VALUE}).")
-    private int warmUp;
+            defaultValue = "20s",
+            paramLabel = "DURATION",
+            converter = Quantities.Seconds.class,
+            description = "Warm-up under the same load (default: ${DEFAULT-VALUE}).")
+    private long warmUp;
 
     @Option(
             names = "--value-size",
             defaultValue = "256",
-            paramLabel = "BYTES",
+            paramLabel = "SIZE",
+            converter = Quantities.Bytes.class,
             description = "Size of a value (default: ${DEFAULT-VALUE}).")
-    private int valueSize;
+    private long valueSize;
 
     @Option(
             names = "--keys",
@@ -143,10 +147,11 @@ public final class BenchCommand implements Callable<Integer> {
 
     @Option(
             names = "--timeout",
-            defaultValue = "10",
-            paramLabel = "SECONDS",
+            defaultValue = "10s",
+            paramLabel = "DURATION",
+            converter = Quantities.Time.class,
             description = "Count an operation as failed after this time (default: ${DEFAULT-VALUE}).")
-    private int timeout;
+    private Duration timeout = Duration.ZERO;
 
     @Option(
             names = "--seed",
@@ -164,10 +169,11 @@ public final class BenchCommand implements Callable<Integer> {
 
     @Option(
             names = "--lease-ttl",
-            defaultValue = "3600",
-            paramLabel = "SECONDS",
+            defaultValue = "1h",
+            paramLabel = "DURATION",
+            converter = Quantities.Seconds.class,
             description = "Time to live of the leases (default: ${DEFAULT-VALUE}).")
-    private int leaseTtl;
+    private long leaseTtl;
 
     @Option(names = "--skip-load", description = "Do not write the keys before a workload that reads them.")
     private boolean skipLoad;
@@ -213,10 +219,11 @@ public final class BenchCommand implements Callable<Integer> {
         if (work.needsGrpc() && kind != TargetKind.ETCD) {
             throw new CommandFailure(ExitCode.USAGE, "--workload " + workload + " requires --target etcd");
         }
+        List<URI> addresses = addresses(kind);
         return new BenchPlan(
                 kind,
-                addresses(kind),
-                clientTls(),
+                addresses.stream().map(BenchCommand::endpoint).toList(),
+                clientTls(addresses),
                 work,
                 within("--clients", clients, 1, MAX_CLIENTS),
                 Duration.ofSeconds(within("--warmup", warmUp, 0, MAX_SECONDS)),
@@ -227,31 +234,32 @@ public final class BenchCommand implements Callable<Integer> {
                 within("--rate", rate, 0, MAX_RATE),
                 within("--connections", connections, 1, MAX_CONNECTIONS),
                 within("--io-threads", ioThreads, 1, MAX_THREADS),
-                Duration.ofSeconds(within("--timeout", timeout, 1, MAX_SECONDS)),
+                Duration.ofMillis(within("--timeout in ms", timeout.toMillis(), 1, MAX_SECONDS * 1000)),
                 seed,
                 work.needsKeys() && !skipLoad,
                 within("--watchers", watchers, 1, MAX_WATCHERS),
                 within("--lease-ttl", leaseTtl, 1, MAX_SECONDS));
     }
 
-    private @Nullable ClientTls clientTls() {
-        long secure = endpoints.stream()
-                .filter(endpoint -> endpoint.strip().startsWith("https://"))
-                .count();
-        if (secure > 0 && secure < endpoints.size()) {
+    private @Nullable ClientTls clientTls(List<URI> addresses) {
+        long secure = addresses.stream().filter(Endpoints::isSecure).count();
+        if (secure > 0 && secure < addresses.size()) {
             throw new CommandFailure(ExitCode.USAGE, "use https:// for all --endpoints or for none");
         }
         return secure == 0 ? null : tls.read(Settings.read(null));
     }
 
-    private List<BenchPlan.Endpoint> addresses(TargetKind kind) {
-        List<String> given = endpoints.isEmpty() ? List.of(kind.defaultEndpoint()) : endpoints;
-        within("the number of --endpoints", given.size(), 1, MAX_ENDPOINTS);
-        try {
-            return given.stream().map(BenchPlan.Endpoint::parse).toList();
-        } catch (IllegalArgumentException e) {
-            throw new CommandFailure(ExitCode.USAGE, String.valueOf(e.getMessage()));
+    private List<URI> addresses(TargetKind kind) {
+        String given = endpoints.isEmpty() ? kind.defaultEndpoint() : String.join(",", endpoints);
+        return Endpoints.parseAll(given, () -> tls.isExplicit(Settings.read(null)));
+    }
+
+    private static BenchPlan.Endpoint endpoint(URI address) {
+        if (!Endpoints.hasPort(address) || !address.getRawPath().isEmpty()) {
+            throw new CommandFailure(
+                    ExitCode.USAGE, "'" + address + "' is not an endpoint; expected host:port, such as localhost:5000");
         }
+        return new BenchPlan.Endpoint(Endpoints.host(address), Endpoints.port(address));
     }
 
     private static <E extends Enum<E>> E choice(Class<E> type, String option, String text) {
@@ -265,11 +273,11 @@ public final class BenchCommand implements Callable<Integer> {
         }
     }
 
-    private static int within(String option, int value, int least, int most) {
+    private static int within(String option, long value, int least, int most) {
         if (value < least || value > most) {
             throw new CommandFailure(
                     ExitCode.USAGE, option + " must be from " + least + " to " + most + ", got " + value);
         }
-        return value;
+        return (int) value;
     }
 }

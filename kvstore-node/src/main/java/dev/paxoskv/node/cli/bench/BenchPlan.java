@@ -44,22 +44,5 @@ record BenchPlan(
     }
 
     /** The address of a server. */
-    record Endpoint(String host, int port) {
-        /** Parses {@code host:port}, with or without {@code http://} or {@code https://} before it. */
-        static Endpoint parse(String text) {
-            String address = text.strip().replaceFirst("^https?://", "").replaceFirst("/$", "");
-            int colon = address.lastIndexOf(':');
-            try {
-                int port = Integer.parseInt(address.substring(colon + 1));
-                String host = address.substring(0, Math.max(colon, 0));
-                if (!host.isEmpty() && !host.contains("/") && port > 0 && port < 65536) {
-                    return new Endpoint(host, port);
-                }
-            } catch (NumberFormatException e) {
-                // reported below, with all other invalid input
-            }
-            throw new IllegalArgumentException(
-                    "'" + text + "' is not an endpoint; expected host:port, such as localhost:5000");
-        }
-    }
+    record Endpoint(String host, int port) {}
 }

@@ -14,7 +14,9 @@ import io.vertx.core.http.RequestOptions;
 import io.vertx.core.net.KeyCertOptions;
 import io.vertx.core.net.TrustOptions;
 import java.net.ConnectException;
+import java.net.UnknownHostException;
 import java.util.concurrent.TimeoutException;
+import javax.net.ssl.SSLException;
 
 /** An HTTP/1.1 interface, with one persistent connection per client and few event loop threads. */
 final class HttpTarget implements Target {
@@ -67,7 +69,9 @@ final class HttpTarget implements Target {
         return switch (problem) {
             case TimeoutException _ -> "timeout";
             case ConnectException _ -> "cannot connect";
-            default -> problem.getClass().getSimpleName();
+            case SSLException _ -> "TLS failed";
+            case UnknownHostException _ -> "unknown host";
+            default -> "connection failed";
         };
     }
 

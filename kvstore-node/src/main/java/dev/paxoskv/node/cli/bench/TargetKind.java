@@ -14,8 +14,8 @@ enum TargetKind {
     String defaultEndpoint() {
         return switch (this) {
             case ETCD -> "localhost:5000";
-            case REST -> "http://localhost:4000";
-            case ETCD_JSON -> "http://localhost:2379";
+            case REST -> "localhost:4000";
+            case ETCD_JSON -> "localhost:2379";
         };
     }
 

@@ -3,6 +3,7 @@ package dev.paxoskv.node.cli.client;
 import dev.paxoskv.node.cli.console.CommandFailure;
 import dev.paxoskv.node.cli.console.ExitCode;
 import dev.paxoskv.node.cli.console.Output;
+import dev.paxoskv.node.cli.usage.Quantities;
 import java.time.Duration;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -18,10 +19,11 @@ final class ChangeOptions {
 
     @Option(
             names = "--wait-timeout",
-            paramLabel = "SECONDS",
-            defaultValue = "300",
+            paramLabel = "DURATION",
+            converter = Quantities.Seconds.class,
+            defaultValue = "5m",
             description = "Maximum total time to wait (default: ${DEFAULT-VALUE}).")
-    private int waitSeconds;
+    private long waitSeconds;
 
     @Mixin
     private Output output = new Output();

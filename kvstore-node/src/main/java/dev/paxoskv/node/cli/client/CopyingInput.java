@@ -1,5 +1,6 @@
 package dev.paxoskv.node.cli.client;
 
+import dev.paxoskv.node.cli.console.Causes;
 import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -48,7 +49,7 @@ final class CopyingInput extends FilterInputStream {
         private static final long serialVersionUID = 1L;
 
         ReadFailure(IOException cause) {
-            super(RestClient.reason(cause), cause);
+            super(Causes.of(cause), cause);
         }
     }
 }

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.paxoskv.node.cli.console.CommandFailure;
 import dev.paxoskv.node.cli.console.Console;
 import dev.paxoskv.node.cli.console.ExitCode;
+import dev.paxoskv.node.cli.usage.Quantities;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
@@ -33,8 +34,9 @@ public final class ElectCommand implements Callable<Integer> {
 
     @Option(
             names = "--ttl",
-            paramLabel = "SECONDS",
-            defaultValue = "60",
+            paramLabel = "DURATION",
+            converter = Quantities.Seconds.class,
+            defaultValue = "60s",
             description = "Resign after this time if this command loses its connection (default: ${DEFAULT-VALUE}).")
     private long ttl;
 

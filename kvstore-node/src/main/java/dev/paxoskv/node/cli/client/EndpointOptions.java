@@ -1,29 +1,38 @@
 package dev.paxoskv.node.cli.client;
 
 import dev.paxoskv.node.cli.console.CommandFailure;
+import dev.paxoskv.node.cli.console.Console;
 import dev.paxoskv.node.cli.console.ExitCode;
 import dev.paxoskv.node.cli.console.Settings;
 import dev.paxoskv.node.cli.console.TlsClientOptions;
+import dev.paxoskv.node.cli.http.Endpoints;
 import dev.paxoskv.node.cli.http.Http;
+import dev.paxoskv.node.cli.login.Credentials;
+import dev.paxoskv.node.cli.login.LoginOptions;
+import dev.paxoskv.node.cli.usage.Quantities;
+import dev.paxoskv.node.input.Durations;
 import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 
 /** The options that select the cluster. Every client command has them. {@link Settings} replaces missing ones. */
 public final class EndpointOptions {
-    private static final String DEFAULT_ENDPOINT = "http://localhost:4000";
-    private static final int MAX_ENDPOINTS = 100;
-    private static final int MAX_TIMEOUT_SECONDS = 600;
+    private static final String DEFAULT_ENDPOINT = "localhost:4000";
+    private static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(15);
+    private static final Duration LONGEST_TIMEOUT = Duration.ofMinutes(10);
 
     @Option(
             names = "--endpoints",
-            split = ",",
-            paramLabel = "URL",
+            paramLabel = "URL[,URL...]",
             description = "HTTP addresses of nodes, separated by commas; if one cannot serve, the next one is tried."
                     + " Default: $PAXOSKV_ENDPOINTS, else the current context, else " + DEFAULT_ENDPOINT + ".")
     private List<String> endpoints = List.of();
@@ -36,10 +45,10 @@ public final class EndpointOptions {
 
     @Option(
             names = "--timeout",
-            paramLabel = "SECONDS",
-            defaultValue = "${env:PAXOSKV_TIMEOUT:-15}",
-            description = "Timeout for the response of one endpoint. Default: $PAXOSKV_TIMEOUT, else 15.")
-    private int timeoutSeconds;
+            paramLabel = "DURATION",
+            converter = Quantities.Time.class,
+            description = "Timeout for the response of one endpoint. Default: $PAXOSKV_TIMEOUT, else 15s.")
+    private @Nullable Duration timeout;
 
     @Mixin
     private TlsClientOptions tls = new TlsClientOptions();
@@ -55,6 +64,32 @@ public final class EndpointOptions {
 
     EndpointOptions(LoginOptions login) {
         this.login = login;
+    }
+
+    /** Returns the options of a parsed command, if it has them. */
+    public static Optional<EndpointOptions> of(CommandLine command) {
+        for (CommandSpec mixin : command.getCommandSpec().mixins().values()) {
+            if (mixin.userObject() instanceof EndpointOptions options) {
+                return Optional.of(options);
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** Sets the streams for {@code --password-file -}. */
+    public void readFrom(Console console) {
+        login.readFrom(console);
+    }
+
+    /** Takes missing options from the shell that runs the command. A command with its own context names another cluster. */
+    public void inherit(EndpointOptions shell) {
+        timeout = timeout != null ? timeout : shell.timeout;
+        if (context == null) {
+            context = shell.context;
+            endpoints = endpoints.isEmpty() ? shell.endpoints : endpoints;
+            tls.inherit(shell.tls);
+            login.inherit(shell.login);
+        }
     }
 
     private Settings settings() {
@@ -80,22 +115,18 @@ public final class EndpointOptions {
 
     private Http http(Duration silence) {
         Http http = new Http(isSecure() ? tls.read(settings()).context().getSocketFactory() : null, silence);
-        http.setAuthorization(login.authorization(settings()));
+        http.setLogin(login.login(settings()));
         return http;
     }
 
     /** Returns the user and the password, or fails if there is no user. */
-    LoginOptions.Credentials credentials() {
+    Credentials credentials() {
         return login.credentials(settings());
     }
 
-    /**
-     * Returns user and password in the form of {@code --user}, and asks for a missing password. Returns null if there is no
-     * user, or a token instead.
-     */
-    public @Nullable String askForLogin() {
-        LoginOptions.Credentials known = login.passwordLogin(settings());
-        return known == null ? null : known.user() + ":" + known.password();
+    /** Returns user and password, and asks for a missing password. Returns null if there is no user, or a token instead. */
+    public @Nullable Credentials askForLogin() {
+        return login.passwordLogin(settings());
     }
 
     /** Calls a function for all nodes at the same time. Asks for a missing password before, and not for each node. */
@@ -113,52 +144,46 @@ public final class EndpointOptions {
 
     /** Returns the URL of a member's HTTP address. Members announce only host and port; the scheme comes from the endpoints. */
     URI member(String announced) {
-        return address((isSecure() ? "https://" : "http://") + announced);
+        return address(announced);
+    }
+
+    /** Reads the address of another node. Without a scheme, it has that of the endpoints. */
+    URI address(String text) {
+        return Endpoints.parse(text, this::isSecure);
     }
 
     private boolean isSecure() {
-        return addresses().stream().anyMatch(address -> "https".equals(address.getScheme()));
+        return addresses().stream().anyMatch(Endpoints::isSecure);
     }
 
     /** Returns the endpoints, or fails if one is invalid. */
     public List<URI> addresses() {
-        List<String> given = endpoints;
-        if (given.isEmpty()) {
-            String stored = settings().get("endpoints");
-            given = List.of((stored == null ? DEFAULT_ENDPOINT : stored).split(",", -1));
+        if (!endpoints.isEmpty()) {
+            return Endpoints.parseAll(String.join(",", endpoints), () -> tls.isExplicit(settings()));
         }
-        if (given.size() > MAX_ENDPOINTS) {
-            throw usage("--endpoints accepts at most " + MAX_ENDPOINTS + " addresses, got " + given.size());
-        }
-        return given.stream().map(EndpointOptions::address).toList();
-    }
-
-    /** Rejects invalid endpoints, which are separated by commas. */
-    public static void check(String endpoints) {
-        for (String endpoint : endpoints.split(",", -1)) {
-            address(endpoint);
-        }
+        String stored = settings().get("endpoints");
+        return Endpoints.parseAll(
+                stored == null ? DEFAULT_ENDPOINT : stored,
+                () -> settings().isExplicit("endpoints") ? tls.isExplicit(settings()) : tls.isSet(settings()));
     }
 
     Duration timeout() {
-        if (timeoutSeconds < 1 || timeoutSeconds > MAX_TIMEOUT_SECONDS) {
-            throw usage("--timeout must be from 1 to " + MAX_TIMEOUT_SECONDS + " seconds, got " + timeoutSeconds);
+        String name = timeout != null ? "--timeout" : "PAXOSKV_TIMEOUT";
+        Duration given = timeout != null ? timeout : storedTimeout(name);
+        if (given.toMillis() < 1 || given.compareTo(LONGEST_TIMEOUT) > 0) {
+            throw usage(name + " must be from 1ms to 10m, got " + given.toMillis()
+                    + "ms; a number without a unit counts seconds");
         }
-        return Duration.ofSeconds(timeoutSeconds);
+        return given;
     }
 
-    static URI address(String text) {
-        String url = text.strip().replaceFirst("(?<=[^/:])/+$", "");
+    private Duration storedTimeout(String name) {
+        String stored = settings().get("timeout");
         try {
-            URI uri = new URI(url.contains("://") ? url : "http://" + url);
-            boolean web = "http".equals(uri.getScheme()) || "https".equals(uri.getScheme());
-            if (web && uri.getHost() != null && uri.getRawQuery() == null && uri.getRawFragment() == null) {
-                return uri;
-            }
-        } catch (java.net.URISyntaxException e) {
-            // reported below, with the name of the option
+            return stored == null ? DEFAULT_TIMEOUT : Durations.parse(stored, ChronoUnit.SECONDS);
+        } catch (IllegalArgumentException invalid) {
+            throw usage("invalid " + name + ": " + invalid.getMessage());
         }
-        throw usage("'" + text + "' is not a node address; expected a URL such as http://localhost:4000");
     }
 
     private static CommandFailure usage(String message) {

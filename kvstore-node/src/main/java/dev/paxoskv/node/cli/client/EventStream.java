@@ -2,6 +2,7 @@ package dev.paxoskv.node.cli.client;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.paxoskv.node.cli.console.Causes;
 import dev.paxoskv.node.cli.console.CommandFailure;
 import dev.paxoskv.node.cli.console.ExitCode;
 import dev.paxoskv.node.cli.http.Http;
@@ -60,7 +61,7 @@ final class EventStream implements AutoCloseable {
                     rejections.clear();
                 } catch (IOException e) {
                     http.close(); // the connection may have failed within a response
-                    rejections.add(endpoint + ": " + RestClient.reason(e));
+                    rejections.add(endpoint + ": " + Causes.of(e));
                 }
             }
             if (!rejections.isEmpty()) {

@@ -2,6 +2,7 @@ package dev.paxoskv.node.cli.client;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.paxoskv.node.cli.console.Causes;
 import dev.paxoskv.node.cli.console.CommandFailure;
 import dev.paxoskv.node.cli.console.Console;
 import dev.paxoskv.node.cli.console.ExitCode;
@@ -15,6 +16,7 @@ import java.io.PrintStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.Objects;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -52,7 +54,7 @@ public final class ExportCommand implements Callable<Integer> {
     @Parameters(
             paramLabel = "FILE",
             arity = "0..1",
-            description = "The file to create or replace (default: standard output).")
+            description = "The file to create or replace (default, or '-': standard output).")
     private @Nullable Path file;
 
     private long exported;
@@ -63,7 +65,7 @@ public final class ExportCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        if (file == null) {
+        if (file == null || file.toString().equals("-")) {
             export(console.out());
             return ExitCode.OK;
         }
@@ -73,11 +75,17 @@ public final class ExportCommand implements Callable<Integer> {
             export(buffered);
             buffered.flush();
             out.complete(null);
-        } catch (IOException | UncheckedIOException e) {
-            throw new CommandFailure(ExitCode.ERROR, "cannot write " + file + ": " + e.getMessage());
+        } catch (IOException e) {
+            throw unwritable(e);
+        } catch (UncheckedIOException e) {
+            throw unwritable(Objects.requireNonNull(e.getCause()));
         }
         console.err().println("exported " + exported + " keys to " + file);
         return ExitCode.OK;
+    }
+
+    private CommandFailure unwritable(IOException failure) {
+        return new CommandFailure(ExitCode.ERROR, "cannot write " + file + ": " + Causes.of(failure));
     }
 
     private void export(OutputStream out) {

@@ -1,6 +1,7 @@
 package dev.paxoskv.node.cli.client;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
+import dev.paxoskv.node.cli.console.Causes;
 import dev.paxoskv.node.cli.console.CommandFailure;
 import dev.paxoskv.node.cli.console.Console;
 import dev.paxoskv.node.cli.console.ExitCode;
@@ -85,7 +86,7 @@ public final class HealthCommand implements Callable<Integer> {
                     ? ""
                     : Problem.of(answer).summary();
         } catch (IOException e) {
-            return RestClient.reason(e);
+            return Causes.of(e);
         } catch (CommandFailure e) {
             return String.valueOf(e.getMessage());
         }

@@ -6,9 +6,11 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.paxoskv.node.cli.client.RestClient.Attempt;
 import dev.paxoskv.node.cli.console.CommandFailure;
 import dev.paxoskv.node.cli.console.Console;
+import dev.paxoskv.node.cli.imports.ImportEntry;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -22,6 +24,8 @@ final class ImportBatches implements AutoCloseable {
     private static final int MAX_KEYS = 128;
     /** Of keys and values; a node accepts 1.5 MiB. A larger value gets a transaction of its own. */
     private static final int MAX_BYTES = 1 << 20;
+    /** JSON needs up to six bytes for a control character, and base64 only a third more than the bytes. */
+    private static final int MOST_CONTROL_CHARACTERS = 8;
 
     private static final Duration PATIENCE = Duration.ofMinutes(2);
     private static final Map<String, String> JSON = Map.of("Content-Type", "application/json");
@@ -32,19 +36,22 @@ final class ImportBatches implements AutoCloseable {
     private final List<ImportEntry> batch = new ArrayList<>();
     private final Set<ByteBuffer> keys = new HashSet<>();
     private int bytes;
-    private long lastLine;
-    private long doneLine;
+    private long lastPosition;
+    private long donePosition;
     private long written;
     private long kept;
+    private boolean sent;
 
-    ImportBatches(EndpointOptions endpoints, Console console, boolean ifAbsent) {
+    ImportBatches(EndpointOptions endpoints, Console console, boolean ifAbsent, long skipped) {
         this.client = endpoints.connect();
         this.console = console;
         this.ifAbsent = ifAbsent;
+        lastPosition = skipped;
+        donePosition = skipped;
     }
 
-    /** Adds an entry from this line of the file, and writes the batch when it is full. */
-    void add(ImportEntry entry, long line) {
+    /** Adds an entry from this position of the file, and writes the batch when it is full. */
+    void add(ImportEntry entry, long position) {
         int size = entry.size() + (ifAbsent ? entry.key().remaining() : 0); // the condition contains the key again
         boolean full = batch.size() == MAX_KEYS || bytes + size > MAX_BYTES;
         if (full || keys.contains(entry.key())) { // a transaction cannot write a key twice
@@ -53,7 +60,7 @@ final class ImportBatches implements AutoCloseable {
         batch.add(entry);
         keys.add(entry.key());
         bytes += size;
-        lastLine = line;
+        lastPosition = position;
     }
 
     void flush() {
@@ -63,7 +70,7 @@ final class ImportBatches implements AutoCloseable {
         batch.clear();
         keys.clear();
         bytes = 0;
-        doneLine = lastLine;
+        donePosition = lastPosition;
     }
 
     long written() {
@@ -92,15 +99,30 @@ final class ImportBatches implements AutoCloseable {
         ArrayNode conditions = transaction.putArray("compare");
         ArrayNode operations = transaction.putArray("success");
         for (ImportEntry entry : entries) {
-            entry.putValue(entry.putKey(operations.addObject().putObject("put")));
+            ObjectNode operation = operations.addObject().putObject("put");
+            put(put(operation, "key", entry.keyBytes()), "value", entry.valueBytes());
             if (ifAbsent) {
-                entry.putKey(conditions.addObject()).put("version", "0");
+                put(conditions.addObject(), "key", entry.keyBytes()).put("version", "0");
             }
         }
         return transaction;
     }
 
+    private static ObjectNode put(ObjectNode target, String name, byte[] bytes) {
+        int controls = 0;
+        for (byte each : bytes) {
+            controls += each >= 0 && each < ' ' ? 1 : 0;
+        }
+        if (controls > bytes.length / MOST_CONTROL_CHARACTERS) {
+            target.put(name + "_base64", Base64.getEncoder().encodeToString(bytes));
+        } else {
+            Json.putBytes(target, name, bytes);
+        }
+        return target;
+    }
+
     private JsonNode send(byte[] body) {
+        sent = true;
         Waiting waiting = new Waiting(console, PATIENCE);
         while (true) {
             Attempt attempt = client.repeat("POST", RestPaths.TXN, body, JSON);
@@ -130,10 +152,14 @@ final class ImportBatches implements AutoCloseable {
         };
     }
 
-    private CommandFailure resumable(CommandFailure failure) {
+    /** Adds to a failure what was imported before it. */
+    CommandFailure resumable(CommandFailure failure) {
+        if (!sent) {
+            return new CommandFailure(failure.exitCode(), failure.getMessage() + "\nnothing was imported");
+        }
         return new CommandFailure(
                 failure.exitCode(),
-                failure.getMessage() + "\nimported " + written + " keys; to continue, add --skip " + doneLine);
+                failure.getMessage() + "\nimported " + written + " keys; to continue, add --skip " + donePosition);
     }
 
     @Override

@@ -1,19 +1,24 @@
 package dev.paxoskv.node.cli.client;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.paxoskv.node.cli.console.CommandFailure;
 import dev.paxoskv.node.cli.console.Console;
 import dev.paxoskv.node.cli.console.ExitCode;
 import dev.paxoskv.node.cli.console.ProgressBar;
-import java.io.BufferedReader;
+import dev.paxoskv.node.cli.console.TextInput;
+import dev.paxoskv.node.cli.imports.CountedInput;
+import dev.paxoskv.node.cli.imports.ExportFormat;
+import dev.paxoskv.node.cli.imports.ExportReader;
+import dev.paxoskv.node.cli.imports.ImportEntry;
+import dev.paxoskv.node.cli.imports.InvalidExportException;
+import dev.paxoskv.node.input.TextReader;
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.InputStreamReader;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.concurrent.Callable;
-import java.util.function.Supplier;
+import java.util.function.LongConsumer;
+import java.util.function.ObjLongConsumer;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -23,19 +28,22 @@ import picocli.CommandLine.Parameters;
 /** {@code paxoskv import}: writes the keys and values of an export, in transactions of many keys. */
 @Command(
         name = "import",
-        description = "Import keys and values that 'paxoskv export' wrote. Existing keys are replaced.",
+        description =
+                "Import the output of 'paxoskv export', 'consul kv export' or 'etcdctl get -w json'. Existing keys"
+                        + " are replaced.",
         footer = {
             "",
+            "A file is checked completely before the first write.",
             "It is safe to repeat an interrupted import. To continue it instead, use the --skip that the error names.",
             "",
             "Examples:",
             "  paxoskv import all.jsonl",
             "  paxoskv import all.jsonl --if-absent       # keep the values of existing keys",
+            "  paxoskv import consul.json --dry-run       # print the keys and values",
+            "  etcdctl get --prefix '' -w json | paxoskv import -",
             "  echo '{\"key\": \"color\", \"value\": \"red\"}' | paxoskv import --partial -"
         })
 public final class ImportCommand implements Callable<Integer> {
-    private static final int MAX_LINE = 16 << 20;
-
     private final Console console;
 
     @Mixin
@@ -44,14 +52,30 @@ public final class ImportCommand implements Callable<Integer> {
     @Option(names = "--if-absent", description = "Write only keys that do not exist.")
     private boolean ifAbsent;
 
-    @Option(names = "--skip", paramLabel = "N", description = "Skip the first N lines, which were imported before.")
+    @Option(
+            names = "--skip",
+            paramLabel = "N",
+            description = "Skip the first N lines, which were imported before; for Consul and etcdctl, N keys.")
     private long skip;
 
-    @Option(names = "--partial", description = "Accept a file without the last line of an export.")
+    @Option(
+            names = "--partial",
+            description = "Accept a file without the last line of an export, or the output of 'etcdctl get --limit'.")
     private boolean partial;
+
+    @Option(
+            names = "--format",
+            paramLabel = "SOURCE",
+            description = "paxoskv, consul or etcd (default: recognized from the content).")
+    private @Nullable ExportFormat format;
+
+    @Option(names = "--dry-run", description = "Check the file and print its keys and values. Needs no cluster.")
+    private boolean dryRun;
 
     @Parameters(paramLabel = "FILE", description = "The file to import; '-' reads standard input.")
     private String file = "";
+
+    private long listed;
 
     public ImportCommand(Console console) {
         this.console = console;
@@ -62,75 +86,66 @@ public final class ImportCommand implements Callable<Integer> {
         if (skip < 0) {
             throw new CommandFailure(ExitCode.USAGE, "invalid --skip " + skip + ": expected 0 or more");
         }
-        try (InputStream in = file.equals("-") ? console.in() : Files.newInputStream(Path.of(file));
-                BufferedReader lines = new BufferedReader(new InputStreamReader(in, StandardCharsets.UTF_8));
-                ImportBatches batches = new ImportBatches(endpoints, console, ifAbsent)) {
-            boolean complete = read(lines, batches);
-            console.out().println("imported " + batches.written() + " keys" + kept(batches.kept()));
-            if (!complete && !partial) {
-                throw new CommandFailure(
-                        ExitCode.ERROR, file + " is truncated: the last line of an export is missing; export it again");
-            }
-        } catch (IOException e) {
-            throw new CommandFailure(ExitCode.ERROR, "cannot read " + file + ": " + RestClient.reason(e));
-        }
+        TextInput input = new TextInput(console, file);
+        List<String> warnings = dryRun ? list(input) : write(input);
+        warnings.forEach(warning -> console.err().println("paxoskv: warning: " + warning));
         return ExitCode.OK;
     }
 
-    private static String kept(long kept) {
-        return kept == 0 ? "" : ", kept " + kept + " existing ones";
-    }
-
-    /** Returns the next line, or null after the last one. */
-    private static @Nullable String line(BufferedReader lines) throws IOException {
-        StringBuilder line = new StringBuilder();
-        int next = lines.read();
-        boolean last = next < 0;
-        while (next >= 0 && next != '\n') {
-            if (line.length() == MAX_LINE) {
-                throw new IOException("a line is longer than " + MAX_LINE + " characters");
-            }
-            line.append((char) next);
-            next = lines.read();
+    private List<String> list(TextInput input) {
+        try {
+            List<String> warnings = read(input, _ -> {}, (entry, _) -> print(entry));
+            console.out().println("would import " + listed + " keys" + (ifAbsent ? ", except those that exist" : ""));
+            return warnings;
+        } catch (IOException e) {
+            throw new CommandFailure(ExitCode.ERROR, describe(input, e));
         }
-        return last ? null : line.toString();
     }
 
-    /** Returns whether the input ends with the last line of an export. */
-    private boolean read(BufferedReader lines, ImportBatches batches) throws IOException {
-        long size = file.equals("-") ? 0 : Files.size(Path.of(file));
+    private void print(ImportEntry entry) {
+        ObjectNode item = Json.object();
+        Json.putBytes(item, "key", entry.keyBytes());
+        Json.putBytes(item, "value", entry.valueBytes());
+        console.out().println(OneLine.of(item, "key") + "\t" + OneLine.of(item, "value"));
+        listed++;
+    }
+
+    private List<String> write(TextInput input) {
+        try (ImportBatches batches = new ImportBatches(endpoints, console, ifAbsent, skip)) {
+            try {
+                List<String> warnings = write(input, batches);
+                String kept = batches.kept() == 0 ? "" : ", kept " + batches.kept() + " existing ones";
+                console.out().println("imported " + batches.written() + " keys" + kept);
+                return warnings;
+            } catch (IOException e) {
+                throw batches.resumable(new CommandFailure(ExitCode.ERROR, describe(input, e)));
+            }
+        }
+    }
+
+    private List<String> write(TextInput input, ImportBatches batches) throws IOException {
+        long size = 0;
+        if (input.isRegularFile()) {
+            size = Files.size(Path.of(file));
+            read(input, _ -> {}, (_, _) -> {}); // an invalid file changes nothing
+        }
         try (ProgressBar bar = new ProgressBar(console, "bytes", size)) {
-            boolean complete = read(lines, batches, bar);
+            List<String> warnings = read(input, bar::show, batches::add);
             batches.flush();
-            return complete;
+            return warnings;
         }
     }
 
-    private boolean read(BufferedReader lines, ImportBatches batches, ProgressBar bar) throws IOException {
-        long number = 0;
-        long bytes = 0;
-        boolean complete = false;
-        for (String line = line(lines); line != null; line = line(lines)) {
-            number++;
-            bytes += line.length() + 1L;
-            bar.show(bytes);
-            if (number <= skip || line.isBlank()) {
-                continue;
-            }
-            JsonNode entry = Json.lenient(line);
-            complete = entry.path("end").asBoolean(); // another export may follow
-            if (!complete) {
-                batches.add(ImportEntry.of(entry).orElseThrow(invalid(number)), number);
-            }
+    private List<String> read(TextInput input, LongConsumer progress, ObjLongConsumer<ImportEntry> receiver)
+            throws IOException {
+        try (TextReader text = new TextReader(new CountedInput(input.bytes(), progress), input.name())) {
+            return ExportReader.read(text, input.name(), new ExportReader.Options(format, skip, partial), receiver);
         }
-        return complete;
     }
 
-    private Supplier<CommandFailure> invalid(long number) {
-        return () -> new CommandFailure(
-                ExitCode.ERROR,
-                file + " line " + number
-                        + ": expected an object with the strings \"key\" and \"value\"; the lines before it are"
-                        + " imported up to the last complete batch");
+    private static String describe(TextInput input, IOException failure) {
+        return failure instanceof InvalidExportException
+                ? String.valueOf(failure.getMessage())
+                : input.describe(failure);
     }
 }

@@ -3,7 +3,6 @@ package dev.paxoskv.node.cli.client;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -54,17 +53,6 @@ public final class Json {
             return MAPPER.readTree(text);
         } catch (JsonProcessingException e) {
             throw new CommandFailure(ExitCode.ERROR, "a node sent invalid JSON: " + e.getOriginalMessage());
-        }
-    }
-
-    /** Parses a line that a person may have written. Returns a node without fields if it is not exactly one object. */
-    static JsonNode lenient(String text) {
-        try {
-            return MAPPER.reader()
-                    .with(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
-                    .readTree(text);
-        } catch (JsonProcessingException _) {
-            return MAPPER.createObjectNode();
         }
     }
 

@@ -5,11 +5,13 @@ import dev.paxoskv.node.cli.console.CommandFailure;
 import dev.paxoskv.node.cli.console.Console;
 import dev.paxoskv.node.cli.console.ExitCode;
 import dev.paxoskv.node.cli.console.Output;
+import dev.paxoskv.node.cli.usage.PrefixOption;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
 
 /**
  * {@code paxoskv keys}: prints the keys in byte order, all at one revision. Prints page by page, so that memory use does not
@@ -24,7 +26,7 @@ import picocli.CommandLine.Option;
             "a key that is not UTF-8 as \\base64:... . As JSON: one object per line, with key or key_base64.",
             "",
             "Examples:",
-            "  paxoskv keys --prefix app/ --limit 10",
+            "  paxoskv keys app/ --limit 10",
             "  paxoskv keys -o wide                    # with revision, version and lease"
         })
 public final class KeysCommand implements Callable<Integer> {
@@ -36,8 +38,16 @@ public final class KeysCommand implements Callable<Integer> {
     @Mixin
     private ReadOptions read = new ReadOptions();
 
-    @Option(names = "--prefix", paramLabel = "TEXT", description = "List only keys that start with this text.")
-    private @Nullable String prefix;
+    @Option(
+            names = "--prefix",
+            paramLabel = "TEXT",
+            arity = "0..1",
+            fallbackValue = PrefixOption.OF_KEY,
+            description = "Another way to give PREFIX.")
+    private @Nullable String option;
+
+    @Parameters(paramLabel = "PREFIX", arity = "0..1", description = "List only keys that start with this text.")
+    private @Nullable String argument;
 
     @Option(names = "--limit", paramLabel = "N", description = "List at most N keys (default: all).")
     private long limit = Long.MAX_VALUE;
@@ -54,6 +64,10 @@ public final class KeysCommand implements Callable<Integer> {
         if (limit < 1) {
             throw new CommandFailure(ExitCode.USAGE, "--limit must be 1 or more, got " + limit);
         }
+        if (option != null && PrefixOption.key(argument, option) != null) {
+            throw new CommandFailure(ExitCode.USAGE, "give the prefix as an argument or with --prefix, not both");
+        }
+        String prefix = option == null ? argument : PrefixOption.prefix(argument, option);
         try (RestClient client = endpoints.connect()) {
             KeyPages.read(client, read.query(), prefix, true, limit, this::print);
         }

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.paxoskv.node.cli.console.Console;
 import dev.paxoskv.node.cli.console.ExitCode;
 import dev.paxoskv.node.cli.console.Output;
+import dev.paxoskv.node.cli.usage.Quantities;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -18,7 +19,7 @@ import picocli.CommandLine.Parameters;
             "Attach a key to it with the option --lease of 'put'.",
             "",
             "Examples:",
-            "  paxoskv lease grant 30"
+            "  paxoskv lease grant 30s"
         })
 public final class LeaseGrantCommand implements Callable<Integer> {
     private final Console console;
@@ -28,7 +29,8 @@ public final class LeaseGrantCommand implements Callable<Integer> {
 
     @Parameters(
             paramLabel = "TTL",
-            description = "The time in seconds after which the lease expires if it is not renewed.")
+            converter = Quantities.Seconds.class,
+            description = "The time after which the lease expires if it is not renewed, such as 30s or 5m.")
     private long ttl;
 
     @Mixin

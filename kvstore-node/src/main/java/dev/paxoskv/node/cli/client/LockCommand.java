@@ -1,9 +1,11 @@
 package dev.paxoskv.node.cli.client;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.paxoskv.node.cli.console.Causes;
 import dev.paxoskv.node.cli.console.CommandFailure;
 import dev.paxoskv.node.cli.console.Console;
 import dev.paxoskv.node.cli.console.ExitCode;
+import dev.paxoskv.node.cli.usage.Quantities;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -34,8 +36,9 @@ public final class LockCommand implements Callable<Integer> {
 
     @Option(
             names = "--ttl",
-            paramLabel = "SECONDS",
-            defaultValue = "60",
+            paramLabel = "DURATION",
+            converter = Quantities.Seconds.class,
+            defaultValue = "60s",
             description = "Release the lock after this time if this command loses its connection (default:"
                     + " ${DEFAULT-VALUE}).")
     private long ttl;
@@ -74,8 +77,7 @@ public final class LockCommand implements Callable<Integer> {
             lease.requireHeld();
             return exitCode;
         } catch (IOException failure) {
-            throw new CommandFailure(
-                    ExitCode.ERROR, "cannot run " + program.getFirst() + ": " + RestClient.reason(failure));
+            throw new CommandFailure(ExitCode.ERROR, "cannot run " + program.getFirst() + ": " + Causes.of(failure));
         }
     }
 }

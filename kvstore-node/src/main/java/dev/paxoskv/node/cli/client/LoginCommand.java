@@ -2,6 +2,7 @@ package dev.paxoskv.node.cli.client;
 
 import dev.paxoskv.node.cli.console.Console;
 import dev.paxoskv.node.cli.console.ExitCode;
+import dev.paxoskv.node.cli.login.Credentials;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -23,7 +24,7 @@ public final class LoginCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        LoginOptions.Credentials credentials = endpoints.credentials();
+        Credentials credentials = endpoints.credentials();
         try (AuthClient client = new AuthClient(endpoints)) {
             console.out()
                     .println(client.change(

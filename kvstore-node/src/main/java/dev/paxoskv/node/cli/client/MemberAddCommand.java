@@ -63,7 +63,7 @@ public final class MemberAddCommand implements Callable<Integer> {
             throw new CommandFailure(
                     ExitCode.USAGE, "--voter cannot be combined with --no-wait: the node must catch up first");
         }
-        URI address = EndpointOptions.address(url);
+        URI address = endpoints.address(url);
         NewNode node = NewNode.at(address, endpoints);
         try (ClusterClient cluster = new ClusterClient(endpoints, options, console)) {
             ClusterInfo before = cluster.confirmed();

@@ -29,13 +29,22 @@ public final class MemberUpdateCommand extends MemberChangeCommand {
     @Option(names = "--name", paramLabel = "NAME", description = "The member's new name.")
     private @Nullable String name;
 
-    @Option(names = "--peer", paramLabel = "HOST:PORT", description = "The address for other members.")
+    @Option(
+            names = {"--peer", "--peer-addr"},
+            paramLabel = "HOST:PORT",
+            description = "The address for other members.")
     private @Nullable String peer;
 
-    @Option(names = "--http", paramLabel = "HOST:PORT", description = "The address for REST clients.")
+    @Option(
+            names = {"--http", "--http-addr"},
+            paramLabel = "HOST:PORT",
+            description = "The address for REST clients.")
     private @Nullable String http;
 
-    @Option(names = "--grpc", paramLabel = "HOST:PORT", description = "The address for gRPC clients.")
+    @Option(
+            names = {"--grpc", "--grpc-addr"},
+            paramLabel = "HOST:PORT",
+            description = "The address for gRPC clients.")
     private @Nullable String grpc;
 
     MemberUpdateCommand(Console console) {

@@ -2,8 +2,10 @@ package dev.paxoskv.node.cli.client;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.paxoskv.node.cli.console.Causes;
 import dev.paxoskv.node.cli.console.CommandFailure;
 import dev.paxoskv.node.cli.console.ExitCode;
+import dev.paxoskv.node.cli.http.Endpoints;
 import java.io.IOException;
 import java.net.URI;
 
@@ -63,13 +65,12 @@ record NewNode(
         } catch (IOException e) {
             throw new CommandFailure(
                     ExitCode.UNAVAILABLE,
-                    "cannot reach the new node at " + address + ": " + RestClient.reason(e)
-                            + "; start it before you add it");
+                    "cannot reach the new node at " + address + ": " + Causes.of(e) + "; start it before you add it");
         }
     }
 
     private static String withHost(String announced, URI address) {
-        return announced.startsWith(":") ? address.getHost() + announced : announced;
+        return announced.startsWith(":") ? Endpoints.host(address) + announced : announced;
     }
 
     ObjectNode asCandidate(String asName) {

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.paxoskv.node.cli.console.CommandFailure;
 import dev.paxoskv.node.cli.console.ExitCode;
 import java.io.IOException;
+import java.util.Set;
 
 /**
  * The reason of a failed request: RFC 9457 problem details, or the text of the response.
@@ -19,6 +20,8 @@ import java.io.IOException;
  */
 record Problem(int status, String code, String text, String outcome, boolean ofNode) {
     private static final int MAX_TEXT = 500;
+    private static final String UNKNOWN_PATH = "path_not_found";
+    private static final Set<Integer> NOT_SERVED = Set.of(404, 405, 415, 501);
 
     static Problem of(Answer answer) {
         JsonNode json = parse(answer.body());
@@ -30,12 +33,27 @@ record Problem(int status, String code, String text, String outcome, boolean ofN
             text = "no reason given";
         }
         String shortened = text.length() > MAX_TEXT ? text.substring(0, MAX_TEXT) + "..." : text;
+        String code = json.path("code").asText("");
         return new Problem(
                 answer.status(),
-                json.path("code").asText(""),
-                shortened,
+                code,
+                shortened + hint(answer, code),
                 json.path("outcome").asText(""),
                 answer.isProblem());
+    }
+
+    /** Names the fix if the endpoint is the cause. The gRPC port answers with plain text, as that of etcd does. */
+    private static String hint(Answer answer, String code) {
+        String path = answer.endpoint().getRawPath();
+        boolean foreign = !answer.isProblem() && NOT_SERVED.contains(answer.status());
+        if (!path.isEmpty() && (foreign || code.equals(UNKNOWN_PATH))) {
+            return "; check the port of " + answer.endpoint() + ", and remove the path " + path
+                    + " unless a proxy needs it";
+        }
+        return foreign
+                ? "; " + answer.endpoint() + " does not serve the REST API: use the HTTP port of a node (4000 by"
+                        + " default), not its gRPC port"
+                : "";
     }
 
     private static JsonNode parse(byte[] body) {
@@ -91,7 +109,7 @@ record Problem(int status, String code, String text, String outcome, boolean ofN
 
     private int exitCode() {
         return switch (status) {
-            case 404 -> ofNode ? ExitCode.NOT_FOUND : ExitCode.ERROR;
+            case 404 -> ofNode && !code.equals(UNKNOWN_PATH) ? ExitCode.NOT_FOUND : ExitCode.ERROR;
             case 409, 412 -> ExitCode.CONFLICT;
             case 429, 503 -> ExitCode.UNAVAILABLE;
             default -> ExitCode.ERROR;

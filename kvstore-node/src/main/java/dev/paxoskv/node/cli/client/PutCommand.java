@@ -2,10 +2,12 @@ package dev.paxoskv.node.cli.client;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.paxoskv.node.cli.console.Causes;
 import dev.paxoskv.node.cli.console.CommandFailure;
 import dev.paxoskv.node.cli.console.Console;
 import dev.paxoskv.node.cli.console.ExitCode;
 import dev.paxoskv.node.cli.console.Output;
+import dev.paxoskv.node.cli.usage.Quantities;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -48,7 +50,7 @@ public final class PutCommand implements Callable<Integer> {
     @Parameters(index = "1", arity = "0..1", paramLabel = "VALUE", description = "The value; '-' reads standard input.")
     private @Nullable String value;
 
-    @Option(names = "--file", paramLabel = "FILE", description = "Read the value from this file.")
+    @Option(names = "--file", paramLabel = "FILE", description = "Read the value from this file, byte for byte.")
     private @Nullable Path file;
 
     @ArgGroup(exclusive = true)
@@ -91,7 +93,7 @@ public final class PutCommand implements Callable<Integer> {
             throw new CommandFailure(ExitCode.USAGE, "give the value as an argument or with --file, not both");
         }
         if (file != null) {
-            return fileBytes(file);
+            return file.toString().equals("-") ? standardInput() : fileBytes(file);
         }
         if (value == null) {
             throw new CommandFailure(
@@ -104,7 +106,7 @@ public final class PutCommand implements Callable<Integer> {
         try (InputStream in = Files.newInputStream(file)) {
             return limited(in, file.toString());
         } catch (IOException e) {
-            throw new CommandFailure(ExitCode.ERROR, "cannot read " + file + ": " + RestClient.reason(e));
+            throw new CommandFailure(ExitCode.ERROR, "cannot read " + file + ": " + Causes.of(e));
         }
     }
 
@@ -112,7 +114,7 @@ public final class PutCommand implements Callable<Integer> {
         try {
             return limited(console.in(), "standard input");
         } catch (IOException e) {
-            throw new CommandFailure(ExitCode.ERROR, "cannot read standard input: " + RestClient.reason(e));
+            throw new CommandFailure(ExitCode.ERROR, "cannot read standard input: " + Causes.of(e));
         }
     }
 
@@ -148,7 +150,11 @@ public final class PutCommand implements Callable<Integer> {
         @Option(names = "--lease", paramLabel = "ID", description = "Delete the key when this lease ends.")
         private @Nullable String lease;
 
-        @Option(names = "--ttl", paramLabel = "SECONDS", description = "Delete the key after this time.")
+        @Option(
+                names = "--ttl",
+                paramLabel = "DURATION",
+                converter = Quantities.Seconds.class,
+                description = "Delete the key after this time, such as 30s or 1h.")
         private @Nullable Long ttl;
 
         String query() {

@@ -5,6 +5,7 @@ import dev.paxoskv.node.cli.console.Console;
 import dev.paxoskv.node.cli.console.ExitCode;
 import dev.paxoskv.node.cli.console.Output;
 import dev.paxoskv.node.cli.console.TextTable;
+import dev.paxoskv.node.cli.usage.Quantities;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -29,16 +30,19 @@ public final class QuotaCommand {
     @Command(
             name = "set",
             description = "Limit the keys with a prefix. Replaces the previous limits of this prefix.",
-            footer = {"", "Example:", "  paxoskv quota set app/ --max-keys 100000 --max-bytes 1000000000"})
+            footer = {"", "Example:", "  paxoskv quota set app/ --max-keys 100000 --max-bytes 1GB"})
     int set(
             @Mixin EndpointOptions endpoints,
             @Parameters(paramLabel = "PREFIX", description = "'' for all keys.") String prefix,
-            @Option(names = "--max-keys", paramLabel = "N", description = "The maximum number of keys.") @Nullable Long maxKeys,
+            @Option(names = "--max-keys", paramLabel = "N", description = "The maximum number of keys.") @Nullable
+                    Long maxKeys,
             @Option(
                             names = "--max-bytes",
-                            paramLabel = "BYTES",
-                            description = "The maximum size of the keys and their values.")
-                    @Nullable Long maxBytes) {
+                            paramLabel = "SIZE",
+                            converter = Quantities.Bytes.class,
+                            description = "The maximum size of the keys and their values, such as 500MB or 1GiB.")
+                    @Nullable
+                    Long maxBytes) {
         RestPaths.Query query = new RestPaths.Query()
                 .with("prefix", prefix)
                 .with("max_keys", maxKeys)
@@ -82,9 +86,7 @@ public final class QuotaCommand {
         TextTable table = new TextTable("PREFIX", "KEYS", "MAX-KEYS", "BYTES", "MAX-BYTES", "IN-FORCE");
         for (JsonNode quota : quotas) {
             table.add(
-                    "'"
-                            + quota.path("prefix")
-                                    .asText(quota.path("prefix_base64").asText()) + "'",
+                    "'" + OneLine.of(quota, "prefix") + "'",
                     quota.path("keys").asText(),
                     limit(quota, "max_keys"),
                     quota.path("bytes").asText(),

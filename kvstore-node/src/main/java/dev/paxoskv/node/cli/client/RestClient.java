@@ -1,5 +1,6 @@
 package dev.paxoskv.node.cli.client;
 
+import dev.paxoskv.node.cli.console.Causes;
 import dev.paxoskv.node.cli.console.CommandFailure;
 import dev.paxoskv.node.cli.console.ExitCode;
 import dev.paxoskv.node.cli.http.Http;
@@ -108,14 +109,15 @@ final class RestClient implements AutoCloseable {
                 }
                 rejections.add(endpoint + ": " + Problem.of(answer).summary());
             } catch (ConnectException e) {
-                rejections.add(endpoint + ": cannot connect: " + reason(e) + "; check that the node is running");
+                rejections.add(endpoint + ": cannot connect: " + Causes.of(e) + "; check that the node is running");
             } catch (SSLHandshakeException e) {
-                rejections.add(endpoint + ": no TLS connection: " + reason(e) + "; check --cacert, --cert and --key");
+                rejections.add(
+                        endpoint + ": no TLS connection: " + Causes.of(e) + "; check --cacert, --cert and --key");
             } catch (IOException e) {
                 if (!repeatable) {
                     return new Attempt.Unknown(outcomeUnknown(endpoint, e));
                 }
-                rejections.add(endpoint + ": " + reason(e));
+                rejections.add(endpoint + ": " + Causes.of(e));
             }
             first = (first + 1) % endpoints.size();
         }
@@ -148,13 +150,7 @@ final class RestClient implements AutoCloseable {
     private static CommandFailure outcomeUnknown(URI endpoint, IOException e) {
         return new CommandFailure(
                 ExitCode.UNAVAILABLE,
-                "no response from " + endpoint + ": " + reason(e)
+                "no response from " + endpoint + ": " + Causes.of(e)
                         + "; the outcome of a write is unknown: read the key before you retry");
-    }
-
-    /** Returns the cause as text; some exceptions of the client have no message. */
-    static String reason(IOException e) {
-        String message = e.getMessage();
-        return message == null ? e.getClass().getSimpleName() : message;
     }
 }

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.paxoskv.node.cli.console.CommandFailure;
 import dev.paxoskv.node.cli.console.Console;
 import dev.paxoskv.node.cli.console.ExitCode;
+import dev.paxoskv.node.cli.usage.PrefixOption;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -24,6 +25,8 @@ import picocli.CommandLine.Parameters;
             "  paxoskv user grant-role alice app"
         })
 public final class RoleCommand {
+    private static final String FIRST_KEY = "\0";
+
     private final Console console;
 
     public RoleCommand(Console console) {
@@ -32,7 +35,12 @@ public final class RoleCommand {
 
     /** The options that name keys. */
     static final class Keys {
-        @Option(names = "--prefix", paramLabel = "PREFIX", description = "All keys with this prefix; '' for all keys.")
+        @Option(
+                names = "--prefix",
+                paramLabel = "PREFIX",
+                arity = "0..1",
+                fallbackValue = PrefixOption.OF_KEY,
+                description = "All keys with this prefix; '' for all keys. Without PREFIX, KEY is the prefix.")
         private @Nullable String prefix;
 
         @Option(names = "--start", paramLabel = "KEY", description = "All keys from this one on.")
@@ -46,8 +54,8 @@ public final class RoleCommand {
                 throw new CommandFailure(ExitCode.USAGE, "no keys: give KEY, --prefix, or --start and --end");
             }
             return new RestPaths.Query()
-                    .with("key", key)
-                    .with("prefix", prefix)
+                    .with("key", PrefixOption.key(key, prefix))
+                    .with("prefix", PrefixOption.prefix(key, prefix))
                     .with("start", start)
                     .with("end", end);
         }
@@ -146,13 +154,13 @@ public final class RoleCommand {
     private static String line(JsonNode permission) {
         String access = permission.path("access").asText();
         if (permission.has("key") || permission.has("key_base64")) {
-            return access + " " + text(permission, "key");
+            return access + " " + OneLine.of(permission, "key");
         }
-        String end = text(permission, "end");
-        return access + " from '" + text(permission, "start") + "'" + (end.isEmpty() ? "" : " to before '" + end + "'");
-    }
-
-    private static String text(JsonNode permission, String name) {
-        return permission.path(name).asText(permission.path(name + "_base64").asText());
+        boolean ends = permission.has("end") || permission.has("end_base64");
+        if (!ends && permission.path("start").asText().equals(FIRST_KEY)) {
+            return access + " all keys";
+        }
+        return access + " from '" + OneLine.of(permission, "start") + "'"
+                + (ends ? " to before '" + OneLine.of(permission, "end") + "'" : "");
     }
 }

@@ -1,5 +1,6 @@
 package dev.paxoskv.node.cli.client;
 
+import dev.paxoskv.node.cli.console.Causes;
 import dev.paxoskv.node.cli.console.CommandFailure;
 import dev.paxoskv.node.cli.console.Console;
 import dev.paxoskv.node.cli.console.ExitCode;
@@ -82,7 +83,7 @@ final class SnapshotDownload {
         } catch (ConnectException _) {
             throw new Broken("cannot connect; check that the node is running");
         } catch (IOException e) {
-            throw new Broken(RestClient.reason(e));
+            throw new Broken(Causes.of(e));
         }
     }
 

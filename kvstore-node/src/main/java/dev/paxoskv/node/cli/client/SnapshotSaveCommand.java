@@ -1,5 +1,6 @@
 package dev.paxoskv.node.cli.client;
 
+import dev.paxoskv.node.cli.console.Causes;
 import dev.paxoskv.node.cli.console.CommandFailure;
 import dev.paxoskv.node.cli.console.Console;
 import dev.paxoskv.node.cli.console.ExitCode;
@@ -87,7 +88,8 @@ public final class SnapshotSaveCommand implements Callable<Integer> {
             requireFree(target);
             report = new SnapshotReport(save(target));
         } catch (IOException e) {
-            throw new CommandFailure(ExitCode.ERROR, "cannot write " + target + ": " + e + "; check the free space");
+            String advice = target.path().isPresent() ? "; check the free space" : "";
+            throw new CommandFailure(ExitCode.ERROR, "cannot write " + target + ": " + Causes.of(e) + advice);
         }
         report.print(console, output);
         leaveResult(report);
@@ -127,7 +129,7 @@ public final class SnapshotSaveCommand implements Callable<Integer> {
         try {
             Files.writeString(resultFile, Json.print(report.json()) + "\n");
         } catch (IOException e) {
-            console.err().println("cannot write the result to " + resultFile + ": " + e);
+            console.err().println("cannot write the result to " + resultFile + ": " + Causes.of(e));
         }
     }
 

@@ -3,6 +3,7 @@ package dev.paxoskv.node.cli.client;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.paxoskv.node.cli.console.Causes;
 import dev.paxoskv.node.cli.console.CommandFailure;
 import dev.paxoskv.node.cli.console.Console;
 import dev.paxoskv.node.cli.console.ExitCode;
@@ -75,7 +76,7 @@ public final class StatusCommand implements Callable<Integer> {
         } catch (java.net.ConnectException e) {
             return EndpointStatus.failed(address, "cannot connect; check that the node is running");
         } catch (IOException e) {
-            return EndpointStatus.failed(address, RestClient.reason(e));
+            return EndpointStatus.failed(address, Causes.of(e));
         } catch (CommandFailure e) {
             return EndpointStatus.failed(address, String.valueOf(e.getMessage()));
         }

@@ -1,13 +1,18 @@
 package dev.paxoskv.node.cli.client;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.paxoskv.node.cli.console.CommandFailure;
 import dev.paxoskv.node.cli.console.Console;
 import dev.paxoskv.node.cli.console.ExitCode;
+import dev.paxoskv.node.cli.console.JsonText;
+import dev.paxoskv.node.cli.console.TextInput;
 import java.io.IOException;
-import java.io.InputStream;
-import java.nio.file.Files;
-import java.nio.file.Path;
+import java.io.StringReader;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -34,7 +39,7 @@ import picocli.CommandLine.Parameters;
         })
 public final class TxnCommand implements Callable<Integer> {
     /** Far above the limit of a node; limits the memory of this command. */
-    private static final int MAX_BYTES = 64 << 20;
+    private static final int MAX_CHARS = 16 << 20;
 
     private final Console console;
 
@@ -60,14 +65,40 @@ public final class TxnCommand implements Callable<Integer> {
     }
 
     private byte[] read() {
-        try (InputStream in = file.equals("-") ? console.in() : Files.newInputStream(Path.of(file))) {
-            byte[] bytes = in.readNBytes(MAX_BYTES + 1);
-            if (bytes.length > MAX_BYTES) {
-                throw new CommandFailure(ExitCode.ERROR, file + " is larger than " + MAX_BYTES + " bytes");
+        TextInput input = new TextInput(console, file);
+        String text = input.read(MAX_CHARS, ExitCode.ERROR);
+        if (text.isBlank()) {
+            throw new CommandFailure(ExitCode.ERROR, input.name() + " is empty; expected a transaction in JSON");
+        }
+        try (JsonParser parser = JsonText.parser(new StringReader(text))) {
+            String defect = defect(parser);
+            if (!defect.isEmpty()) {
+                int line = parser.currentLocation().getLineNr();
+                throw new CommandFailure(ExitCode.ERROR, input.name() + ", line " + line + ": " + defect);
             }
-            return bytes;
         } catch (IOException e) {
-            throw new CommandFailure(ExitCode.ERROR, "cannot read " + file + ": " + RestClient.reason(e));
+            throw new CommandFailure(ExitCode.ERROR, input.describe(e));
+        }
+        return text.getBytes(UTF_8);
+    }
+
+    /** Returns what is wrong with the JSON, or the empty string. The node checks the fields. */
+    private static String defect(JsonParser parser) throws IOException {
+        try {
+            boolean ended = false;
+            for (JsonToken token = parser.nextToken(); token != null; token = parser.nextToken()) {
+                if (ended) {
+                    return "something else follows the transaction";
+                }
+                String defect = token == JsonToken.VALUE_STRING ? JsonText.defectOf(parser.getText()) : "";
+                if (!defect.isEmpty()) {
+                    return "a string " + defect;
+                }
+                ended = parser.getParsingContext().inRoot();
+            }
+            return "";
+        } catch (JsonProcessingException e) {
+            return JsonText.cause(e);
         }
     }
 }

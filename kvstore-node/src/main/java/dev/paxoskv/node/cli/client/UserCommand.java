@@ -2,9 +2,13 @@ package dev.paxoskv.node.cli.client;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.paxoskv.node.cli.console.CommandFailure;
 import dev.paxoskv.node.cli.console.Console;
 import dev.paxoskv.node.cli.console.ExitCode;
-import dev.paxoskv.node.cli.console.Passwords;
+import dev.paxoskv.node.cli.login.Credentials;
+import dev.paxoskv.node.cli.login.NewPasswordOptions;
+import java.util.ArrayList;
+import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -25,29 +29,35 @@ public final class UserCommand {
 
     @Command(
             name = "add",
-            description = "Create a user. Without a password, the terminal asks for it.",
-            footer = {"", "Example:", "  paxoskv user add alice"})
+            description = "Create a user. Without a password, the terminal asks for it twice.",
+            footer = {
+                "",
+                "A colon belongs to the name with --new-password-file, --new-user-password or --no-password.",
+                "",
+                "Examples:",
+                "  paxoskv user add alice",
+                "  paxoskv user add team:ann --new-password-file password.txt"
+            })
     int add(
             @Mixin EndpointOptions endpoints,
+            @Mixin NewPasswordOptions source,
             @Parameters(paramLabel = "NAME[:PASSWORD]") String user,
             @Option(names = "--no-password", description = "The user logs in with a client certificate only.")
                     boolean withoutPassword) {
-        String name = withoutPassword ? user : nameOf(user); // names of other issuers have colons: oidc:alice
-        ObjectNode body = Json.object().put("name", name);
-        if (!withoutPassword) {
-            body.put("password", passwordOf(user));
+        if (withoutPassword && source.hasPassword()) {
+            throw new CommandFailure(ExitCode.USAGE, "--no-password cannot be combined with a new password");
         }
-        return change(endpoints, "POST", AuthClient.AUTH + "/users", body, "created user " + name);
-    }
-
-    private static String nameOf(String user) {
-        int colon = user.indexOf(':');
-        return colon < 0 ? user : user.substring(0, colon);
-    }
-
-    private static String passwordOf(String user) {
-        int colon = user.indexOf(':');
-        return colon < 0 ? Passwords.ask("New password of " + user + ": ") : user.substring(colon + 1);
+        ObjectNode body = Json.object();
+        if (withoutPassword) {
+            body.put("name", user); // names of other issuers have colons: oidc:alice
+        } else if (source.hasPassword() || !user.contains(":")) {
+            body.put("name", user).put("password", source.read(console, user));
+        } else {
+            Credentials split = Credentials.split(user);
+            body.put("name", split.user()).put("password", split.password());
+        }
+        String done = "created user " + body.path("name").asText();
+        return change(endpoints, "POST", AuthClient.AUTH + "/users", body, done);
     }
 
     @Command(
@@ -61,15 +71,51 @@ public final class UserCommand {
     @Command(
             name = "passwd",
             description = "Change the password of a user. This ends the logins of the user.",
-            footer = {"", "Example:", "  paxoskv user passwd alice"})
-    int passwd(@Mixin EndpointOptions endpoints, @Parameters(paramLabel = "NAME[:PASSWORD]") String user) {
-        String name = nameOf(user);
+            footer = {
+                "",
+                "Examples:",
+                "  paxoskv user passwd alice",
+                "  paxoskv user passwd alice --new-password-file password.txt"
+            })
+    int passwd(
+            @Mixin EndpointOptions endpoints,
+            @Mixin NewPasswordOptions source,
+            @Parameters(paramLabel = "NAME[:PASSWORD]") String user) {
+        boolean isName =
+                source.hasPassword() || source.readsStandardInput() || !user.contains(":") || isName(endpoints, user);
+        Credentials changed = isName ? new Credentials(user, source.read(console, user)) : Credentials.split(user);
         return change(
                 endpoints,
                 "PUT",
-                AuthClient.user(name) + "/password",
-                Json.object().put("password", passwordOf(user)),
-                "changed the password of user " + name);
+                AuthClient.user(changed.user()) + "/password",
+                Json.object().put("password", changed.password()),
+                "changed the password of user " + changed.user());
+    }
+
+    /**
+     * Returns whether an argument with a colon is a name, and not NAME:PASSWORD. Fails if it can be both. It reads the list
+     * of all users, because a request for this one would put a password into a URL and into the audit log.
+     */
+    private static boolean isName(EndpointOptions endpoints, String argument) {
+        String first = Credentials.split(argument).user();
+        List<String> meant = new ArrayList<>();
+        try (AuthClient client = new AuthClient(endpoints)) {
+            for (JsonNode user : client.read(AuthClient.AUTH + "/users").path("users")) {
+                if ((argument + ":").startsWith(user.asText() + ":")) {
+                    meant.add(user.asText());
+                }
+            }
+        }
+        if (meant.isEmpty() || meant.equals(List.of(first))) {
+            return false;
+        }
+        if (meant.equals(List.of(argument))) {
+            return true;
+        }
+        throw new CommandFailure(
+                ExitCode.USAGE,
+                "the colon is ambiguous, because the argument starts with the user '" + String.join("' and '", meant)
+                        + "'; give only the name, and the password with --new-password-file FILE");
     }
 
     @Command(

@@ -6,6 +6,7 @@ import dev.paxoskv.node.cli.console.CommandFailure;
 import dev.paxoskv.node.cli.console.Console;
 import dev.paxoskv.node.cli.console.ExitCode;
 import dev.paxoskv.node.cli.console.Output;
+import dev.paxoskv.node.cli.usage.PrefixOption;
 import java.time.Duration;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
@@ -38,7 +39,12 @@ public final class WatchCommand implements Callable<Integer> {
     @Parameters(paramLabel = "KEY", arity = "0..1")
     private @Nullable String key;
 
-    @Option(names = "--prefix", paramLabel = "TEXT", description = "Watch all keys with this prefix.")
+    @Option(
+            names = "--prefix",
+            paramLabel = "TEXT",
+            arity = "0..1",
+            fallbackValue = PrefixOption.OF_KEY,
+            description = "Watch all keys with this prefix. Without TEXT, KEY is the prefix.")
     private @Nullable String prefix;
 
     @Option(
@@ -59,14 +65,19 @@ public final class WatchCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        if ((key == null) == (prefix == null)) {
+        String single = PrefixOption.key(key, prefix);
+        String start = PrefixOption.prefix(key, prefix);
+        if ((single == null) == (start == null)) {
             throw new CommandFailure(ExitCode.USAGE, "give either a KEY or --prefix");
         }
         if (limit < 1) {
             throw new CommandFailure(ExitCode.USAGE, "--limit must be 1 or more (got " + limit + ")");
         }
         String path = RestPaths.WATCH
-                + new RestPaths.Query().with("key", key).with("prefix", prefix).with("from_revision", fromRevision);
+                + new RestPaths.Query()
+                        .with("key", single)
+                        .with("prefix", start)
+                        .with("from_revision", fromRevision);
         try (EventStream events = new EventStream(endpoints, new Waiting(console, FOR_EVER))) {
             events.read(path, this::print);
         }

@@ -1,8 +1,10 @@
 package dev.paxoskv.node.cli.console;
 
+import dev.paxoskv.node.input.InvalidTextException;
+import dev.paxoskv.node.input.TextReader;
 import dev.paxoskv.node.storage.PrivateFiles;
 import java.io.IOException;
-import java.io.Reader;
+import java.io.StringReader;
 import java.io.Writer;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
@@ -30,6 +32,7 @@ import org.jspecify.annotations.Nullable;
 public final class Contexts {
     private static final String CURRENT = "current";
     private static final String PREFIX = "context.";
+    private static final int MAX_CHARS = 4 << 20;
     private static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]{0,62}");
 
     private final Path file;
@@ -79,6 +82,31 @@ public final class Contexts {
         return settings;
     }
 
+    /** Returns the current context for a connection, or null. Fails at a line that would be ignored. */
+    @Nullable
+    String usableCurrent() {
+        Properties all = read();
+        for (String key : all.stringPropertyNames()) {
+            if (!key.equals(CURRENT) && !key.startsWith(PREFIX)) {
+                throw unreadable("unknown setting " + key + "; expected current or context.NAME.SETTING");
+            }
+        }
+        return all.getProperty(CURRENT);
+    }
+
+    /** Returns the settings of a context for a connection. Fails at one that would be ignored. */
+    Map<String, String> usableSettings(String name) {
+        Map<String, String> settings = settings(name);
+        for (String setting : settings.keySet()) {
+            if (!Settings.NAMES.contains(setting)) {
+                throw unreadable("unknown setting " + PREFIX + name + "." + setting + "; expected one of "
+                        + String.join(", ", Settings.NAMES));
+            }
+        }
+        settings.values().removeIf(String::isEmpty);
+        return settings;
+    }
+
     static CommandFailure missing(String name, int exitCode) {
         return new CommandFailure(
                 exitCode, "there is no context \"" + name + "\"; 'paxoskv context list' shows all contexts");
@@ -124,15 +152,40 @@ public final class Contexts {
     }
 
     private Properties read() {
-        Properties all = new Properties();
-        try (Reader in = Files.newBufferedReader(file)) {
-            all.load(in);
+        Properties all = new UniqueProperties();
+        try {
+            all.load(new StringReader(TextReader.readString(file, MAX_CHARS)));
         } catch (NoSuchFileException _) {
-            return all;
-        } catch (IOException | IllegalArgumentException e) {
-            throw new CommandFailure(ExitCode.ERROR, "cannot read the contexts in " + file + ": " + e);
+            return new Properties();
+        } catch (InvalidTextException e) {
+            throw new CommandFailure(ExitCode.ERROR, "cannot read the contexts: " + e.getMessage());
+        } catch (IOException e) {
+            throw unreadable(Causes.of(e));
+        } catch (IllegalArgumentException e) {
+            throw unreadable(String.valueOf(e.getMessage()));
         }
-        return all;
+        Properties trimmed = new Properties();
+        for (String key : all.stringPropertyNames()) {
+            trimmed.setProperty(key, Settings.trimmed(key.substring(key.lastIndexOf('.') + 1), all.getProperty(key)));
+        }
+        return trimmed;
+    }
+
+    private CommandFailure unreadable(String cause) {
+        return new CommandFailure(ExitCode.ERROR, "cannot read the contexts in " + file + ": " + cause);
+    }
+
+    /** Rejects a setting that is there twice, where {@link Properties} keeps the last one. */
+    private static final class UniqueProperties extends Properties {
+        private static final long serialVersionUID = 1L;
+
+        @Override
+        public synchronized @Nullable Object put(Object key, Object value) {
+            if (super.put(key, value) != null) {
+                throw new IllegalArgumentException(key + " is set twice; remove one of the lines");
+            }
+            return null;
+        }
     }
 
     /** Replaces the file as a whole. Another command that changes it at the same time waits. */
@@ -151,7 +204,7 @@ public final class Contexts {
                 Files.move(next, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
             }
         } catch (IOException e) {
-            throw new CommandFailure(ExitCode.ERROR, "cannot write the contexts in " + file + ": " + e);
+            throw new CommandFailure(ExitCode.ERROR, "cannot write the contexts in " + file + ": " + Causes.of(e));
         }
     }
 

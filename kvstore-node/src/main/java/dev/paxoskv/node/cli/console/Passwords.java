@@ -8,6 +8,8 @@ import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.nio.ByteBuffer;
+import java.nio.charset.CharacterCodingException;
 import org.jspecify.annotations.Nullable;
 
 /** Passwords that the user types. */
@@ -23,21 +25,24 @@ public final class Passwords {
     /**
      * Asks for a password on the terminal, without showing it.
      *
+     * @param alternative the options that give the password without a terminal
      * @throws CommandFailure if there is no terminal, or it was closed
      */
-    public static String ask(String prompt) {
+    public static String ask(String prompt, String alternative) {
         String typed;
         try (InputStream keys = new FileInputStream(TERMINAL);
                 OutputStream screen = new FileOutputStream(TERMINAL)) {
             screen.write(prompt.getBytes(UTF_8));
             typed = readHidden(keys);
             screen.write('\n');
+        } catch (CharacterCodingException _) {
+            throw new CommandFailure(ExitCode.USAGE, "the password is not UTF-8; set the terminal to UTF-8");
         } catch (IOException _) {
             typed = null;
         }
         if (typed == null) {
             throw new CommandFailure(
-                    ExitCode.USAGE, "no password: there is no terminal to ask for it; give it as NAME:PASSWORD");
+                    ExitCode.USAGE, "no password: there is no terminal to ask for it; use " + alternative);
         }
         return typed;
     }
@@ -58,7 +63,13 @@ public final class Passwords {
     private static @Nullable String readLine(InputStream keys) throws IOException {
         byte[] line = new byte[LONGEST_LINE];
         int length = keys.read(line);
-        return length < 0 ? null : new String(line, 0, length, UTF_8).replaceFirst("\n$", "");
+        if (length < 0) {
+            return null;
+        }
+        return UTF_8.newDecoder()
+                .decode(ByteBuffer.wrap(line, 0, length))
+                .toString()
+                .replaceFirst("\r?\n$", "");
     }
 
     private static void setTerminal(String mode) {

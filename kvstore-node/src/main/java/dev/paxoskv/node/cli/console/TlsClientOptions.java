@@ -28,6 +28,28 @@ public final class TlsClientOptions {
             description = "The private key of --cert (PEM). Default: $PAXOSKV_KEY.")
     private @Nullable Path key;
 
+    /** Takes missing options from the shell that runs the command. */
+    public void inherit(TlsClientOptions shell) {
+        authorities = authorities != null ? authorities : shell.authorities;
+        if (certificate == null && key == null) {
+            certificate = shell.certificate;
+            key = shell.key;
+        }
+    }
+
+    /** Returns whether there are certificates, so that the endpoints of the current context mean https by default. */
+    public boolean isSet(Settings settings) {
+        return isExplicit(settings) || settings.get("cacert") != null || settings.get("cert") != null;
+    }
+
+    /** Returns whether there are certificates, apart from those of the current context, which belong to its endpoints. */
+    public boolean isExplicit(Settings settings) {
+        return authorities != null
+                || certificate != null
+                || settings.isExplicit("cacert")
+                || settings.isExplicit("cert");
+    }
+
     /** Returns the TLS settings from the options, and for missing options from {@code settings}. */
     public ClientTls read(Settings settings) {
         boolean own = certificate != null || key != null; // a certificate and its key have the same source

@@ -1,10 +1,10 @@
 package dev.paxoskv.node.cli.context;
 
-import dev.paxoskv.node.cli.client.EndpointOptions;
 import dev.paxoskv.node.cli.console.CommandFailure;
 import dev.paxoskv.node.cli.console.Console;
 import dev.paxoskv.node.cli.console.Contexts;
 import dev.paxoskv.node.cli.console.ExitCode;
+import dev.paxoskv.node.cli.http.Endpoints;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
@@ -50,8 +50,11 @@ public final class ContextSetCommand implements Callable<Integer> {
     @Option(
             names = "--user",
             paramLabel = "NAME",
-            description = "Log in as this user. The terminal asks for the password, which is not stored.")
+            description = "Log in as this user. Without --password-file, the terminal asks for the password.")
     private @Nullable String user;
+
+    @Option(names = "--password-file", paramLabel = "FILE", description = "The file with the password of the user.")
+    private @Nullable String passwordFile;
 
     @Option(names = "--token", paramLabel = "TOKEN", description = "The token to log in with.")
     private @Nullable String token;
@@ -65,16 +68,19 @@ public final class ContextSetCommand implements Callable<Integer> {
         Map<String, String> settings = new TreeMap<>();
         if (endpoints != null) {
             if (!endpoints.isEmpty()) {
-                EndpointOptions.check(endpoints);
+                Endpoints.parseAll(endpoints, () -> false);
             }
             settings.put("endpoints", endpoints);
         }
         putFile(settings, "cacert", authorities);
         putFile(settings, "cert", certificate);
         putFile(settings, "key", key);
+        putFile(settings, "password-file", passwordFile);
         if (user != null) {
-            if (user.contains(":")) {
-                throw new CommandFailure(ExitCode.USAGE, "--user must be only the name: passwords are not stored");
+            if (user.contains(":") && settings.getOrDefault("password-file", "").isEmpty()) {
+                throw new CommandFailure(
+                        ExitCode.USAGE,
+                        "--user must be only the name: passwords are not stored; for a name with a colon, add --password-file");
             }
             settings.put("user", user);
         }

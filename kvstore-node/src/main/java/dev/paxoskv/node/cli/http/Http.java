@@ -4,7 +4,6 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.Map;
 import javax.net.ssl.SSLSocketFactory;
 import org.jspecify.annotations.Nullable;
@@ -12,11 +11,13 @@ import org.jspecify.annotations.Nullable;
 /**
  * Sends HTTP/1.1 requests, one at a time, and keeps the last connection open for the next request. It never repeats a
  * request by itself. Used by one thread.
+ *
+ * <p>The JDK's HTTP client is not used, because it takes longer to start than most commands take to run.
  */
 public final class Http implements Closeable {
     private final @Nullable SSLSocketFactory tls;
     private Duration timeout;
-    private @Nullable String authorization;
+    private Login login = Login.NONE;
     private @Nullable HttpConnection connection;
 
     /**
@@ -41,27 +42,22 @@ public final class Http implements Closeable {
      */
     public HttpReply send(URI endpoint, String method, String path, byte[] body, Map<String, String> headers)
             throws IOException {
+        return login.send(this::send, new Login.Request(endpoint, method, path, body, headers));
+    }
+
+    private HttpReply send(Login.Request request) throws IOException {
         HttpConnection used = connection;
-        if (used == null || !used.isReusableFor(endpoint)) {
+        if (used == null || !used.isReusableFor(request.endpoint())) {
             close();
-            used = HttpConnection.open(endpoint, tls, timeout);
+            used = HttpConnection.open(request.endpoint(), tls, timeout);
             connection = used;
         }
-        return used.exchange(method, path, body, withAuthorization(headers));
+        return used.exchange(request.method(), request.path(), request.body(), request.headers());
     }
 
-    /** Sends a value of the header {@code Authorization} with each request; null for none. */
-    public void setAuthorization(@Nullable String value) {
-        authorization = value;
-    }
-
-    private Map<String, String> withAuthorization(Map<String, String> headers) {
-        if (authorization == null) {
-            return headers;
-        }
-        Map<String, String> all = new HashMap<>(headers);
-        all.put("Authorization", authorization);
-        return all;
+    /** Sends each request with this login. */
+    public void setLogin(Login login) {
+        this.login = login;
     }
 
     /** Changes the longest silence of a server, also for the response that is being read. */

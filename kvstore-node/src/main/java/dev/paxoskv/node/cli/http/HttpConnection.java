@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import java.io.BufferedInputStream;
 import java.io.Closeable;
+import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -11,6 +12,7 @@ import java.net.ConnectException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
+import java.net.SocketException;
 import java.net.URI;
 import java.time.Duration;
 import java.util.Map;
@@ -46,6 +48,7 @@ final class HttpConnection implements Closeable {
 
     private final InputStream in;
     private final OutputStream out;
+    private boolean answered;
     private boolean reusable;
     private long idleSince;
 
@@ -59,10 +62,10 @@ final class HttpConnection implements Closeable {
 
     /** Connects to the first address of the host that accepts a connection. */
     static HttpConnection open(URI endpoint, @Nullable SSLSocketFactory tls, Duration timeout) throws IOException {
-        boolean secure = "https".equals(endpoint.getScheme());
-        String name = endpoint.getHost();
+        boolean secure = Endpoints.isSecure(endpoint);
+        String name = Endpoints.host(endpoint);
         String host = name.startsWith("[") ? name.substring(1, name.length() - 1) : name; // an IPv6 address
-        int port = endpoint.getPort() >= 0 ? endpoint.getPort() : secure ? 443 : 80;
+        int port = Endpoints.port(endpoint);
         Socket socket = connect(host, port, Math.min(CONNECT_MILLIS, millis(timeout)));
         try {
             socket.setTcpNoDelay(true);
@@ -126,7 +129,8 @@ final class HttpConnection implements Closeable {
         } catch (SSLHandshakeException e) {
             throw e;
         } catch (IOException e) { // such as a timeout; no request was sent yet
-            SSLHandshakeException failure = new SSLHandshakeException(String.valueOf(e.getMessage()));
+            SSLHandshakeException failure = new SSLHandshakeException(
+                    e.getMessage() + "; for a node without TLS, write http:// before its address");
             failure.initCause(e);
             throw failure;
         }
@@ -202,7 +206,7 @@ final class HttpConnection implements Closeable {
         Map<String, String> headers = Map.of();
         boolean kept = false;
         while (status < OK) { // skips interim responses
-            String line = HttpBody.line(in);
+            String line = statusLine();
             status = status(line);
             headers = headers();
             kept = line.startsWith(VERSION) && !"close".equalsIgnoreCase(headers.get("Connection"));
@@ -210,6 +214,23 @@ final class HttpConnection implements Closeable {
         boolean empty = status == NO_CONTENT || status == NOT_MODIFIED || method.equals("HEAD");
         return new HttpReply(
                 status, headers, new HttpBody(in, empty ? Map.of("Content-Length", "0") : headers, this, kept));
+    }
+
+    /** The port for peers, and a port with TLS, close the connection at the first bytes of plain HTTP. */
+    private String statusLine() throws IOException {
+        try {
+            String line = HttpBody.line(in);
+            answered = true;
+            return line;
+        } catch (EOFException | SocketException closed) {
+            if (answered || Endpoints.isSecure(endpoint)) {
+                throw closed;
+            }
+            EOFException failure = new EOFException(
+                    closed.getMessage() + "; if this repeats, check the port, and whether the node needs https://");
+            failure.initCause(closed);
+            throw failure;
+        }
     }
 
     private static int status(String line) throws IOException {
@@ -220,7 +241,7 @@ final class HttpConnection implements Closeable {
         } catch (NumberFormatException _) {
             // reported below
         }
-        throw new IOException("the answer is not HTTP/1.1");
+        throw new IOException("the answer is not HTTP/1.1; check the port, and whether the node needs https://");
     }
 
     private Map<String, String> headers() throws IOException {

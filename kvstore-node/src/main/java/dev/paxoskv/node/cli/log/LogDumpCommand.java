@@ -9,6 +9,7 @@ import dev.paxoskv.node.storage.StorageEngines;
 import dev.paxoskv.node.storage.StorageException;
 import java.nio.file.Path;
 import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -31,8 +32,14 @@ import picocli.CommandLine.Parameters;
 public final class LogDumpCommand implements Callable<Integer> {
     private final Console console;
 
-    @Parameters(paramLabel = "DATA_DIR", description = "The data directory of a stopped node.")
-    private Path directory = Path.of("");
+    @Parameters(paramLabel = "DATA_DIR", arity = "0..1", description = "The data directory of a stopped node.")
+    private @Nullable Path argument;
+
+    @Option(
+            names = {"--data-dir", "--data"},
+            paramLabel = "DIR",
+            description = "Another way to give DATA_DIR.")
+    private @Nullable Path option;
 
     @Option(
             names = "--engine",
@@ -47,6 +54,10 @@ public final class LogDumpCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
+        Path directory = argument != null ? argument : option;
+        if (directory == null || (argument != null && option != null)) {
+            throw new CommandFailure(ExitCode.USAGE, "give one data directory, as DATA_DIR or with --data-dir");
+        }
         try (OfflineLog log = StorageEngines.named(engine).openOffline(directory)) {
             print(log);
             return ExitCode.OK;

@@ -34,13 +34,22 @@ final class FoundingOptions {
     @Option(names = "--name", paramLabel = "NAME", description = "The name of the new cluster's only node.")
     private @Nullable String name;
 
-    @Option(names = "--peer", paramLabel = "HOST:PORT", description = "Its address for other nodes.")
+    @Option(
+            names = {"--peer", "--peer-addr"},
+            paramLabel = "HOST:PORT",
+            description = "Its address for other nodes.")
     private @Nullable String peer;
 
-    @Option(names = "--http", paramLabel = "HOST:PORT", description = "Its address for REST clients.")
+    @Option(
+            names = {"--http", "--http-addr"},
+            paramLabel = "HOST:PORT",
+            description = "Its address for REST clients.")
     private @Nullable String http;
 
-    @Option(names = "--grpc", paramLabel = "HOST:PORT", description = "Its address for gRPC clients.")
+    @Option(
+            names = {"--grpc", "--grpc-addr"},
+            paramLabel = "HOST:PORT",
+            description = "Its address for gRPC clients.")
     private @Nullable String grpc;
 
     @Option(

@@ -3,6 +3,7 @@ package dev.paxoskv.node.cli.offline;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.paxoskv.node.cli.client.Json;
+import dev.paxoskv.node.cli.console.Causes;
 import dev.paxoskv.node.cli.console.CommandFailure;
 import dev.paxoskv.node.cli.console.Console;
 import dev.paxoskv.node.cli.console.ExitCode;
@@ -44,7 +45,7 @@ public final class RecoverCommand implements Callable<Integer> {
     private final Console console;
 
     @Option(
-            names = "--data-dir",
+            names = {"--data-dir", "--data"},
             paramLabel = "DIR",
             required = true,
             description = "The data directory of the surviving node, which must be stopped.")
@@ -122,7 +123,7 @@ public final class RecoverCommand implements Callable<Integer> {
             try {
                 Files.writeString(resultFile, Json.print(json) + "\n");
             } catch (IOException e) {
-                throw new CommandFailure(ExitCode.ERROR, "cannot write " + resultFile + ": " + e);
+                throw new CommandFailure(ExitCode.ERROR, "cannot write " + resultFile + ": " + Causes.of(e));
             }
         }
         founding.output().print(console, text, json.path("last_index").asText(), () -> json);

@@ -1,5 +1,6 @@
 package dev.paxoskv.node.cli.offline;
 
+import dev.paxoskv.node.cli.console.Causes;
 import dev.paxoskv.node.cli.console.CommandFailure;
 import dev.paxoskv.node.cli.console.Console;
 import dev.paxoskv.node.cli.console.ExitCode;
@@ -51,7 +52,7 @@ public final class SnapshotDeleteCommand implements Callable<Integer> {
                 console.out().println("there is no file " + deleted);
             }
         } catch (IOException e) {
-            throw new CommandFailure(ExitCode.ERROR, "cannot delete " + deleted + ": " + e);
+            throw new CommandFailure(ExitCode.ERROR, "cannot delete " + deleted + ": " + Causes.of(e));
         }
         deleteParts(deleted);
         return ExitCode.OK;
@@ -62,7 +63,7 @@ public final class SnapshotDeleteCommand implements Callable<Integer> {
         try {
             deleted.deleteParts();
         } catch (IOException e) {
-            console.err().println("cannot delete the incomplete files of " + deleted + ": " + e.getMessage());
+            console.err().println("cannot delete the incomplete files of " + deleted + ": " + Causes.of(e));
         }
     }
 }

@@ -1,6 +1,7 @@
 package dev.paxoskv.node.cli.offline;
 
 import dev.paxoskv.node.cli.client.SnapshotProgress;
+import dev.paxoskv.node.cli.console.Causes;
 import dev.paxoskv.node.cli.console.CommandFailure;
 import dev.paxoskv.node.cli.console.Console;
 import dev.paxoskv.node.cli.console.ExitCode;
@@ -78,7 +79,7 @@ final class SnapshotInput {
         } catch (NoSuchFileException _) {
             throw new CommandFailure(ExitCode.ERROR, "no such file: " + file);
         } catch (IOException e) {
-            throw new CommandFailure(ExitCode.ERROR, "cannot read " + file + ": " + e);
+            throw new CommandFailure(ExitCode.ERROR, "cannot read " + file + ": " + Causes.of(e));
         }
     }
 }

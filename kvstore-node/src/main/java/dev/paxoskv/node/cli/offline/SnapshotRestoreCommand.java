@@ -43,7 +43,7 @@ public final class SnapshotRestoreCommand implements Callable<Integer> {
     private @Nullable SnapshotLocation file;
 
     @Option(
-            names = "--data-dir",
+            names = {"--data-dir", "--data"},
             paramLabel = "DIR",
             required = true,
             description = "The data directory of the new node: missing, empty, or from an interrupted restore.")

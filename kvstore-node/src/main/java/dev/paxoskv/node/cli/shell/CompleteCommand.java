@@ -1,5 +1,6 @@
 package dev.paxoskv.node.cli.shell;
 
+import dev.paxoskv.node.cli.client.EndpointOptions;
 import dev.paxoskv.node.cli.console.Console;
 import dev.paxoskv.node.cli.console.ExitCode;
 import dev.paxoskv.node.cli.shell.Completer.Candidate;
@@ -27,7 +28,7 @@ public final class CompleteCommand implements Callable<Integer> {
 
     public CompleteCommand(Console console, Commands commands) {
         this.console = console;
-        this.completer = new Completer(commands);
+        this.completer = new Completer(commands, new EndpointOptions());
     }
 
     @Override

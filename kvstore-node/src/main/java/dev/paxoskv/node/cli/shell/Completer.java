@@ -4,12 +4,14 @@ import dev.paxoskv.node.cli.client.ClusterNames;
 import dev.paxoskv.node.cli.client.EndpointOptions;
 import dev.paxoskv.node.cli.console.CommandFailure;
 import dev.paxoskv.node.cli.console.Contexts;
+import dev.paxoskv.node.cli.usage.CommandWords;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.CommandSpec;
@@ -24,14 +26,17 @@ final class Completer {
     private static final Duration TIMEOUT = Duration.ofSeconds(2);
 
     private final Commands commands;
+    private final EndpointOptions inherited;
     private final Duration timeout;
 
-    Completer(Commands commands) {
-        this(commands, TIMEOUT);
+    /** A completer for lines that take the options of the connection from {@code inherited} if they have none. */
+    Completer(Commands commands, EndpointOptions inherited) {
+        this(commands, inherited, TIMEOUT);
     }
 
-    Completer(Commands commands, Duration timeout) {
+    Completer(Commands commands, EndpointOptions inherited, Duration timeout) {
         this.commands = commands;
+        this.inherited = inherited;
         this.timeout = timeout;
     }
 
@@ -64,11 +69,12 @@ final class Completer {
 
     private List<Candidate> candidates(List<String> words) {
         String word = words.getLast();
-        List<String> before = words.subList(0, words.size() - 1);
-        if (before.isEmpty() && !word.startsWith("-")) {
+        List<String> typed = words.subList(0, words.size() - 1);
+        if (typed.isEmpty() && !word.startsWith("-")) {
             return matching(word, commands.names());
         }
-        CommandLine top = commands.create(before);
+        CommandLine top = commands.create(typed);
+        List<String> before = CommandWords.ordered(top, typed);
         CommandLine command = top;
         int depth = 0;
         CommandLine next = depth < before.size() ? command.getSubcommands().get(before.get(depth)) : null;
@@ -78,11 +84,35 @@ final class Completer {
             depth++;
             next = depth < before.size() ? command.getSubcommands().get(before.get(depth)) : null;
         }
+        if (!command.getSubcommands().isEmpty()) {
+            return beforeCommand(command, typed.isEmpty() ? "" : typed.getLast(), word);
+        }
         top.parseArgs(before.toArray(String[]::new)); // sets the options of the connection
         return candidates(command, before.subList(depth, before.size()), word);
     }
 
-    private static List<Candidate> candidates(CommandLine command, List<String> arguments, String word) {
+    /** Returns the candidates where a subcommand or a global option can stand. */
+    private List<Candidate> beforeCommand(CommandLine parent, String previous, String word) {
+        return switch (previous) {
+            case "--context" -> matching(word, Contexts.ofUser().names());
+            case "--cacert", "--cert", "--key", "--password-file" -> List.of(FILES);
+            case String option when CommandWords.GLOBAL_OPTIONS.contains(option) -> List.of();
+            case String _
+            when word.startsWith("-") ->
+                Stream.concat(
+                                options(parent.getCommandSpec(), word).stream(),
+                                matching(word, CommandWords.GLOBAL_OPTIONS).stream())
+                        .toList();
+            default ->
+                matching(
+                        word,
+                        parent.getParent() == null
+                                ? commands.names()
+                                : List.copyOf(parent.getSubcommands().keySet()));
+        };
+    }
+
+    private List<Candidate> candidates(CommandLine command, List<String> arguments, String word) {
         CommandSpec spec = command.getCommandSpec();
         OptionSpec previous = arguments.isEmpty() ? null : spec.findOption(arguments.getLast());
         if (previous != null && takesValue(previous)) {
@@ -90,9 +120,6 @@ final class Completer {
         }
         if (word.startsWith("-")) {
             return options(spec, word);
-        }
-        if (!command.getSubcommands().isEmpty()) {
-            return matching(word, List.copyOf(command.getSubcommands().keySet()));
         }
         int index = positionals(spec, arguments);
         for (PositionalParamSpec parameter : spec.positionalParameters()) {
@@ -123,17 +150,25 @@ final class Completer {
     private static List<Candidate> options(CommandSpec spec, String prefix) {
         List<Candidate> candidates = new ArrayList<>();
         for (OptionSpec option : spec.options()) {
-            if (!option.hidden() && option.longestName().startsWith(prefix)) {
+            String name = firstLongName(option);
+            if (!option.hidden() && name.startsWith(prefix)) {
                 String description = option.description().length == 0 ? "" : option.description()[0];
                 candidates.add(new Candidate(
-                        option.longestName(),
-                        description.replaceFirst("[.:;(].*", "").strip()));
+                        name, description.replaceFirst("[.:;(].*", "").strip()));
             }
         }
         return candidates;
     }
 
-    private static List<Candidate> values(ArgSpec argument, CommandLine command, String word) {
+    /** The names after it are aliases. */
+    private static String firstLongName(OptionSpec option) {
+        return Arrays.stream(option.names())
+                .filter(name -> name.startsWith("--"))
+                .findFirst()
+                .orElse(option.longestName());
+    }
+
+    private List<Candidate> values(ArgSpec argument, CommandLine command, String word) {
         Object[] constants = argument.type().getEnumConstants();
         if (constants != null) {
             return matching(
@@ -145,17 +180,19 @@ final class Completer {
         boolean prefix =
                 argument instanceof OptionSpec option && option.longestName().equals("--prefix");
         return switch (prefix ? "KEY" : argument.paramLabel()) {
-            case "KEY" -> matching(word, ClusterNames.keys(endpoints(command), word));
+            case "KEY", "PREFIX" -> matching(word, ClusterNames.keys(endpoints(command), word));
             case "MEMBER" -> matching(word, ClusterNames.members(endpoints(command)));
+            case "COMMAND" -> matching(word, commands.names());
             case "CONTEXT" -> matching(word, Contexts.ofUser().names());
             case "FILE", "DIR", "DATA_DIR" -> List.of(FILES);
             default -> List.of();
         };
     }
 
-    private static EndpointOptions endpoints(CommandLine command) {
-        CommandSpec mixin = command.getCommandSpec().mixins().get("endpoints");
-        return mixin == null ? new EndpointOptions() : (EndpointOptions) mixin.userObject();
+    private EndpointOptions endpoints(CommandLine command) {
+        EndpointOptions own = EndpointOptions.of(command).orElseGet(EndpointOptions::new);
+        own.inherit(inherited);
+        return own;
     }
 
     private static List<Candidate> matching(String prefix, List<String> values) {

@@ -1,24 +1,23 @@
 package dev.paxoskv.node.cli.shell;
 
 import dev.paxoskv.node.cli.client.EndpointOptions;
+import dev.paxoskv.node.cli.console.CommandFailure;
 import dev.paxoskv.node.cli.console.Console;
 import dev.paxoskv.node.cli.console.ExitCode;
-import java.io.BufferedReader;
+import dev.paxoskv.node.cli.console.TextInput;
+import dev.paxoskv.node.cli.usage.CommandWords;
+import dev.paxoskv.node.input.TextReader;
+import java.io.FilterInputStream;
 import java.io.IOException;
-import java.io.InputStreamReader;
-import java.nio.charset.StandardCharsets;
+import java.io.InputStream;
 import java.util.List;
-import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.Callable;
-import org.jspecify.annotations.Nullable;
+import java.util.function.Function;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.IExecutionStrategy;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.ArgSpec;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Model.OptionSpec;
-import picocli.CommandLine.Spec;
 
 /** {@code paxoskv shell}: runs many commands in one process, which avoids the start of a JVM for each. */
 @Command(
@@ -27,7 +26,8 @@ import picocli.CommandLine.Spec;
         footer = {
             "",
             "Write commands without 'paxoskv'. The options for the connection apply to all commands.",
-            "At the prompt, the arrow keys bring back earlier commands, and 'exit' or Ctrl-D ends the shell.",
+            "At the prompt, Tab completes commands, options and keys, and the arrow keys bring back earlier commands.",
+            "'exit' or Ctrl-D ends the shell.",
             "From standard input, it stops at the first command that fails, and exits with its code.",
             "",
             "Examples:",
@@ -35,90 +35,115 @@ import picocli.CommandLine.Spec;
             "  paxoskv shell < commands.txt"
         })
 public final class ShellCommand implements Callable<Integer> {
-    private static final String PROMPT = "paxoskv> ";
     private static final Set<String> REJECTED = Set.of("shell", "node", "local");
+    private static final Set<String> EXIT = Set.of("exit", "quit");
+    private static final int LONGEST_LINE = 16 << 20;
 
     private final Console console;
-    private final Commands commands;
+    private final Function<Console, Commands> commandsOn;
 
     @Mixin
     private EndpointOptions endpoints = new EndpointOptions();
 
-    @Spec
-    private CommandSpec spec = CommandSpec.create();
-
-    /** The user and the password of this shell, so that not each command asks for the password. */
-    private @Nullable String login;
-
-    public ShellCommand(Console console, Commands commands) {
+    /** A shell whose commands use the streams that it gives to {@code commandsOn}. */
+    public ShellCommand(Console console, Function<Console, Commands> commandsOn) {
         this.console = console;
-        this.commands = commands;
+        this.commandsOn = commandsOn;
     }
 
     @Override
     @SuppressWarnings("SystemConsoleNull") // it is null again since JDK 25 if there is no terminal
-    public Integer call() throws IOException {
+    public Integer call() {
         endpoints.addresses(); // rejects invalid options now
-        login = endpoints.askForLogin();
+        endpoints.askForLogin(); // so that not each command asks for the password
         java.io.Console terminal = System.console();
-        return terminal != null && terminal.isTerminal() ? prompt(terminal) : runAll();
+        try {
+            return terminal != null && terminal.isTerminal() ? prompt() : runAll();
+        } catch (IOException e) {
+            throw new CommandFailure(ExitCode.ERROR, new TextInput(console, TextInput.STANDARD_INPUT).describe(e));
+        }
     }
 
-    private int prompt(java.io.Console terminal) {
-        String line = terminal.readLine(PROMPT);
-        while (line != null && !line.strip().equals("exit")) {
-            run(line);
-            line = terminal.readLine(PROMPT);
+    private int prompt() throws IOException {
+        Commands commands = commandsOn.apply(new Console(new KeptOpen(console.in()), console.out(), console.err()));
+        try (Prompt prompt = Prompt.open(new Completer(commands, endpoints))) {
+            for (String line = prompt.readLine(); line != null && !isEnd(line); line = prompt.readLine()) {
+                line.lines().forEach(pasted -> run(commands, pasted));
+            }
         }
         return ExitCode.OK;
     }
 
     private int runAll() throws IOException {
-        BufferedReader lines = new BufferedReader(new InputStreamReader(console.in(), StandardCharsets.UTF_8));
-        for (String line = lines.readLine(); line != null; line = lines.readLine()) {
-            int exitCode = line.startsWith("#") ? ExitCode.OK : run(line);
+        Commands commands = commandsOn.apply(new Console(new Taken(), console.out(), console.err()));
+        TextReader lines = new TextReader(console.in(), "standard input");
+        for (String line = lines.readLine(LONGEST_LINE);
+                line != null && !isEnd(line);
+                line = lines.readLine(LONGEST_LINE)) {
+            int exitCode = run(commands, line);
             if (exitCode != ExitCode.OK) {
+                console.err().println("paxoskv: stopped at line " + lines.lineNumber());
                 return exitCode;
             }
         }
         return ExitCode.OK;
     }
 
-    private int run(String line) {
+    private static boolean isEnd(String line) {
+        return EXIT.contains(line.strip());
+    }
+
+    private int run(Commands commands, String line) {
+        if (line.stripLeading().startsWith("#")) {
+            return ExitCode.OK;
+        }
         if (Words.hasOpenQuote(line)) {
             console.err().println("paxoskv: a quote is not closed: " + line);
             return ExitCode.USAGE;
         }
         List<String> words = Words.split(line);
+        if (!words.isEmpty() && words.getFirst().equals("paxoskv")) {
+            words = words.subList(1, words.size());
+        }
         if (words.isEmpty()) {
             return ExitCode.OK;
         }
-        if (REJECTED.contains(words.getFirst())) {
-            console.err().println("paxoskv: run '" + words.getFirst() + "' outside of this shell");
+        String name = CommandWords.command(words, commands.names());
+        if (REJECTED.contains(name)) {
+            console.err().println("paxoskv: run '" + name + "' outside of this shell");
             return ExitCode.USAGE;
         }
-        int exitCode = commands.create(words)
-                .setDefaultValueProvider(this::connectionOption)
-                .execute(words.toArray(String[]::new));
+        CommandLine top = commands.create(words);
+        IExecutionStrategy usual = top.getExecutionStrategy();
+        top.setExecutionStrategy(parsed -> {
+            EndpointOptions.of(parsed.asCommandLineList().getLast()).ifPresent(own -> own.inherit(endpoints));
+            return usual.execute(parsed);
+        });
+        int exitCode = top.execute(words.toArray(String[]::new));
         console.out().flush();
         return exitCode;
     }
 
-    /** Returns the value that the shell itself has for an option of the connection. */
-    private @Nullable String connectionOption(ArgSpec argument) {
-        if (argument instanceof OptionSpec option) {
-            OptionSpec own = spec.findOption(option.longestName());
-            CommandLine.ParseResult given = spec.commandLine().getParseResult();
-            boolean same =
-                    own != null && Objects.equals(own.userObject(), option.userObject()); // a field of the same class
-            if (same && option.longestName().equals("--user")) {
-                return login;
-            }
-            if (same && given.hasMatchedOption(option.longestName())) {
-                return String.join(
-                        ",", given.matchedOption(option.longestName()).originalStringValues());
-            }
+    /** The standard input of the commands of a script. They would read the rest of the script. */
+    private static final class Taken extends InputStream {
+        @Override
+        public int read() throws IOException {
+            throw new IOException("the shell reads its commands from it; use a file");
         }
-        return null;
+
+        @Override
+        public int read(byte[] target, int offset, int length) throws IOException {
+            return read();
+        }
+    }
+
+    /** The standard input of the commands at the prompt, which needs it again after them. */
+    private static final class KeptOpen extends FilterInputStream {
+        KeptOpen(InputStream in) {
+            super(in);
+        }
+
+        @Override
+        public void close() {}
     }
 }

@@ -7,6 +7,7 @@ import dev.paxoskv.node.cli.FakeNode;
 import dev.paxoskv.node.cli.console.ExitCode;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterEach;
@@ -14,6 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import picocli.CommandLine;
 
 /** Checks when a command tries the next endpoint: a read after any failure, a write only if it had no effect. */
 class EndpointsTest {
@@ -138,6 +140,36 @@ class EndpointsTest {
 
         assertThat(run("get", "k").exitCode()).isEqualTo(ExitCode.NOT_FOUND);
         assertThat(second.requests()).isEmpty();
+    }
+
+    @Test
+    void aWrongPathIsNotAMissingKey() {
+        first.answeringProblem(404, "{\"code\":\"path_not_found\",\"detail\":\"unknown path\"}");
+
+        CommandLineRun run = CommandLineRun.of("get", "k", "--endpoints", first.url() + "/console/");
+
+        assertThat(run.exitCode()).isEqualTo(ExitCode.ERROR);
+        assertThat(run.errors()).contains("remove the path /console");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"404, 404 page not found", "405, Method Not Allowed"})
+    void namesThePortIfAnotherServiceAnswers(int status, String text) {
+        first.answering(status, "text/plain", text);
+
+        CommandLineRun run = run("get", "k");
+
+        assertThat(run.exitCode()).isEqualTo(ExitCode.ERROR);
+        assertThat(run.errors()).contains(first.url() + " does not serve the REST API", "not its gRPC port");
+    }
+
+    @Test
+    void certificatesMakeHttpsTheDefaultScheme() {
+        EndpointOptions options = CommandLine.populateCommand(
+                new EndpointOptions(), "--cacert", "ca.pem", "--endpoints", "a:1,http://b:2", "--endpoints", "c:3");
+
+        assertThat(options.addresses()).map(URI::toString).containsExactly("https://a:1", "http://b:2", "https://c:3");
+        assertThat(options.address("d:4")).hasToString("https://d:4");
     }
 
     @Test

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class ExportAndImportTest {
     private static final String TXN = "POST /api/v1/txn";
@@ -96,7 +96,7 @@ class ExportAndImportTest {
     void anErrorNamesTheLineToContinueAt() {
         node.answeringTo(TXN, 200, SUCCEEDED).answeringTo(TXN, 507, "{\"detail\":\"full\",\"code\":\"no_space\"}");
 
-        CommandLineRun failed = run(lines(0, 200), "import", "-");
+        CommandLineRun failed = run(lines(0, 200) + "{\"end\":true}", "import", "-");
 
         assertThat(failed.exitCode()).isEqualTo(ExitCode.ERROR);
         assertThat(failed.errors()).contains("full", "imported 128 keys; to continue, add --skip 128");
@@ -136,20 +136,48 @@ class ExportAndImportTest {
     }
 
     @ParameterizedTest
-    @ValueSource(
-            strings = {
-                "{\"key\":\"a\",\"value\":{\"b\":1}}",
-                "{\"key\":\"a\",\"value\":null}",
-                "{\"key\":1,\"value\":\"b\"}",
-                "{\"key\":\"a\",\"value_base64\":\"?\"}",
-                "{\"key\":\"a\",\"value\":\"b\"} {\"key\":\"c\",\"value\":\"d\"}"
-            })
-    void rejectsLinesThatAreNotOneKeyAndValue(String line) {
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            {"key":"a","value":{"b":1}}                     | "value" is an object
+            {"key":"a","value":null}                        | "value" is null
+            {"key":1,"value":"b"}                           | "key" is a number
+            {"key":"a","value_base64":"?"}                  | "value_base64" is not valid base64
+            {"key":"a","value":"b"} {"key":"c","value":"d"} | found two values on one line
+            """)
+    void rejectsLinesThatAreNotOneKeyAndValue(String line, String cause) {
         CommandLineRun run = run(line + "\n{\"end\":true}", "import", "-");
 
         assertThat(run.exitCode()).isEqualTo(ExitCode.ERROR);
-        assertThat(run.errors()).contains("line 1: expected an object");
+        assertThat(run.errors()).contains("line 1: " + cause);
         assertThat(node.requests()).isEmpty();
+    }
+
+    @Test
+    void anInvalidFileChangesNothing() throws Exception {
+        Path file = Files.writeString(files.resolve("late.jsonl"), lines(0, 200) + "{\"key\":\"a\"}\n");
+
+        CommandLineRun run = run("", "import", file.toString());
+
+        assertThat(run.errors()).contains("late.jsonl, line 201: ", "nothing was imported");
+        assertThat(node.requests()).isEmpty();
+    }
+
+    @Test
+    void aDefectInAPipeNamesWhatWasImported() {
+        node.answeringTo(TXN, 200, SUCCEEDED);
+
+        assertThat(run(lines(0, 200) + "{\"key\":\"a\"}\n", "import", "-").errors())
+                .contains("standard input, line 201: ", "imported 128 keys; to continue, add --skip 128");
+    }
+
+    @Test
+    void writesTheDecodedValuesOfOtherStores() {
+        node.answeringTo(TXN, 200, SUCCEEDED);
+
+        CommandLineRun run = run("[{\"key\":\"db/port\",\"flags\":0,\"value\":\"NTQzMg==\"}]", "import", "-");
+
+        assertThat(run.text()).isEqualTo("imported 1 keys\n");
+        assertThat(node.bodies())
+                .containsExactly("{\"compare\":[],\"success\":[{\"put\":{\"key\":\"db/port\",\"value\":\"5432\"}}]}");
     }
 
     /** Writing a value twice is harmless, so the import continues after an unknown outcome. */
@@ -166,7 +194,7 @@ class ExportAndImportTest {
         node.answeringTo(TXN, 200, SUCCEEDED);
 
         assertThat(run(lines(0, 1), "import", "-").errors()).contains("is truncated");
-        assertThat(run("{\"key\":\"a\"}\n", "import", "-").errors()).contains("line 1: expected an object");
+        assertThat(run("{\"key\":\"a\"}\n", "import", "-").errors()).contains("line 1: the field \"value\" is missing");
         assertThat(run("", "import", files.resolve("missing").toString()).exitCode())
                 .isEqualTo(ExitCode.ERROR);
     }

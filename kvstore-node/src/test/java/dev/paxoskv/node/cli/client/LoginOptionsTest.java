@@ -3,6 +3,8 @@ package dev.paxoskv.node.cli.client;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.paxoskv.node.cli.FakeNode;
+import dev.paxoskv.node.cli.login.Credentials;
+import dev.paxoskv.node.cli.login.LoginOptions;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -26,12 +28,12 @@ class LoginOptionsTest {
                 FakeNode second = new FakeNode()) {
             EndpointOptions options = options("--user", "alice", "--endpoints", first.url() + "," + second.url());
 
-            List<String> asked = options.askEach(options.addresses(), node -> {
+            List<Credentials> asked = options.askEach(options.addresses(), node -> {
                 assertThat(prompts).as("before the first request").hasSize(1);
-                return String.valueOf(options.askForLogin());
+                return options.credentials();
             });
 
-            assertThat(asked).containsExactly("alice:secret", "alice:secret");
+            assertThat(asked).containsExactly(new Credentials("alice", "secret"), new Credentials("alice", "secret"));
         }
         assertThat(prompts).containsExactly("Password of alice: ");
     }
@@ -40,7 +42,7 @@ class LoginOptionsTest {
     void doesNotAskWithoutAUserOrWithAToken() {
         assertThat(options().askForLogin()).isNull();
         assertThat(options("--user", "alice", "--token", "x").askForLogin()).isNull();
-        assertThat(options("--user", "alice:known").askForLogin()).isEqualTo("alice:known");
+        assertThat(options("--user", "alice:known").askForLogin()).isEqualTo(new Credentials("alice", "known"));
         assertThat(prompts).isEmpty();
     }
 }

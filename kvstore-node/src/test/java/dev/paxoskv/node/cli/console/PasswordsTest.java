@@ -15,7 +15,7 @@ class PasswordsTest {
     /** A program that asks for a password. */
     static final class Login {
         public static void main(String[] arguments) {
-            System.out.println("typed: " + Passwords.ask("Password: "));
+            System.out.println("typed: " + Passwords.ask("Password: ", "a file"));
         }
     }
 

@@ -1,8 +1,14 @@
 package dev.paxoskv.node.cli.console;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_16LE;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.io.IOException;
+import java.nio.charset.Charset;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
@@ -41,6 +47,62 @@ class SettingsTest {
     void aSelectedContextHasPrecedenceOverAVariable() {
         assertThat(Settings.read("prod", contexts, ENVIRONMENT).get("endpoints"))
                 .isEqualTo("http://prod:1");
+    }
+
+    @Test
+    void aMisspelledVariableStopsTheCommandThatNeedsTheSetting() {
+        Settings settings = Settings.read(
+                null,
+                contexts,
+                Map.of("PAXOSKV_ENDPOINT", "a:1", "PAXOSKV_CERT", "me.pem", "PAXOSKV_PORT", "tcp://10.0.0.1:4000"));
+
+        assertThatThrownBy(() -> settings.get("endpoints"))
+                .hasMessage("unknown variable PAXOSKV_ENDPOINT; did you mean PAXOSKV_ENDPOINTS?");
+        assertThat(settings.get("cacert")).isNull();
+        assertThat(Settings.read(null, contexts, Map.of("PAXOSKV_ENDPOINT", "a:1", "PAXOSKV_ENDPOINTS", "b:1"))
+                        .get("endpoints"))
+                .isEqualTo("b:1");
+    }
+
+    @Test
+    void onlyAPasswordKeepsItsSpaces() {
+        Settings settings = Settings.read(null, contexts, Map.of("PAXOSKV_TOKEN", "abc\r", "PAXOSKV_PASSWORD", " a "));
+
+        assertThat(settings.get("token")).isEqualTo("abc");
+        assertThat(settings.get("password")).isEqualTo(" a ");
+    }
+
+    @Test
+    void theCertificatesOfTheCurrentContextAreNotExplicit() {
+        assertThat(Settings.read(null, contexts, Map.of()).isExplicit("key")).isFalse();
+        assertThat(Settings.read("test", contexts, Map.of()).isExplicit("key")).isTrue();
+        assertThat(Settings.read(null, contexts, ENVIRONMENT).isExplicit("endpoints"))
+                .isTrue();
+    }
+
+    private Settings edited(String text, Charset encoding) throws IOException {
+        Files.writeString(directory.resolve("contexts.properties"), text, encoding);
+        return Settings.read(null, contexts, Map.of());
+    }
+
+    @Test
+    void readsContextsThatAnEditorSaved() throws IOException {
+        String text = "\ufeffcurrent=a \r\ncontext.a.user=zo\u00eb \r\n";
+
+        assertThat(edited(text, UTF_8).get("user")).isEqualTo("zo\u00eb");
+        assertThat(edited(text, UTF_16LE).get("user")).isEqualTo("zo\u00eb");
+    }
+
+    @Test
+    void rejectsContextsThatWouldBeMisread() {
+        assertThatThrownBy(() -> edited("current=a\ncontext.a.user=zo\u00eb\n", ISO_8859_1))
+                .hasMessageContaining("line 2: byte 0xEB is not valid UTF-8");
+        assertThatThrownBy(() -> edited("current=a\ncontext.a.endpoint=b:1\n", UTF_8))
+                .hasMessageContaining("unknown setting context.a.endpoint; expected one of endpoints");
+        assertThatThrownBy(() -> edited("curent=a\ncontext.a.user=b\n", UTF_8))
+                .hasMessageContaining("unknown setting curent");
+        assertThatThrownBy(() -> edited("context.a.user=b\ncontext.a.user=c\n", UTF_8))
+                .hasMessageContaining("context.a.user is set twice");
     }
 
     /** Exit code 3 would mean that a key does not exist. */

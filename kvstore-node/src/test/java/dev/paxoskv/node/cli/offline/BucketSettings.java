@@ -8,7 +8,8 @@ final class BucketSettings {
     static final String SECRET = "aws.secretAccessKey";
 
     private static final String ENDPOINT = "aws.endpointUrlS3";
-    private static final Map<String, String> LOGIN = Map.of(KEY, "id", SECRET, "secret", "aws.region", "us-east-1");
+    private static final Map<String, String> LOGIN =
+            Map.of(KEY, "id", SECRET, "secret", "aws.region", "us-east-1", "aws.disableEc2Metadata", "true");
 
     private BucketSettings() {}
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.paxoskv.node.cli.FakeNode;
 import dev.paxoskv.node.cli.PaxosKv;
+import dev.paxoskv.node.cli.client.EndpointOptions;
 import dev.paxoskv.node.cli.console.Console;
 import dev.paxoskv.node.cli.shell.Completer.Candidate;
 import java.time.Duration;
@@ -29,6 +30,7 @@ class CompleteCommandTest {
                     return PaxosKv.commandLine(Console.ofProcess());
                 }
             },
+            new EndpointOptions(),
             Duration.ofMinutes(1));
 
     @AfterEach
@@ -58,6 +60,19 @@ class CompleteCommandTest {
         assertThat(complete("get", "--endpoints", node.url(), "app/")).containsExactly("app/a", "app/b");
         assertThat(complete("keys", "--endpoints", node.url(), "--prefix", "b")).containsExactly("b");
         assertThat(complete("get", "--endpoints", node.url(), "b", "")).isEmpty();
+    }
+
+    @Test
+    void completesAfterGlobalOptionsAndAliases() {
+        node.holding("app/a", "1");
+
+        assertThat(complete("--endpoints", node.url(), "m")).containsExactly("member");
+        assertThat(complete("--endp")).containsExactly("--endpoints");
+        assertThat(complete("--endpoints", "")).isEmpty();
+        assertThat(complete("--endpoints", node.url(), "rm", "a")).containsExactly("app/a");
+        assertThat(complete("--endpoints", node.url(), "ls", "a")).containsExactly("app/a");
+        assertThat(complete("help", "k")).containsExactly("keys");
+        assertThat(complete("snapshot", "restore", "--pe")).containsExactly("--peer");
     }
 
     @Test

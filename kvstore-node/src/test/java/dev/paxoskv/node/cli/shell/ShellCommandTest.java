@@ -1,11 +1,14 @@
 package dev.paxoskv.node.cli.shell;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_16LE;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.paxoskv.node.cli.CommandLineRun;
 import dev.paxoskv.node.cli.FakeNode;
 import dev.paxoskv.node.cli.console.ExitCode;
+import java.util.Base64;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -35,6 +38,46 @@ class ShellCommandTest {
         assertThat(run.exitCode()).isEqualTo(ExitCode.NOT_FOUND);
         assertThat(run.text()).endsWith("one value");
         assertThat(node.requests()).hasSize(3);
+    }
+
+    @Test
+    void readsScriptsThatWindowsSaved() {
+        String script = "\ufeff  # a comment\r\npaxoskv put city K\u00f6ln\r\nexit\r\nput city none\r\n";
+
+        CommandLineRun run = CommandLineRun.withInput(script.getBytes(UTF_16LE), "--endpoints", node.url(), "shell");
+
+        assertThat(run.exitCode()).as(run.errors()).isEqualTo(ExitCode.OK);
+        assertThat(node.value("city")).isEqualTo("K\u00f6ln".getBytes(UTF_8));
+    }
+
+    @Test
+    void stopsAtBytesThatAreNotText() {
+        byte[] script = "put a 1\nput city K\u00f6ln\n".getBytes(ISO_8859_1);
+
+        CommandLineRun run = CommandLineRun.withInput(script, "shell", "--endpoints", node.url());
+
+        assertThat(run.exitCode()).isEqualTo(ExitCode.ERROR);
+        assertThat(run.errors()).contains("standard input, line 2: byte 0xF6");
+        assertThat(node.requests()).containsExactly("PUT /api/v1/kv/a");
+    }
+
+    @Test
+    void aCommandCannotReadTheScriptAsItsValue() {
+        assertThat(run("\nput a -\nput b 2\n").errors())
+                .contains("the shell reads its commands from it", "stopped at line 2");
+        assertThat(node.requests()).isEmpty();
+    }
+
+    @Test
+    void commandsHaveTheLoginOfTheShellUnlessTheyHaveTheirOwn() {
+        node.answeringTo("GET /api/v1/auth/users", 200, "{}");
+        byte[] script = "user list\nput a 1 --user bob:two\n".getBytes(UTF_8);
+
+        CommandLineRun.withInput(script, "shell", "--endpoints", node.url(), "--user", "ann", "--password", "${one}");
+
+        assertThat(node.authorizations())
+                .map(header -> new String(Base64.getDecoder().decode(header.substring("Basic ".length())), UTF_8))
+                .containsExactly("ann:${one}", "bob:two");
     }
 
     @Test

@@ -1,0 +1,142 @@
+package dev.paxoskv.node.cli.login;
+
+import dev.paxoskv.node.cli.console.CommandFailure;
+import dev.paxoskv.node.cli.console.Console;
+import dev.paxoskv.node.cli.console.ExitCode;
+import dev.paxoskv.node.cli.console.Passwords;
+import dev.paxoskv.node.cli.console.Settings;
+import dev.paxoskv.node.cli.console.TextInput;
+import dev.paxoskv.node.cli.http.Login;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/** The options for the user, for clusters with authentication. */
+public final class LoginOptions {
+    @Option(
+            names = "--user",
+            paramLabel = "NAME[:PASSWORD]",
+            description = "Log in as this user. With --password or --password-file, a colon is a part of the name."
+                    + " Default: $PAXOSKV_USER.")
+    private @Nullable String user;
+
+    @Option(
+            names = "--password",
+            paramLabel = "PASSWORD",
+            description = "The password of the user. Default: $PAXOSKV_PASSWORD, else the terminal asks for it.")
+    private @Nullable String password;
+
+    @Option(
+            names = "--password-file",
+            paramLabel = "FILE",
+            description =
+                    "Read the password from this file; '-' reads standard input. Default: $PAXOSKV_PASSWORD_FILE.")
+    private @Nullable String passwordFile;
+
+    @Option(
+            names = "--token",
+            paramLabel = "TOKEN",
+            description = "Use a token of 'paxoskv login' instead of a password. Default: $PAXOSKV_TOKEN.")
+    private @Nullable String token;
+
+    private final UnaryOperator<String> terminal;
+    private @Nullable Console console;
+    /** A password is asked for or read only once. */
+    private @Nullable Credentials known;
+
+    public LoginOptions() {
+        this(prompt -> Passwords.ask(prompt, "--password-file FILE or PAXOSKV_PASSWORD"));
+    }
+
+    /** Options with another way to ask for a password; it gets the prompt. */
+    public LoginOptions(UnaryOperator<String> terminal) {
+        this.terminal = terminal;
+    }
+
+    /** Sets the streams for {@code --password-file -}. The default is those of the process. */
+    public void readFrom(Console streams) {
+        console = streams;
+    }
+
+    /** Uses the login of the shell, unless the command has its own. */
+    public void inherit(LoginOptions shell) {
+        if (user != null || token != null) {
+            return;
+        }
+        user = shell.user;
+        token = shell.token;
+        if (password == null && passwordFile == null) {
+            known = shell.known;
+        }
+    }
+
+    /** Returns a new login for one connection. */
+    public Login login(Settings settings) {
+        String bearer = bearer(settings);
+        if (bearer != null) {
+            return Login.withHeader("Bearer " + checked(bearer));
+        }
+        Credentials credentials = passwordLogin(settings);
+        return credentials == null ? Login.NONE : credentials.login();
+    }
+
+    private static String checked(String bearer) {
+        String bare = bearer.strip().replaceFirst("(?i)^bearer +", "");
+        if (bare.chars().anyMatch(c -> c <= ' ' || c > '~')) {
+            throw new CommandFailure(
+                    ExitCode.USAGE,
+                    "the token has a space, a line end or a character that is not ASCII; copy it again");
+        }
+        return bare;
+    }
+
+    private @Nullable String bearer(Settings settings) {
+        return token != null || user != null ? token : settings.get("token");
+    }
+
+    /** Returns the user and the password, or null if there is no user, or a token instead. */
+    public @Nullable Credentials passwordLogin(Settings settings) {
+        boolean given = bearer(settings) == null && (user != null || settings.get("user") != null);
+        return given ? credentials(settings) : null;
+    }
+
+    /** Returns the user and the password, and asks for a missing password. */
+    public Credentials credentials(Settings settings) {
+        if (known == null) {
+            known = read(settings);
+        }
+        return known;
+    }
+
+    /** As in etcdctl, a colon ends the name only if no password is given beside it. */
+    private Credentials read(Settings settings) {
+        String given = user != null ? user : settings.get("user");
+        if (given == null) {
+            throw new CommandFailure(ExitCode.USAGE, "no user: give one with --user NAME");
+        }
+        int colon = given.indexOf(':');
+        String separate = secret(password, passwordFile, "--password or --password-file");
+        if (separate == null && (colon < 0 || user == null)) { // NAME:PASSWORD in an option precedes the variables
+            separate = secret(
+                    settings.get("password"),
+                    settings.get("password-file"),
+                    "PAXOSKV_PASSWORD or PAXOSKV_PASSWORD_FILE");
+        }
+        if (separate != null) {
+            return new Credentials(given, separate);
+        }
+        return colon < 0
+                ? new Credentials(given, terminal.apply("Password of " + given + ": "))
+                : Credentials.split(given);
+    }
+
+    private @Nullable String secret(@Nullable String text, @Nullable String file, String names) {
+        if (file == null) {
+            return text;
+        }
+        if (text != null) {
+            throw new CommandFailure(ExitCode.USAGE, "give " + names + ", not both");
+        }
+        return PasswordFile.read(new TextInput(console != null ? console : Console.ofProcess(), file));
+    }
+}

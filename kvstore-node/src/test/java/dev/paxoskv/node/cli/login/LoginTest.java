@@ -1,0 +1,133 @@
+package dev.paxoskv.node.cli.login;
+
+import static java.nio.charset.StandardCharsets.UTF_16LE;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.paxoskv.node.cli.CommandLineRun;
+import dev.paxoskv.node.cli.FakeNode;
+import dev.paxoskv.node.cli.console.Console;
+import dev.paxoskv.node.cli.console.ExitCode;
+import dev.paxoskv.node.cli.http.Http;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import java.util.Queue;
+import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class LoginTest {
+    private static final String LOGIN = "POST /api/v1/auth/login";
+
+    private final FakeNode node = new FakeNode().holding("k", "v");
+
+    @AfterEach
+    void stop() {
+        node.close();
+    }
+
+    private CommandLineRun run(String input, String line) {
+        return CommandLineRun.withInput(
+                input.getBytes(UTF_8), ("--endpoints " + node.url() + " " + line).split(" ", -1));
+    }
+
+    private static String basic(String pair) {
+        return "Basic " + Base64.getEncoder().encodeToString(pair.getBytes(UTF_8));
+    }
+
+    @Test
+    void readsThePasswordFromAFileOrStandardInput(@TempDir Path files) throws IOException {
+        Path file = Files.writeString(files.resolve("password"), "\ufeff pä:ss \r\n", UTF_16LE);
+
+        run("", "get k --user ann --password-file " + file);
+        run("word\n", "get k --user ann --password-file -");
+
+        assertThat(node.authorizations()).containsExactly(basic("ann: pä:ss "), basic("ann:word"));
+    }
+
+    @Test
+    void rejectsFilesThatAreNotOnePassword() {
+        String line = "get k --user ann --password-file ";
+
+        assertThat(run("\n", line + "-").errors()).contains("standard input is empty");
+        assertThat(run("ann\nword\n", line + "-").errors()).contains("has 2 different lines");
+        assertThat(run("", line + "missing").errors()).contains("cannot read missing: no such file or directory");
+        assertThat(run("a", line + "- --password b").errors()).contains("not both");
+        assertThat(node.requests()).isEmpty();
+    }
+
+    @Test
+    void aNameWithAColonLogsInForAToken() {
+        node.answeringTo(LOGIN, 200, "{\"token\":\"t1\"}");
+
+        assertThat(run("", "get k --user team:ann --password word").text()).isEqualTo("v");
+
+        assertThat(node.bodies().getFirst()).isEqualTo("{\"user\":\"team:ann\",\"password\":\"word\"}");
+        assertThat(node.authorizations()).containsExactly("Bearer t1");
+    }
+
+    @Test
+    void aRejectedLoginSendsNoRequest() {
+        node.answeringTo(LOGIN, 401, "{\"detail\":\"wrong password\"}");
+
+        CommandLineRun run = run("", "del k --user team:ann --password word");
+
+        assertThat(run.errors()).contains("wrong password");
+        assertThat(node.requests()).containsExactly(LOGIN);
+    }
+
+    @Test
+    void aClusterWithoutAuthenticationNeedsNoToken() {
+        node.answeringTo(LOGIN, 409, "{\"code\":\"auth_not_enabled\"}");
+        node.answeringTo(LOGIN, 403, "{\"code\":\"permission_denied\"}");
+
+        assertThat(run("", "get k --user team:ann --password word").text()).isEqualTo("v");
+        assertThat(run("", "get k --user team:ann --password word").text()).isEqualTo("v");
+    }
+
+    @Test
+    void aWriteGoesElsewhereIfOnlyTheLoginWasLost() {
+        node.answeringTo(LOGIN, 0, "");
+        try (FakeNode second = new FakeNode().answeringTo(LOGIN, 200, "{\"token\":\"t\"}")) {
+            CommandLineRun run = run("", "put k w --user team:ann --password word --endpoints " + second.url());
+
+            assertThat(run.exitCode()).as(run.errors()).isEqualTo(ExitCode.OK);
+            assertThat(node.requests()).containsExactly(LOGIN);
+            assertThat(second.value("k")).isEqualTo("w".getBytes(UTF_8));
+        }
+    }
+
+    @Test
+    void replacesTheTokenBeforeItExpires() throws IOException {
+        node.answeringTo(LOGIN, 200, "{\"token\":\"t1\"}").answeringTo(LOGIN, 200, "{\"token\":\"t2\"}");
+        AtomicLong now = new AtomicLong();
+        try (Http http = new Http(null, Duration.ofMinutes(1))) {
+            http.setLogin(new TokenLogin(new Credentials("team:ann", "word"), now::get));
+            for (int seconds : new int[] {0, 59, 60}) {
+                now.set(Duration.ofSeconds(seconds).toNanos());
+                http.send(URI.create(node.url()), "GET", "/api/v1/kv/k", new byte[0], Map.of())
+                        .body()
+                        .close();
+            }
+        }
+        assertThat(node.authorizations()).containsExactly("Bearer t1", "Bearer t1", "Bearer t2");
+    }
+
+    @Test
+    void asksTwiceForANewPassword() {
+        Queue<String> typed = new ArrayDeque<>(List.of("word", "word", "word", "wrod"));
+        NewPasswordOptions options = new NewPasswordOptions(_ -> typed.remove());
+
+        assertThat(options.read(Console.ofProcess(), "ann")).isEqualTo("word");
+        assertThatThrownBy(() -> options.read(Console.ofProcess(), "ann")).hasMessageContaining("the passwords differ");
+    }
+}
