@@ -8,11 +8,13 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The packaged program of an earlier commit of this repository. It is kept in Maven's local repository, which outlives
- * {@code clean}. After each release, set {@link #COMMIT} to its commit.
+ * The packaged program of a release. It is kept in Maven's local repository, which outlives {@code clean}.
+ *
+ * @param commit the commit of the release in this repository
  */
-final class PreviousBuild {
-    static final String COMMIT = "6ede42f4dd79e7010abf071cbeb2abef211d2a95";
+record PreviousBuild(String commit) {
+    static final PreviousBuild FIRST = new PreviousBuild("6ede42f4dd79e7010abf071cbeb2abef211d2a95");
+    static final PreviousBuild LATEST = new PreviousBuild("e026921d2843d0bac0ca4017ac6b98f23ac0e93a");
 
     private static final long MINUTES = 30;
     private static final Path LOG = PackagedProgram.ROOT.resolve("kvstore-node/target/previous-build.log");
@@ -22,11 +24,9 @@ final class PreviousBuild {
             .resolve("dev/paxoskv/previous-build")
             .toAbsolutePath();
 
-    private PreviousBuild() {}
-
     /** The launcher of this build. Empty if the commit is missing, as in a source archive or a shallow clone. */
-    static Optional<Path> launcher() throws IOException, InterruptedException {
-        Path build = BUILDS.resolve(COMMIT);
+    Optional<Path> launcher() throws IOException, InterruptedException {
+        Path build = BUILDS.resolve(commit);
         if (!Files.exists(build)) {
             if (!hasCommit()) {
                 return Optional.empty();
@@ -42,17 +42,17 @@ final class PreviousBuild {
         return Optional.of(build.resolve("deploy").resolve("local").resolve("paxoskv"));
     }
 
-    private static void create(Path build) throws IOException, InterruptedException {
+    private void create(Path build) throws IOException, InterruptedException {
         Path archive = build.resolve("source.tar");
-        run(PackagedProgram.ROOT, "git", "archive", "--format=tar", "--output=" + archive, COMMIT);
+        run(PackagedProgram.ROOT, "git", "archive", "--format=tar", "--output=" + archive, commit);
         run(build, "tar", "-xf", archive.toString());
         run(build, "./mvnw", "-B", "-ntp", "-Dquick", "-Dmaven.test.skip=true", "package", "-pl", "kvstore-node");
         Files.delete(archive);
     }
 
-    private static boolean hasCommit() throws InterruptedException {
+    private boolean hasCommit() throws InterruptedException {
         try {
-            return execute(PackagedProgram.ROOT, List.of("git", "cat-file", "-e", COMMIT + "^{commit}")) == 0;
+            return execute(PackagedProgram.ROOT, List.of("git", "cat-file", "-e", commit + "^{commit}")) == 0;
         } catch (IOException noGit) {
             return false;
         }

@@ -6,18 +6,22 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import dev.paxoskv.node.paxos.message.Envelope;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.function.BiConsumer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Three nodes of an {@linkplain PreviousBuild earlier build} are upgraded one by one, on their data, while clients write to
- * all of them. No write may fail or be lost. At the end, all nodes must have the same data, including old revisions. The new
- * build restores a snapshot of the old one. The old build rejects the new data.
+ * Three nodes of a {@linkplain PreviousBuild release} are upgraded one by one, on their data, while clients write to all of
+ * them. No write may fail or be lost. At the end, all nodes must have the same data, including old revisions. The new build
+ * restores a snapshot of the old one.
  */
+@Tag("full")
 class UpgradeIT {
     private static final int WRITERS = 4;
     private static final Duration END = Duration.ofMinutes(2);
@@ -31,12 +35,26 @@ class UpgradeIT {
     private final Ledger ledger = new Ledger();
 
     @Test
-    void noWriteFailsDuringARollingUpgrade() throws Exception {
-        Optional<Path> previous = PreviousBuild.launcher();
+    void noRequestFailsDuringAnUpgradeFromTheLatestRelease() throws Exception {
+        upgradeFrom(PreviousBuild.LATEST, this::assertCommandLineWorks);
+    }
+
+    /** This release has an older format of the data directory. */
+    @Test
+    void noRequestFailsDuringAnUpgradeFromTheFirstRelease() throws Exception {
+        upgradeFrom(PreviousBuild.FIRST, (previous, upgraded) -> {
+            assertCommandLineWorks(previous, upgraded);
+            assertRejectsData(previous, upgraded);
+        });
+    }
+
+    /** @param afterwards checks the release's launcher with an upgraded member */
+    private void upgradeFrom(PreviousBuild release, BiConsumer<Path, Member> afterwards) throws Exception {
+        Optional<Path> previous = release.launcher();
         if (previous.isEmpty()) {
-            System.out.println("UpgradeIT is skipped: git history without commit " + PreviousBuild.COMMIT);
+            System.out.println("UpgradeIT is skipped: git history without commit " + release.commit());
         }
-        assumeTrue(previous.isPresent(), "git history without commit " + PreviousBuild.COMMIT);
+        assumeTrue(previous.isPresent(), "git history without commit " + release.commit());
         try (TestCluster cluster = new TestCluster(3, directory);
                 ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
             for (Member member : cluster.members()) {
@@ -64,7 +82,7 @@ class UpgradeIT {
             List<NodeContents> contents =
                     cluster.members().stream().map(NodeContents::new).toList();
             new Verdict(ledger, contents, cluster.member(0).revision()).judge();
-            assertRejectsData(previous.get(), cluster.member(0));
+            afterwards.accept(previous.get(), cluster.member(0));
         }
         System.out.println(ledger.counts());
         assertThat(ledger.violations()).isEmpty();
@@ -88,6 +106,27 @@ class UpgradeIT {
                 "--http=localhost:4000",
                 "--grpc=localhost:5000");
         assertThat(restore.exitCode()).as(restore.output()).isZero();
+    }
+
+    /** The release's command line lists the keys, and changes a member. */
+    private void assertCommandLineWorks(Path previous, Member upgraded) {
+        assertThat(run(previous, upgraded, "keys")).contains("rest/0", "grpc/0");
+        String address = "renamed.example.org:" + upgraded.ports().grpc();
+        run(previous, upgraded, "member", "update", upgraded.name(), "--grpc=" + address);
+        assertThat(run(previous, upgraded, "member", "list", "-o", "json")).contains(address);
+    }
+
+    private String run(Path launcher, Member member, String... command) {
+        List<String> arguments = new ArrayList<>(List.of(command));
+        arguments.add("--endpoints=http://127.0.0.1:" + member.ports().http());
+        arguments.add("--timeout=1m");
+        try (NodeProcess process = new NodeProcess(arguments, directory.resolve(String.join("-", command) + ".log"))) {
+            process.launchedBy(launcher).start();
+            assertThat(process.awaitEnd(TestCluster.PATIENCE))
+                    .as(process::output)
+                    .isZero();
+            return process.output();
+        }
     }
 
     private static void assertRejectsData(Path previous, Member upgraded) {
