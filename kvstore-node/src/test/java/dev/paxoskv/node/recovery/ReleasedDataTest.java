@@ -1,0 +1,184 @@
+package dev.paxoskv.node.recovery;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.paxoskv.node.api.auth.Authenticator;
+import dev.paxoskv.node.cli.CommandLineRun;
+import dev.paxoskv.node.released.Release;
+import dev.paxoskv.node.replica.KeyValueService;
+import dev.paxoskv.node.replica.NodeStatus;
+import dev.paxoskv.node.statemachine.AuthState;
+import dev.paxoskv.node.statemachine.Operation;
+import dev.paxoskv.node.statemachine.Principal;
+import dev.paxoskv.node.statemachine.ReadView;
+import dev.paxoskv.node.statemachine.Reply;
+import dev.paxoskv.node.statemachine.Version;
+import dev.paxoskv.node.storage.NodeStorage;
+import dev.paxoskv.node.storage.StorageOptions;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/**
+ * The data directories and snapshots that releases have written open whole. The expected content is what the release itself
+ * reported: all keys at each revision, and the leases, users, roles and quotas.
+ */
+class ReleasedDataTest {
+    private static final ObjectMapper JSON = new ObjectMapper();
+    private static final byte[] COLOR = "color".getBytes(UTF_8);
+
+    @TempDir
+    private Path directory;
+
+    static Stream<Release> releases() {
+        return Release.all();
+    }
+
+    @ParameterizedTest
+    @MethodSource("releases")
+    void dataDirectoryOfKilledNodeOpensWhole(Release release) throws Exception {
+        release.unpackData(directory);
+        JsonNode expected = recorded("data.json");
+        try (SingleNode node = new SingleNode(directory.resolve("data"))) {
+            assertThat(node.storage().member())
+                    .hasToString(expected.get("member_id").asText());
+            assertThat(node.storage().genesis().orElseThrow().cluster())
+                    .hasToString(expected.get("cluster_id").asText());
+            assertContent(node, expected);
+        }
+        assertWritableAfterRestart(directory.resolve("data"), expected);
+    }
+
+    /** Otherwise the test above would not show that the journal is replayed. */
+    @ParameterizedTest
+    @MethodSource("releases")
+    void dataDirectoryHasWritesAfterItsCheckpoint(Release release) throws IOException {
+        release.unpackData(directory);
+        try (NodeStorage storage = Cluster.ENGINE.open(directory.resolve("data"), StorageOptions.defaults())) {
+            Version color = Objects.requireNonNull(storage.state().get(COLOR));
+            assertThat(color.value()).asString(UTF_8).isEqualTo("white");
+        }
+        assertThat(recorded("data.json").get("revisions").findValuesAsText("value"))
+                .contains("black");
+    }
+
+    @ParameterizedTest
+    @MethodSource("releases")
+    void snapshotRestoresWhole(Release release) throws Exception {
+        release.unpackData(directory);
+        Path restored = directory.resolve("restored");
+        JsonNode report = snapshotCommand(
+                "restore",
+                "--data-dir=" + restored,
+                "--bump-revision=0",
+                "--name=n",
+                "--peer=h:3000",
+                "--http=h:4000",
+                "--grpc=h:5000");
+        assertThat(report.get("slot")).isNotNull().isEqualTo(report.get("log_index"));
+        JsonNode expected = recorded("snapshot.json");
+        try (SingleNode node = new SingleNode(restored)) {
+            assertContent(node, expected);
+        }
+        assertWritableAfterRestart(restored, expected);
+    }
+
+    @ParameterizedTest
+    @MethodSource("releases")
+    void snapshotStatusPrintsWhatTheReleasePrinted(Release release) throws IOException {
+        release.unpackData(directory);
+        JsonNode status = snapshotCommand("status");
+        assertThat(recorded("snapshot-status.json").properties())
+                .isNotEmpty()
+                .allSatisfy(field -> assertThat(status.get(field.getKey()))
+                        .as(field.getKey())
+                        .isEqualTo(field.getValue()));
+    }
+
+    private JsonNode recorded(String file) throws IOException {
+        return JSON.readTree(directory.resolve(file).toFile());
+    }
+
+    private JsonNode snapshotCommand(String command, String... options) throws IOException {
+        CommandLineRun run = CommandLineRun.of(Stream.concat(
+                        Stream.of(
+                                "snapshot",
+                                command,
+                                directory.resolve("snapshot").toString(),
+                                "-o",
+                                "json"),
+                        Stream.of(options))
+                .toArray(String[]::new));
+        assertThat(run.exitCode()).as(run.errors()).isZero();
+        return JSON.readTree(run.text());
+    }
+
+    private static void assertContent(SingleNode node, JsonNode recorded) throws Exception {
+        ObjectNode expected = recorded.deepCopy();
+        expected.remove(List.of("cluster_id", "member_id"));
+        JsonNode actual = ReportedContent.of(node.read());
+        assertThat(actual.fieldNames()).toIterable().containsExactlyInAnyOrderElementsOf(expected::fieldNames);
+        expected.properties()
+                .forEach(part ->
+                        assertThat(actual.get(part.getKey())).as(part.getKey()).isEqualTo(part.getValue()));
+        assertThat(node.failures()).isEmpty();
+    }
+
+    private static void assertWritableAfterRestart(Path data, JsonNode expected) throws Exception {
+        try (SingleNode node = new SingleNode(data)) {
+            assertContent(node, expected);
+            assertPasswordWorks(node.read());
+            Principal root = new Principal(AuthState.ROOT, Principal.CERTIFICATE);
+            assertThat(node.write(new Operation.OnBehalf(root, Operation.Put.of(COLOR, COLOR)))
+                            .revision())
+                    .isEqualTo(expected.get("revision").asLong() + 1);
+        }
+    }
+
+    private static void assertPasswordWorks(ReadView view) throws Exception {
+        if (!view.auth().isEnabled()) {
+            return;
+        }
+        try (Authenticator authenticator = new Authenticator(new ViewOnly(view), List.of())) {
+            assertThat(authenticator
+                            .authenticate("app", "password of app")
+                            .get(1, TimeUnit.MINUTES)
+                            .credential())
+                    .isEqualTo(Objects.requireNonNull(view.auth().user("app")).credential());
+        }
+    }
+
+    /** A store that only has this state. */
+    private record ViewOnly(ReadView view) implements KeyValueService {
+        @Override
+        public CompletableFuture<ReadView> read(Consistency consistency, Principal reader) {
+            return CompletableFuture.completedFuture(view.as(reader));
+        }
+
+        @Override
+        public AuthState auth() {
+            return view.auth();
+        }
+
+        @Override
+        public CompletableFuture<Reply> write(Operation operation) {
+            throw new AssertionError("unexpected write");
+        }
+
+        @Override
+        public NodeStatus status() {
+            throw new AssertionError("unexpected request for the status");
+        }
+    }
+}

@@ -1,0 +1,54 @@
+package dev.paxoskv.node.released;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.paxoskv.node.api.etcd.LocalEtcd;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+/** Programs that were written against a release keep working, so a released name never disappears. */
+class ReleasedNamesTest {
+
+    private static void assertNothingIsMissing(String list, Set<String> existing) throws IOException {
+        for (Release release : Release.all().toList()) {
+            assertThat(release.names(list).stream().filter(name -> !existing.contains(name)))
+                    .as("names of %s/%s.txt that are gone; keep them as deprecated aliases", release.commit(), list)
+                    .isEmpty();
+        }
+    }
+
+    @Test
+    void keepsCommandsAndFlags() throws IOException {
+        assertNothingIsMissing("commands", PublicNames.commands());
+    }
+
+    @Test
+    void keepsSettings() throws IOException {
+        assertNothingIsMissing("settings", PublicNames.settings());
+    }
+
+    @Test
+    void keepsEnvironmentVariables() throws IOException {
+        assertNothingIsMissing("environment", PublicNames.environment(Path.of("")));
+    }
+
+    @Test
+    void keepsMetricsWithTheirTypesAndLabels() throws Exception {
+        assertNothingIsMissing("metrics", MetricNames.all());
+    }
+
+    @Test
+    void keepsRoutesParametersAndFields() throws IOException {
+        assertNothingIsMissing("rest", RestNames.all());
+    }
+
+    @Test
+    void keepsGrpcMethodsAndFields() throws Exception {
+        try (LocalEtcd etcd = new LocalEtcd(0)) {
+            assertNothingIsMissing("grpc", GrpcNames.all(etcd.port, Duration.ofMillis(300)));
+        }
+    }
+}
