@@ -119,7 +119,7 @@ class UpgradeIT {
     private String run(Path launcher, Member member, String... command) {
         List<String> arguments = new ArrayList<>(List.of(command));
         arguments.add("--endpoints=http://127.0.0.1:" + member.ports().http());
-        arguments.add("--timeout=1m");
+        arguments.add("--timeout=60");
         try (NodeProcess process = new NodeProcess(arguments, directory.resolve(String.join("-", command) + ".log"))) {
             process.launchedBy(launcher).start();
             assertThat(process.awaitEnd(TestCluster.PATIENCE))
