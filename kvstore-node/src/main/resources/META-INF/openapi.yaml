@@ -700,9 +700,7 @@ paths:
                 - ttl
               properties:
                 ttl:
-                  oneOf:
-                    - type: string
-                    - type: integer
+                  type: string
                   description: Seconds until the lease expires without a renewal, or a duration such as `5m`
                 id:
                   type: string
