@@ -42,7 +42,8 @@ public final class Durations {
         long nanos = read(text, unit).toNanos();
         long nanosPerUnit = unit.getDuration().toNanos();
         if (nanos % nanosPerUnit != 0) {
-            String name = unit == ChronoUnit.MILLIS ? "milliseconds" : unit.name().toLowerCase(Locale.ROOT);
+            String name =
+                    unit == ChronoUnit.MILLIS ? "milliseconds" : unit.name().toLowerCase(Locale.ROOT);
             throw invalid(text, "is not a whole number of " + name);
         }
         return nanos / nanosPerUnit;
@@ -97,7 +98,8 @@ public final class Durations {
     }
 
     private static BigDecimal nanos(String number, ChronoUnit unit) {
-        return new BigDecimal(number).multiply(BigDecimal.valueOf(unit.getDuration().toNanos()));
+        return new BigDecimal(number)
+                .multiply(BigDecimal.valueOf(unit.getDuration().toNanos()));
     }
 
     private static Duration ofNanos(String text, BigDecimal nanos) {

@@ -52,8 +52,7 @@ record TxnPlan(boolean succeeded, List<TxnOperation> branch, List<TxnPlan> inner
     }
 
     /** Returns the error of the selected puts, for the state before the transaction; null if there is none. */
-    @Nullable
-    ErrorCode checkPuts(StateView view, LeaseTable leases) {
+    @Nullable ErrorCode checkPuts(StateView view, LeaseTable leases) {
         int next = 0;
         for (TxnOperation operation : branch) {
             ErrorCode error = switch (operation) {
@@ -69,8 +68,7 @@ record TxnPlan(boolean succeeded, List<TxnOperation> branch, List<TxnPlan> inner
     }
 
     /** Returns the error of the revisions of the selected ranges; null if there is none. */
-    @Nullable
-    ErrorCode checkRanges(long revision, long compactRevision) {
+    @Nullable ErrorCode checkRanges(long revision, long compactRevision) {
         int next = 0;
         for (TxnOperation operation : branch) {
             ErrorCode error = switch (operation) {

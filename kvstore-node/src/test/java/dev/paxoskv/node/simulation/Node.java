@@ -75,8 +75,7 @@ final class Node {
     }
 
     /** The process; null if none is running. */
-    @Nullable
-    NodeProcess process() {
+    @Nullable NodeProcess process() {
         return process;
     }
 

@@ -117,8 +117,7 @@ final class ReplicaState {
     }
 
     /** The value of a key; null if it does not exist. */
-    @Nullable
-    String read(String key) {
+    @Nullable String read(String key) {
         KeyValue found = machine.view().get(Operations.bytes(key));
         return found == null ? null : Operations.text(found.value());
     }

@@ -81,8 +81,7 @@ final class RequestTarget {
     }
 
     /** Returns a parameter as text; null if it is missing. */
-    @Nullable
-    String text(String name) {
+    @Nullable String text(String name) {
         byte[] value = parameters.get(name);
         return value == null ? null : new String(value, UTF_8);
     }

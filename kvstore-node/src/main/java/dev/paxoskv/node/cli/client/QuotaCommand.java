@@ -34,15 +34,13 @@ public final class QuotaCommand {
     int set(
             @Mixin EndpointOptions endpoints,
             @Parameters(paramLabel = "PREFIX", description = "'' for all keys.") String prefix,
-            @Option(names = "--max-keys", paramLabel = "N", description = "The maximum number of keys.") @Nullable
-                    Long maxKeys,
+            @Option(names = "--max-keys", paramLabel = "N", description = "The maximum number of keys.") @Nullable Long maxKeys,
             @Option(
                             names = "--max-bytes",
                             paramLabel = "SIZE",
                             converter = Quantities.Bytes.class,
                             description = "The maximum size of the keys and their values, such as 500MB or 1GiB.")
-                    @Nullable
-                    Long maxBytes) {
+                    @Nullable Long maxBytes) {
         RestPaths.Query query = new RestPaths.Query()
                 .with("prefix", prefix)
                 .with("max_keys", maxKeys)

@@ -83,8 +83,7 @@ public final class Contexts {
     }
 
     /** Returns the current context for a connection, or null. Fails at a line that would be ignored. */
-    @Nullable
-    String usableCurrent() {
+    @Nullable String usableCurrent() {
         Properties all = read();
         for (String key : all.stringPropertyNames()) {
             if (!key.equals(CURRENT) && !key.startsWith(PREFIX)) {

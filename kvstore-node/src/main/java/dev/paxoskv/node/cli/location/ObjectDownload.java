@@ -17,8 +17,7 @@ final class ObjectDownload extends InputStream {
     }
 
     /** Returns the entity tag of the object; null if the service sent none. */
-    @Nullable
-    String tag() {
+    @Nullable String tag() {
         return content.response().eTag();
     }
 

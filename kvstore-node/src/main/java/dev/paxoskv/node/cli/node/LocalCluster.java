@@ -60,8 +60,7 @@ final class LocalCluster {
      *
      * @param secure whether to create certificates if there are none
      */
-    @Nullable
-    LocalTls tls(boolean secure) {
+    @Nullable LocalTls tls(boolean secure) {
         LocalTls tls = new LocalTls(data.resolve("tls"));
         if (tls.exists()) {
             return tls;

@@ -56,8 +56,7 @@ final class Prompt implements Closeable {
     }
 
     /** Returns the next line, or null after Ctrl-D. Ctrl-C discards the line. */
-    @Nullable
-    String readLine() {
+    @Nullable String readLine() {
         if (isExiting()) {
             return null; // a signal has ended the last command, and JLine has closed the terminal
         }

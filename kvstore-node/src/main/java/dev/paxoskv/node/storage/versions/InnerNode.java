@@ -72,8 +72,7 @@ final class InnerNode extends TreeNode {
     }
 
     @Override
-    @Nullable
-    KeyEntry find(byte[] key) {
+    @Nullable KeyEntry find(byte[] key) {
         return child(indexOf(key)).find(key);
     }
 

@@ -93,15 +93,13 @@ final class KeyEntry {
     }
 
     /** Returns the version that a change wrote, if it is in memory. Thread-safe. */
-    @Nullable
-    StoredVersion kept(long change) {
+    @Nullable StoredVersion kept(long change) {
         CachedVersion newestVersion = cached;
         return newestVersion == null || newestVersion.version.change() != change ? null : newestVersion.use();
     }
 
     /** The newest version for the cache, which sets and removes it. */
-    @Nullable
-    CachedVersion cached() {
+    @Nullable CachedVersion cached() {
         return cached;
     }
 

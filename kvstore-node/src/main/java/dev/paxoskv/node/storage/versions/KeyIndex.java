@@ -67,8 +67,7 @@ final class KeyIndex {
         return 2 * (keyBytes + size() * DELETION_BYTES);
     }
 
-    @Nullable
-    KeyEntry find(byte[] key) {
+    @Nullable KeyEntry find(byte[] key) {
         return tree.root().find(key);
     }
 

@@ -39,8 +39,7 @@ final class LeafNode extends TreeNode {
     }
 
     @Override
-    @Nullable
-    KeyEntry find(byte[] key) {
+    @Nullable KeyEntry find(byte[] key) {
         int index = indexOf(key);
         return index < size && Keys.compare(entry(index).key, key) == 0 ? entry(index) : null;
     }

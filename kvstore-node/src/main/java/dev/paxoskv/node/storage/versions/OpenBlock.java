@@ -40,8 +40,7 @@ final class OpenBlock {
     }
 
     /** Returns the version that a change wrote. */
-    @Nullable
-    StoredVersion get(long change) {
+    @Nullable StoredVersion get(long change) {
         return versions[(int) (change - firstChange)];
     }
 

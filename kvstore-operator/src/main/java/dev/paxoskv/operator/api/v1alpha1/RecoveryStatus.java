@@ -11,8 +11,7 @@ public record RecoveryStatus(
         @JsonPropertyDescription("The phase of the recovery.")
         Phase phase,
 
-        @JsonPropertyDescription("The pod of the member whose data is used.") @Nullable
-        String survivor,
+        @JsonPropertyDescription("The pod of the member whose data is used.") @Nullable String survivor,
 
         @JsonPropertyDescription("The id of the cluster that lost its quorum.")
         String oldClusterId,
