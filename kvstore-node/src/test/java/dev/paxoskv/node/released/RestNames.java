@@ -81,7 +81,8 @@ final class RestNames {
         JsonNode schema = resolved(reference);
         for (var field : schema.path("properties").properties()) {
             String name = parent + field.getKey();
-            addTypes(line + name, resolved(field.getValue()));
+            JsonNode type = resolved(field.getValue()).path("type");
+            names.add((line + name + " " + (type.isArray() ? type.get(0) : type).asText()).strip());
             addFields(line, name + ".", field.getValue());
         }
         if (schema.has("items")) {
@@ -90,13 +91,6 @@ final class RestNames {
         for (String combination : List.of("allOf", "oneOf", "anyOf")) {
             schema.path(combination).forEach(part -> addFields(line, parent, part));
         }
-    }
-
-    /** A field may accept more types than in a release. */
-    private void addTypes(String field, JsonNode schema) {
-        JsonNode type = schema.path("type");
-        names.add((field + " " + (type.isArray() ? type.get(0) : type).asText()).strip());
-        schema.path("oneOf").forEach(each -> addTypes(field, resolved(each)));
     }
 
     private JsonNode resolved(JsonNode node) {
