@@ -50,7 +50,7 @@ public final class CertificateGuard {
         if (rejection.isEmpty() || OPEN.contains(RequestTarget.pathOf(request.uri()))) {
             routing.next();
         } else {
-            Problem problem = new Problem(403, "client_certificate_rejected", rejection.get(), Problem.Effect.NONE);
+            Problem problem = Problem.certificateRejected(rejection.get());
             new Exchange(routing, logins).end(problem, service.status());
         }
     }

@@ -78,6 +78,10 @@ record Problem(int status, String code, String detail, Effect effect) {
         return none(403, "cross_site_request", "web pages of other sites cannot use this node");
     }
 
+    static Problem certificateRejected(String reason) {
+        return none(403, "client_certificate_rejected", reason);
+    }
+
     static Problem methodNotAllowed(String method, String allowed) {
         return none(405, "method_not_allowed", method + " is not allowed; use " + allowed);
     }

@@ -68,6 +68,7 @@ class ProblemTest {
                         each(AdminException.Kind.values(), kind -> Problem.of(new AdminException(kind, ""))),
                         Stream.of(
                                 Problem.ofRead(new RequestException(RequestException.Kind.UNKNOWN, "")),
+                                Problem.certificateRejected(""),
                                 Problem.of(new IllegalStateException()),
                                 Problem.ofUnknownChange(),
                                 Problem.bootstrapRejected(""),
