@@ -193,12 +193,6 @@ paths:
     parameters:
       - $ref: '#/components/parameters/Key'
       - $ref: '#/components/parameters/KeyBase64'
-      - name: key_b64
-        in: query
-        deprecated: true
-        description: An alias of `key_base64`
-        schema:
-          type: string
     get:
       tags:
         - Keys
