@@ -118,6 +118,13 @@
         <groupId>io.quarkus</groupId>
         <artifactId>quarkus-vertx-http</artifactId>
         <version>${quarkus-vertx-http.version}</version>
+        <exclusions>
+          <!-- In dev mode it asks for the Dev UI of its own version. The node names the one of the BOM instead. -->
+          <exclusion>
+            <groupId>io.quarkus</groupId>
+            <artifactId>quarkus-devui</artifactId>
+          </exclusion>
+        </exclusions>
       </dependency>
       <dependency>
         <groupId>io.netty</groupId>
@@ -532,8 +539,7 @@
     </profile>
     <!--
       The checks of a full build. `-Dquick` skips them while you edit and test. Build without it before you merge.
-      The checks are configured for executions and not for the whole compiler plugin. So IDEs and `quarkus:dev`
-      do not run them.
+      The checks are configured for executions and not for the whole compiler plugin, so IDEs do not run them.
 
         ./mvnw spotless:apply        formats the sources as the check requires
         ./mvnw -Dquick test -pl kvstore-node -Dtest=SomeTest

@@ -24,6 +24,16 @@
       <groupId>io.quarkus</groupId>
       <artifactId>quarkus-rest-jackson</artifactId>
     </dependency>
+    <dependency>
+      <groupId>io.quarkus</groupId>
+      <artifactId>quarkus-vertx-http</artifactId>
+    </dependency>
+    <!-- For quarkus:dev. The scope keeps it out of the packaged node. -->
+    <dependency>
+      <groupId>io.quarkus</groupId>
+      <artifactId>quarkus-devui</artifactId>
+      <scope>provided</scope>
+    </dependency>
     <!-- Without the extension of Quarkus, because the gRPC servers of the node start before Quarkus. -->
     <dependency>
       <groupId>io.grpc</groupId>
