@@ -127,7 +127,7 @@ class RestoreTest {
 
     /** A node would wait until there is space. */
     @Test
-    @Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+    @Timeout(value = 300, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
     void failsOnAFullVolume() throws Exception {
         Path to = temporary.resolve("to");
         try (Backup backup = Backup.of(temporary.resolve("from"), 5_000);

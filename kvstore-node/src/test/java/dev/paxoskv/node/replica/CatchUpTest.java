@@ -34,7 +34,7 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests members that lag behind truncated logs or have a damaged log, and backups. Uses real threads and files. */
-@Timeout(180)
+@Timeout(300)
 class CatchUpTest {
     private static final Duration PATIENT = Duration.ofSeconds(60);
     private static final byte[] VALUE = new byte[2_000];

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests clusters with full volumes. Uses real threads and files, and simulated volume sizes. */
-@Timeout(120)
+@Timeout(300)
 class FullVolumesTest {
     private final List<SmallVolume> volumes = new ArrayList<>();
     private LocalReplicas cluster;

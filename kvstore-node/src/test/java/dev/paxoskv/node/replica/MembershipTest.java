@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests changes of members and leadership transfers with real threads and files. */
-@Timeout(180)
+@Timeout(300)
 class MembershipTest {
     private static final Duration PATIENT = Duration.ofSeconds(60);
 

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests replicas with real threads and files. The timeout only ends a test that hangs. */
-@Timeout(120)
+@Timeout(300)
 class ReplicaTest {
     private static final Duration PATIENT = Duration.ofSeconds(60);
 

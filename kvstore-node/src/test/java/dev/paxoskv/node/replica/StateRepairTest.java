@@ -32,7 +32,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests a member with a flipped bit in its store file. It never serves the damaged value, and gets an intact copy. */
-@Timeout(180)
+@Timeout(300)
 class StateRepairTest {
     private static final int KEYS = 60; // more than the caches of a member hold
 

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Tests how long HTTP waits for the node. The timeout only ends a test that hangs. */
-@Timeout(60)
+@Timeout(300)
 class FirstElectionTest {
     private static final Duration NO_LIMIT = Duration.ofDays(1);
 

@@ -41,7 +41,7 @@ class HttpsPortTest {
     /** The client resumes its session, which contains the certificate, as often as the node permits that. */
     @ParameterizedTest
     @CsvSource({"TLSv1.3, true", "TLSv1.2, true", "TLSv1.2, false"})
-    @Timeout(value = 60, threadMode = ThreadMode.SEPARATE_THREAD)
+    @Timeout(value = 300, threadMode = ThreadMode.SEPARATE_THREAD)
     void aCertificateIsNotAcceptedAfterItsAuthorityWasRemoved(String protocol, String tickets) throws IOException {
         TlsIdentity identity = TestCertificates.identity(TestCertificates.NODE.installIn(directory));
         NodeTls tls = new NodeTls(identity, false);
@@ -115,7 +115,7 @@ class HttpsPortTest {
     }
 
     @Test
-    @Timeout(value = 120, threadMode = ThreadMode.SEPARATE_THREAD)
+    @Timeout(value = 300, threadMode = ThreadMode.SEPARATE_THREAD)
     @Tag("full")
     void connectionsWithoutAHandshakeDelayNoOthersAndAreClosed() throws IOException {
         Vertx vertx = Vertx.vertx();

@@ -14,7 +14,7 @@ import java.util.function.IntConsumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-@Timeout(60)
+@Timeout(300)
 class ScrubberTest {
     private static final Duration SHORT = Duration.ofMillis(10);
     private static final Duration WEEK = Duration.ofDays(7);

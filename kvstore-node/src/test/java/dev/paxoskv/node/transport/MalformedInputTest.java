@@ -46,7 +46,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Tests that a node rejects peers that violate the protocol. */
-@Timeout(120)
+@Timeout(300)
 class MalformedInputTest {
     private static final TransportOptions OPTIONS = new TransportOptions(
             1 << 20,

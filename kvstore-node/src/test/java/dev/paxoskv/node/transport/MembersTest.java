@@ -31,7 +31,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Tests which peers a node communicates with while the membership changes. */
-@Timeout(120)
+@Timeout(300)
 class MembersTest {
 
     @Test

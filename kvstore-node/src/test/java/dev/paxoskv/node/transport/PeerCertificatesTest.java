@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests that the peer port rejects revoked certificates and those of the CA for clients, with real handshakes. */
-@Timeout(120)
+@Timeout(300)
 class PeerCertificatesTest {
     @TempDir
     Path directory;

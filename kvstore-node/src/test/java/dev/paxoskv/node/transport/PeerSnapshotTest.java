@@ -36,7 +36,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Tests snapshot transfers over the peer port. */
-@Timeout(120)
+@Timeout(300)
 class PeerSnapshotTest {
     private static final TransportOptions OPTIONS = TransportOptions.defaults();
     private static final int KEYS = 4_000;

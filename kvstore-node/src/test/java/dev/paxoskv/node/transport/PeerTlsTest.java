@@ -28,7 +28,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Tests TLS on the peer port: which callers are accepted, and how a running cluster enables TLS. */
-@Timeout(120)
+@Timeout(300)
 class PeerTlsTest {
     private static final TransportOptions OPTIONS = PeerTransportTest.OPTIONS;
     private static final int SILENT_CONNECTIONS = 1000;

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Tests connections between builds with different protocol versions. */
-@Timeout(120)
+@Timeout(300)
 class VersionsTest {
     private static final Ballot BALLOT = new Ballot(3, new MemberId(1));
 

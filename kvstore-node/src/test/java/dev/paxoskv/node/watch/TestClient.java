@@ -90,7 +90,7 @@ final class TestClient {
         List<String> next = new ArrayList<>();
         try {
             while (next.size() < count) {
-                String one = received.poll(20, TimeUnit.SECONDS);
+                String one = received.poll(120, TimeUnit.SECONDS);
                 if (one == null) {
                     return next;
                 }

@@ -101,7 +101,7 @@ class WatchesTest {
     }
 
     @Test
-    @Timeout(60)
+    @Timeout(300)
     void endsPausedClientsIfAllEventsNeedTooMuchMemory() {
         TestClient stalled = smallBacklog.client();
         stalled.watch(WatchRequest.ofKey(bytes("a"), 2));
@@ -176,7 +176,7 @@ class WatchesTest {
     void waitForDeletionFailsWhenNodeStops() {
         store.watches().close();
 
-        assertThatThrownBy(() -> Deletion.of(store.watches(), bytes("lock"), 2).get(20, TimeUnit.SECONDS))
+        assertThatThrownBy(() -> Deletion.of(store.watches(), bytes("lock"), 2).get(120, TimeUnit.SECONDS))
                 .isInstanceOf(ExecutionException.class)
                 .hasCauseInstanceOf(Deletion.MissedException.class);
     }
@@ -187,10 +187,10 @@ class WatchesTest {
         CompletableFuture<Long> deletion = Deletion.of(store.watches(), bytes("lock"), 3);
         store.put("lock", "still mine");
         store.delete("lock");
-        assertThat(deletion.get(20, TimeUnit.SECONDS)).isEqualTo(4);
+        assertThat(deletion.get(120, TimeUnit.SECONDS)).isEqualTo(4);
         store.put("lock", "again");
         store.apply(new Compact(5));
-        assertThatThrownBy(() -> Deletion.of(store.watches(), bytes("lock"), 2).get(20, TimeUnit.SECONDS))
+        assertThatThrownBy(() -> Deletion.of(store.watches(), bytes("lock"), 2).get(120, TimeUnit.SECONDS))
                 .isInstanceOf(ExecutionException.class)
                 .cause()
                 .isInstanceOf(Deletion.MissedException.class)

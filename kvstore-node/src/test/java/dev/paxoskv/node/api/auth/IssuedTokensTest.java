@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Logins with the tokens of an OpenID Connect provider. */
-@Timeout(60)
+@Timeout(300)
 class IssuedTokensTest {
     private static final long NOW_SECONDS = 2_000_000_000;
     private static final Principal ALICE = Principal.ofCertificate("oidc:alice");

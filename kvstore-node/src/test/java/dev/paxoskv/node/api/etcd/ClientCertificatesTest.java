@@ -30,7 +30,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests which certificates the client gRPC port accepts, with real handshakes. */
-@Timeout(120)
+@Timeout(300)
 class ClientCertificatesTest {
     private static final String PUT = "POST /v3/kv/put";
 

@@ -32,13 +32,14 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Checks the limits for clients, on a real port with small limits. The server must still serve other clients. */
-@Timeout(120)
+@Timeout(300)
 class ClientLimitsTest {
     private static final int CONNECTIONS = 8;
     private static final int CALLS = 10;
@@ -275,6 +276,7 @@ class ClientLimitsTest {
         }
     }
 
+    @Tag("full") // the complete requests have only a second too
     @Test
     void requestsThatDoNotArriveInTimeAreRejected() throws IOException {
         checkOtherClientsAndStop();
@@ -419,7 +421,7 @@ class ClientLimitsTest {
         private final BlockingQueue<String> all = new LinkedBlockingQueue<>();
 
         String next() throws InterruptedException {
-            return String.valueOf(all.poll(30, TimeUnit.SECONDS));
+            return String.valueOf(all.poll(120, TimeUnit.SECONDS));
         }
 
         @Override

@@ -33,7 +33,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Locks and elections over gRPC. {@link RecordedAnswersTest} compares their answers with those of etcd. */
-@Timeout(60)
+@Timeout(300)
 class ContestsTest {
     private static final long LEASE = 7;
     private static final byte[] NAME = "m".getBytes(UTF_8);
@@ -152,7 +152,7 @@ class ContestsTest {
 
     private boolean observe() {
         return ElectionGrpc.newBlockingStub(connection.channel())
-                .withDeadlineAfter(20, TimeUnit.SECONDS)
+                .withDeadlineAfter(120, TimeUnit.SECONDS)
                 .observe(LEADER)
                 .hasNext();
     }

@@ -60,21 +60,21 @@ final class EtcdConnection implements AutoCloseable {
     }
 
     KVGrpc.KVBlockingStub kv() {
-        return KVGrpc.newBlockingStub(channel).withDeadlineAfter(20, TimeUnit.SECONDS);
+        return KVGrpc.newBlockingStub(channel).withDeadlineAfter(120, TimeUnit.SECONDS);
     }
 
     /** Returns the status. Waits until the server is reachable. */
     StatusResponse status() {
         return MaintenanceGrpc.newBlockingStub(channel)
                 .withWaitForReady()
-                .withDeadlineAfter(30, TimeUnit.SECONDS)
+                .withDeadlineAfter(120, TimeUnit.SECONDS)
                 .status(StatusRequest.getDefaultInstance());
     }
 
     /** Returns the parts of the answer to {@code RangeStream}. */
     List<RangeResponse> rangeStream(RangeRequest request) {
         List<RangeResponse> parts = new ArrayList<>();
-        CallOptions options = CallOptions.DEFAULT.withDeadlineAfter(20, TimeUnit.SECONDS);
+        CallOptions options = CallOptions.DEFAULT.withDeadlineAfter(120, TimeUnit.SECONDS);
         var answers = ClientCalls.blockingServerStreamingCall(channel, RANGE_STREAM, options, request);
         try {
             while (answers.hasNext()) {

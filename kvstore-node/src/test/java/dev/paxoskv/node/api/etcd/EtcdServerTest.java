@@ -66,17 +66,17 @@ class EtcdServerTest {
                 Client.builder().endpoints("http://127.0.0.1:" + etcd.port).build()) {
             KV kv = client.getKVClient();
             assertThat(kv.put(text("a"), text("1"))
-                            .get(20, TimeUnit.SECONDS)
+                            .get(120, TimeUnit.SECONDS)
                             .getHeader()
                             .getRevision())
                     .isEqualTo(2);
             PutOption withPrevious = PutOption.builder().withPrevKV().build();
             assertThat(kv.put(text("a"), text("2"), withPrevious)
-                            .get(20, TimeUnit.SECONDS)
+                            .get(120, TimeUnit.SECONDS)
                             .getPrevKv()
                             .getValue())
                     .isEqualTo(text("1"));
-            assertThat(kv.get(text("a")).get(20, TimeUnit.SECONDS).getKvs())
+            assertThat(kv.get(text("a")).get(120, TimeUnit.SECONDS).getKvs())
                     .singleElement()
                     .satisfies(entry -> assertThat(entry.getVersion()).isEqualTo(2));
             var txn = kv.txn()
@@ -84,13 +84,13 @@ class EtcdServerTest {
                     .Then(Op.put(text("b"), text("3"), PutOption.DEFAULT), Op.get(text("b"), GetOption.DEFAULT))
                     .Else(Op.get(text("a"), GetOption.DEFAULT))
                     .commit()
-                    .get(20, TimeUnit.SECONDS);
+                    .get(120, TimeUnit.SECONDS);
             assertThat(txn.isSucceeded()).isTrue();
             assertThat(txn.getGetResponses().getFirst().getKvs().getFirst().getValue())
                     .isEqualTo(text("3"));
-            assertThat(kv.delete(text("a")).get(20, TimeUnit.SECONDS).getDeleted())
+            assertThat(kv.delete(text("a")).get(120, TimeUnit.SECONDS).getDeleted())
                     .isEqualTo(1);
-            assertThat(kv.compact(4).get(20, TimeUnit.SECONDS).getHeader().getRevision())
+            assertThat(kv.compact(4).get(120, TimeUnit.SECONDS).getHeader().getRevision())
                     .isEqualTo(5);
         }
     }

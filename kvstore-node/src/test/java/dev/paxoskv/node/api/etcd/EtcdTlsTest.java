@@ -40,7 +40,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The client gRPC port with TLS. */
-@Timeout(120)
+@Timeout(300)
 class EtcdTlsTest {
     private static final int WRITES_AFTER_A_RENEWAL = 20;
     private static final int SILENT_CONNECTIONS = 1000;

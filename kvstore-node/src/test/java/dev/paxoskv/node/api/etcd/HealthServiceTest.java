@@ -79,7 +79,7 @@ class HealthServiceTest {
     }
 
     private static CallOptions deadline() {
-        return CallOptions.DEFAULT.withDeadlineAfter(30, TimeUnit.SECONDS);
+        return CallOptions.DEFAULT.withDeadlineAfter(120, TimeUnit.SECONDS);
     }
 
     private static MethodDescriptor<StringValue, Int32Value> method(MethodType type, String name) {

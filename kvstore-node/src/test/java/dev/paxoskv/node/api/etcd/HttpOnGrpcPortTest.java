@@ -54,7 +54,7 @@ class HttpOnGrpcPortTest {
 
     private HttpRequest.Builder request(String path) {
         return HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + etcd.port + path))
-                .timeout(Duration.ofSeconds(20));
+                .timeout(Duration.ofMinutes(2));
     }
 
     private HttpResponse<String> get(String path) {
@@ -344,7 +344,7 @@ class HttpOnGrpcPortTest {
 
     private String exchange(String request) throws IOException {
         try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), etcd.port)) {
-            socket.setSoTimeout(20_000);
+            socket.setSoTimeout(120_000);
             socket.getOutputStream().write(request.getBytes(ISO_8859_1));
             return new String(socket.getInputStream().readAllBytes(), ISO_8859_1);
         }
@@ -376,7 +376,7 @@ class HttpOnGrpcPortTest {
     @Test
     void theFirstBytesMayArriveOneByOne() throws Exception {
         try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), etcd.port)) {
-            socket.setSoTimeout(20_000);
+            socket.setSoTimeout(120_000);
             socket.setTcpNoDelay(true);
             for (byte b : "POST /v3/kv/put HTTP/1.1\r\nContent-Length: 0\r\n\r\n".getBytes(ISO_8859_1)) {
                 socket.getOutputStream().write(b);
@@ -388,7 +388,7 @@ class HttpOnGrpcPortTest {
     @Test
     void rejectsUnknownProtocolAndClosesTheConnection() throws Exception {
         try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), etcd.port)) {
-            socket.setSoTimeout(20_000);
+            socket.setSoTimeout(120_000);
             socket.getOutputStream().write("PRinted matter\r\n\r\n".getBytes(ISO_8859_1));
             assertThat(new String(socket.getInputStream().readAllBytes(), ISO_8859_1))
                     .startsWith("HTTP/1.1 400 ");
@@ -398,7 +398,7 @@ class HttpOnGrpcPortTest {
     @Test
     void aStoppedServerLeavesNoConnection() throws Exception {
         try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), etcd.port)) {
-            socket.setSoTimeout(20_000);
+            socket.setSoTimeout(120_000);
             socket.getOutputStream().write("GET /version HTTP/1.1\r\n\r\n".getBytes(ISO_8859_1));
             assertThat(untilBlankLine(socket.getInputStream())).startsWith("HTTP/1.1 200 ");
             long begun = System.nanoTime();

@@ -94,7 +94,7 @@ final class JsonScript {
         String[] parts = request.split(" ", 2);
         HttpResponse<String> answer = client.sendAsync(
                         HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + "/v3/" + parts[0]))
-                                .timeout(Duration.ofSeconds(20))
+                                .timeout(Duration.ofMinutes(2))
                                 .POST(HttpRequest.BodyPublishers.ofString(parts[1]))
                                 .build(),
                         BodyHandlers.ofString())

@@ -243,7 +243,7 @@ final class LeaseScript {
 
     private String lockAnswer(String name, long lease) {
         return answer(() -> LockGrpc.newBlockingStub(connection.channel())
-                .withDeadlineAfter(20, TimeUnit.SECONDS)
+                .withDeadlineAfter(120, TimeUnit.SECONDS)
                 .lock(LockRequest.newBuilder()
                         .setName(bytes(name))
                         .setLease(lease)
@@ -321,11 +321,11 @@ final class LeaseScript {
     }
 
     private LeaseGrpc.LeaseBlockingStub leases() {
-        return LeaseGrpc.newBlockingStub(connection.channel()).withDeadlineAfter(20, TimeUnit.SECONDS);
+        return LeaseGrpc.newBlockingStub(connection.channel()).withDeadlineAfter(120, TimeUnit.SECONDS);
     }
 
     private ElectionGrpc.ElectionBlockingStub election() {
-        return ElectionGrpc.newBlockingStub(connection.channel()).withDeadlineAfter(20, TimeUnit.SECONDS);
+        return ElectionGrpc.newBlockingStub(connection.channel()).withDeadlineAfter(120, TimeUnit.SECONDS);
     }
 
     private static String answer(Supplier<Message> request) {

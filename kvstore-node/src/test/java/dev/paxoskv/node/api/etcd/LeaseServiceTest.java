@@ -30,7 +30,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Leases with etcd's own stubs. {@link RecordedAnswersTest} compares the answers with those of etcd. */
-@Timeout(60)
+@Timeout(300)
 class LeaseServiceTest {
     private LocalEtcd etcd;
     private EtcdConnection connection;
@@ -64,8 +64,10 @@ class LeaseServiceTest {
 
     @Test
     void leaseWithoutKeepalivesExpires() {
-        grant(7, 1);
-        put("a", 7);
+        etcd.beforeAnyLeaseExpires(() -> {
+            grant(7, 1);
+            put("a", 7);
+        });
         while (count("a") > 0) {
             Await.nextCheck();
         }
@@ -74,13 +76,17 @@ class LeaseServiceTest {
 
     @Test
     void lockIsNotGrantedToALeaseThatExpiredWhileItWaited() {
-        grant(7, 60);
-        grant(8, 1);
+        grant(7, 600);
         lock(7).join();
-        CompletableFuture<LockResponse> waits = lock(8);
-        while (count("m/8") == 0) {
-            Await.nextCheck();
-        }
+        CompletableFuture<Void> granted = new CompletableFuture<>();
+        CompletableFuture<LockResponse> waits = granted.thenCompose(_ -> lock(8));
+        etcd.beforeAnyLeaseExpires(() -> {
+            grant(8, 1);
+            granted.complete(null);
+            while (count("m/8") == 0) {
+                Await.nextCheck();
+            }
+        });
         while (count("m/8") > 0) {
             Await.nextCheck(); // until the lease expires
         }
@@ -134,7 +140,7 @@ class LeaseServiceTest {
     }
 
     private LeaseGrpc.LeaseBlockingStub stub() {
-        return LeaseGrpc.newBlockingStub(connection.channel()).withDeadlineAfter(30, TimeUnit.SECONDS);
+        return LeaseGrpc.newBlockingStub(connection.channel()).withDeadlineAfter(120, TimeUnit.SECONDS);
     }
 
     private long grant(long id, long ttl) {

@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.function.LongSupplier;
 
 /**
  * The gRPC server with a store in the same process. To try it, run {@code LocalEtcd [PORT]}. It stops at the end of its
@@ -35,7 +36,8 @@ public final class LocalEtcd implements AutoCloseable {
     /** The port on which the server listens. */
     public final int port;
 
-    final LeaseKeeper leases = new LeaseKeeper(store, RenewalBackup.NONE, System::nanoTime);
+    private volatile LongSupplier leaseClock = System::nanoTime;
+    final LeaseKeeper leases = new LeaseKeeper(store, RenewalBackup.NONE, () -> leaseClock.getAsLong());
     private final Authenticator authenticator = new Authenticator(store, 1000, System::currentTimeMillis, List.of());
     private final NodeTls tls;
     private final ClientLimits limits;
@@ -75,6 +77,17 @@ public final class LocalEtcd implements AutoCloseable {
                 AuditLog.to(audited::add, InstantSource.system()),
                 new KnownHosts(Set.of("kv.example.org"), tls::isCertifiedFor),
                 limits);
+    }
+
+    /** No lease expires during these steps, however long they take. */
+    void beforeAnyLeaseExpires(Runnable steps) {
+        long now = System.nanoTime();
+        leaseClock = () -> now;
+        try {
+            steps.run();
+        } finally {
+            leaseClock = System::nanoTime;
+        }
     }
 
     @Override

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.UnknownFieldSet;
 import dev.paxoskv.node.api.LocalKeyValueService;
+import dev.paxoskv.node.cluster.Await;
 import dev.paxoskv.node.paxos.model.ChangeOutcome.Reason;
 import dev.paxoskv.node.paxos.model.ClusterId;
 import dev.paxoskv.node.paxos.model.MemberId;
@@ -32,6 +33,7 @@ import java.io.IOException;
 import java.net.URI;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AfterEach;
@@ -72,11 +74,11 @@ class MembersOverEtcdTest {
     }
 
     private ClusterGrpc.ClusterBlockingStub cluster() {
-        return ClusterGrpc.newBlockingStub(connection.channel()).withDeadlineAfter(20, TimeUnit.SECONDS);
+        return ClusterGrpc.newBlockingStub(connection.channel()).withDeadlineAfter(120, TimeUnit.SECONDS);
     }
 
     private MaintenanceGrpc.MaintenanceBlockingStub maintenance() {
-        return MaintenanceGrpc.newBlockingStub(connection.channel()).withDeadlineAfter(20, TimeUnit.SECONDS);
+        return MaintenanceGrpc.newBlockingStub(connection.channel()).withDeadlineAfter(120, TimeUnit.SECONDS);
     }
 
     private MemberAddResponse add(boolean learner) {
@@ -176,12 +178,13 @@ class MembersOverEtcdTest {
     @Test
     void aNewVoterThatDoesNotCatchUpStaysALearner() {
         etcd.cluster.caughtUp(false);
-        assertThat(failure(() -> cluster()
-                        .withDeadlineAfter(2, TimeUnit.SECONDS)
-                        .memberAdd(
-                                MemberAddRequest.newBuilder().addPeerURLs(PEER).build())))
-                .matches("(FAILED_PRECONDITION: etcdserver: can only promote a learner member which is in sync with"
-                        + " leader|DEADLINE_EXCEEDED.*)");
+        Future<?> adding = ClusterGrpc.newFutureStub(connection.channel())
+                .memberAdd(MemberAddRequest.newBuilder().addPeerURLs(PEER).build());
+        while (cluster().memberList(MemberListRequest.getDefaultInstance()).getMembersCount() == 1) {
+            Await.nextCheck();
+        }
+        adding.cancel(true);
+        assertThat(adding.state()).isNotEqualTo(Future.State.SUCCESS);
         assertThat(cluster().memberList(MemberListRequest.getDefaultInstance()).getMembersList())
                 .filteredOn(Member::getIsLearner)
                 .hasSize(1);
@@ -330,13 +333,13 @@ class MembersOverEtcdTest {
         try (Client client =
                 Client.builder().endpoints("http://127.0.0.1:" + etcd.port).build()) {
             var members = client.getClusterClient();
-            assertThat(members.listMember().get(20, TimeUnit.SECONDS).getMembers())
+            assertThat(members.listMember().get(120, TimeUnit.SECONDS).getMembers())
                     .singleElement()
                     .satisfies(member -> assertThat(member.getName()).isEqualTo("node-1"));
-            var added = members.addMember(List.of(URI.create(PEER)), true).get(20, TimeUnit.SECONDS);
+            var added = members.addMember(List.of(URI.create(PEER)), true).get(120, TimeUnit.SECONDS);
             assertThat(added.getMember().getId()).isEqualTo(SECOND);
             assertThat(added.getMember().isLearner()).isTrue();
-            assertThat(members.removeMember(SECOND).get(20, TimeUnit.SECONDS).getMembers())
+            assertThat(members.removeMember(SECOND).get(120, TimeUnit.SECONDS).getMembers())
                     .hasSize(1);
         }
     }

@@ -148,7 +148,7 @@ class NewerMethodsTest {
         assertThat(status.getEnabled()).isFalse();
         assertThat(status.getAuthRevision()).isEqualTo(1);
         AuthGrpc.AuthBlockingStub auth =
-                AuthGrpc.newBlockingStub(connection.channel()).withDeadlineAfter(20, TimeUnit.SECONDS);
+                AuthGrpc.newBlockingStub(connection.channel()).withDeadlineAfter(120, TimeUnit.SECONDS);
         assertThat(auth.userList(AuthUserListRequest.getDefaultInstance()).getUsersList())
                 .isEmpty();
         assertThat(failure(() -> auth.authEnable(AuthEnableRequest.getDefaultInstance())))
@@ -202,7 +202,7 @@ class NewerMethodsTest {
     }
 
     private static CallOptions options() {
-        return CallOptions.DEFAULT.withDeadlineAfter(20, TimeUnit.SECONDS);
+        return CallOptions.DEFAULT.withDeadlineAfter(120, TimeUnit.SECONDS);
     }
 
     private static String failure(ThrowingCallable call) {

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Reads of ranges that have to wait: for a thread, or for their client. */
-@Timeout(120)
+@Timeout(300)
 class RangeReadsTest {
     private static final int VALUE_BYTES = 100_000;
 

@@ -245,7 +245,7 @@ final class WatchScript {
         List<String> texts = new ArrayList<>();
         try {
             while (texts.size() < answers) {
-                String text = received.poll(20, TimeUnit.SECONDS);
+                String text = received.poll(120, TimeUnit.SECONDS);
                 texts.add(text == null ? "nothing" : text);
             }
         } catch (InterruptedException stopped) {

@@ -37,7 +37,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Tests what the service does at intervals. {@link RecordedAnswersTest} compares the rest with etcd. */
-@Timeout(60)
+@Timeout(300)
 class WatchServiceTest {
     private static final Metadata.Key<String> HAS_LEADER =
             Metadata.Key.of("hasleader", Metadata.ASCII_STRING_MARSHALLER);

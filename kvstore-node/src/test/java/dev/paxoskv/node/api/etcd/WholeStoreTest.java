@@ -148,7 +148,7 @@ class WholeStoreTest {
                 .setRangeEnd(ByteString.copyFromUtf8("b"))
                 .build();
         assertThat(KVGrpc.newBlockingStub(channel)
-                        .withDeadlineAfter(20, TimeUnit.SECONDS)
+                        .withDeadlineAfter(120, TimeUnit.SECONDS)
                         .range(prefix)
                         .getCount())
                 .isZero();

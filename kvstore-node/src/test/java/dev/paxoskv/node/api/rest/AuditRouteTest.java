@@ -33,7 +33,7 @@ class AuditRouteTest extends HttpTestBase {
 
     private JsonObject next() {
         try {
-            return new JsonObject(Objects.requireNonNull(lines.lines().poll(30, TimeUnit.SECONDS), "no entry"));
+            return new JsonObject(Objects.requireNonNull(lines.lines().poll(120, TimeUnit.SECONDS), "no entry"));
         } catch (InterruptedException e) {
             throw new AssertionError(e);
         }

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Tests logins with a client certificate, with a separate HTTPS server. */
-@Timeout(120)
+@Timeout(300)
 class CertificateLoginTest {
     private final BlockingQueue<String> audited = new LinkedBlockingQueue<>();
 

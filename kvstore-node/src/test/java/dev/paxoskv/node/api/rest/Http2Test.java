@@ -29,7 +29,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Tests resources and pages over HTTP/2, which most clients use with HTTPS. */
 @QuarkusTest
 @TestProfile(LocalStoreProfile.class)
-@Timeout(120)
+@Timeout(300)
 class Http2Test extends HttpTestBase {
     private static final String AUTH = "/api/v1/auth";
     private static final String WATCH = "/api/v1/watch?key=a";

@@ -50,7 +50,7 @@ class KeyRoutesTest extends HttpTestBase {
 
     @ParameterizedTest
     @ValueSource(strings = {"PUT /api/v1/kv/a", "DELETE /api/v1/kv?prefix=a", "DELETE /api/v1/leases/0000000000000007"})
-    @Timeout(60)
+    @Timeout(300)
     void requestsOfDisconnectedClientsAreCanceled(String request) throws IOException {
         store.holdAnswers();
         int port = ConfigProvider.getConfig().getValue("quarkus.http.test-port", Integer.class);

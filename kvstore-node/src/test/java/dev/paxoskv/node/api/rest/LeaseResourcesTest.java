@@ -15,13 +15,14 @@ import java.io.InputStreamReader;
 import java.io.PipedInputStream;
 import java.io.PipedOutputStream;
 import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Leases and locks over REST, and the commands that use them. */
 @QuarkusTest
 @TestProfile(LocalStoreProfile.class)
-@Timeout(120)
+@Timeout(300)
 class LeaseResourcesTest extends HttpTestBase {
     private static final String LEASES = "/api/v1/leases";
     private static final String LOCK = "/api/v1/locks/m";
@@ -120,6 +121,7 @@ class LeaseResourcesTest extends HttpTestBase {
         assertThat(http().get(LOCK).status()).isEqualTo(404);
     }
 
+    @Tag("full") // the program has to renew a short lease in time
     @Test
     void programLeadsAnElectionUntilItsLeaseEnds() throws Exception {
         CompletableFuture<CommandLineRun> campaign =

@@ -16,7 +16,7 @@ import java.util.TreeMap;
 /** Sends requests byte for byte. A library would correct paths and lengths. */
 final class RawHttp {
 
-    private static final int TIMEOUT_MILLIS = 20_000;
+    private static final int TIMEOUT_MILLIS = 120_000;
 
     private final int port;
 

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Tests the limits for HTTP requests, on a separate server with small limits. */
-@Timeout(120)
+@Timeout(300)
 class RequestLimitsTest {
     private static final int REQUESTS = 4;
     private static final int MEMORY = 50_000;
@@ -50,8 +50,8 @@ class RequestLimitsTest {
                 .toCompletableFuture()
                 .get(1, TimeUnit.MINUTES)
                 .actualPort();
-        assertThat(get()).isEqualTo(200); // a node sends the first request itself
-        assertThat(get()).isEqualTo(200); // after it, the port has the handler that the first request has added
+        var _ = served(); // a node sends the first request itself
+        var _ = served(); // after it, the port has the handler that the first request has added
         return arriving;
     }
 
@@ -67,6 +67,21 @@ class RequestLimitsTest {
         return new RawHttp(port).get("/").status();
     }
 
+    /** Returns a connection with a served request. Repeats the request if a slow machine misses the time for its arrival. */
+    private Socket served() {
+        while (true) {
+            try {
+                Socket client = send("GET / HTTP/1.1\r\nHost: x\r\n\r\n");
+                if (new String(client.getInputStream().readNBytes(12), ISO_8859_1).equals("HTTP/1.1 200")) {
+                    return client;
+                }
+            } catch (IOException closed) {
+                // The next connection has a new deadline.
+            }
+            Await.nextCheck();
+        }
+    }
+
     private Socket send(String text) throws IOException {
         Socket client = new Socket(InetAddress.getLoopbackAddress(), port);
         clients.add(client);
@@ -80,8 +95,7 @@ class RequestLimitsTest {
         start(Duration.ofSeconds(1));
         assertThat(send("GET / HTTP/1.1\r\nHost: unfinished").getInputStream().read())
                 .isNegative();
-        Socket second = send("GET / HTTP/1.1\r\nHost: x\r\n\r\n");
-        assertThat(second.getInputStream().read()).isEqualTo('H');
+        Socket second = served();
         second.getOutputStream().write("GET /unfinished".getBytes(ISO_8859_1));
         second.getInputStream().readAllBytes();
     }

@@ -139,7 +139,7 @@ class WatchRouteTest extends HttpTestBase {
         Events(String target, String... headers) throws IOException {
             int port = ConfigProvider.getConfig().getValue("quarkus.http.test-port", Integer.class);
             socket = new Socket(InetAddress.getLoopbackAddress(), port);
-            socket.setSoTimeout(20_000);
+            socket.setSoTimeout(120_000);
             String head = "GET " + target + " HTTP/1.1\r\nHost: x\r\n" + String.join("\r\n", headers)
                     + (headers.length == 0 ? "\r\n" : "\r\n\r\n");
             socket.getOutputStream().write(head.getBytes(ISO_8859_1));

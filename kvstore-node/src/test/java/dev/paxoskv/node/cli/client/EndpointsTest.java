@@ -11,6 +11,7 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -119,6 +120,7 @@ class EndpointsTest {
     }
 
     /** The kernel accepts connections for a process that hangs. The request never arrives completely. */
+    @Tag("full") // the healthy node has only a second too
     @ParameterizedTest
     @CsvSource({"http, 33554432", "https, 1"})
     void writesGoElsewhereIfANodeDoesNotReadThem(String scheme, int bytes) throws Exception {

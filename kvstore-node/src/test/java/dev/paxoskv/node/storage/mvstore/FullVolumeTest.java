@@ -26,7 +26,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests a full volume. Writes wait instead of failing, acknowledged data is kept, and the directory can be reopened. */
-@Timeout(120)
+@Timeout(300)
 class FullVolumeTest {
     private static final int SEGMENT_BYTES = StorageOptions.MIN_SEGMENT_BYTES;
     private static final int MANY_STEPS = 2_000;

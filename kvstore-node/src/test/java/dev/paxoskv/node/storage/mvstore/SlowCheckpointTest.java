@@ -24,7 +24,7 @@ class SlowCheckpointTest {
 
     /** The log does not use the memory that a checkpoint limits, however much is appended. */
     @Test
-    @Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+    @Timeout(value = 300, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
     void appendsDoNotWaitForACheckpoint() {
         try (NodeStorage storage = open()) {
             storage.form(Workload.GENESIS);
@@ -45,7 +45,7 @@ class SlowCheckpointTest {
 
     /** A checkpoint creates the next journal file in advance. An append that needs one earlier creates its own. */
     @Test
-    @Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+    @Timeout(value = 300, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
     void appendDoesNotWaitForNewJournalFile() {
         int segments = 5;
         try (NodeStorage storage = open()) {

@@ -104,14 +104,14 @@ class HttpPortTlsTest {
         context.init(null, trust.getTrustManagers(), null);
         try (HttpClient http = HttpClient.newBuilder().sslContext(context).build()) { // offers HTTP/2 and HTTP/1.1
             assertThat(MaintenanceGrpc.newBlockingStub(channel)
-                            .withDeadlineAfter(20, TimeUnit.SECONDS)
+                            .withDeadlineAfter(120, TimeUnit.SECONDS)
                             .status(StatusRequest.getDefaultInstance())
                             .getVersion())
                     .isEqualTo("TLSv1.3");
             URI status = URI.create("https://localhost:" + server.getPort() + "/v3/maintenance/status");
             assertThat(http.send(
                                     HttpRequest.newBuilder(status)
-                                            .timeout(Duration.ofSeconds(20))
+                                            .timeout(Duration.ofMinutes(2))
                                             .POST(HttpRequest.BodyPublishers.ofString("{}"))
                                             .build(),
                                     BodyHandlers.ofString())
