@@ -159,8 +159,8 @@ public final class FaultCampaign {
     /** Returns a table of the longest times without an acknowledged write, in seconds, and the number of elections. */
     private String table() {
         StringBuilder table = new StringBuilder(String.format(
-                "%n%-40s %5s %7s %6s %6s %6s %9s%n",
-                "no acknowledged write for ... s", "times", "median", "most", "goal", "after", "elections"));
+                "%n%-40s %5s %7s %6s %8s %6s %9s%n",
+                "no acknowledged write for ... s", "times", "median", "most", "expected", "after", "elections"));
         results.forEach((kinds, rounds) -> {
             List<Double> during =
                     rounds.stream().map(Round.Result::during).sorted().toList();
@@ -169,12 +169,12 @@ public final class FaultCampaign {
             Step step = rounds.getFirst().step();
             table.append(String.format(
                     Locale.ROOT,
-                    "%-40s %5d %7.2f %6.2f %6s %6.2f %9d%n",
+                    "%-40s %5d %7.2f %6.2f %8s %6.2f %9d%n",
                     kinds,
                     during.size(),
                     during.get(during.size() / 2),
                     during.getLast(),
-                    step.kinds().size() > 1 ? "" : step.kinds().getFirst().goalSeconds(),
+                    step.kinds().size() > 1 ? "" : step.kinds().getFirst().expectedSeconds(),
                     after,
                     rounds.stream().mapToLong(Round.Result::elections).sum()));
         });

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
 
-/** A fault or an administrative operation, with a goal for the longest time without an acknowledged write. */
+/** A fault or an administrative operation, with the expected longest time without an acknowledged write. */
 enum FaultKind {
     LEADER_KILLED(0.3),
     FOLLOWER_KILLED(0.3),
@@ -38,20 +38,20 @@ enum FaultKind {
         DISK
     }
 
-    private final double goalSeconds;
+    private final double expectedSeconds;
     private final Needs needs;
 
-    FaultKind(double goalSeconds) {
-        this(goalSeconds, Needs.NOTHING);
+    FaultKind(double expectedSeconds) {
+        this(expectedSeconds, Needs.NOTHING);
     }
 
-    FaultKind(double goalSeconds, Needs needs) {
-        this.goalSeconds = goalSeconds;
+    FaultKind(double expectedSeconds, Needs needs) {
+        this.expectedSeconds = expectedSeconds;
         this.needs = needs;
     }
 
-    double goalSeconds() {
-        return goalSeconds;
+    double expectedSeconds() {
+        return expectedSeconds;
     }
 
     private boolean isPossible(boolean network, boolean disks) {

@@ -81,8 +81,8 @@ final class KeySource {
         HttpRequest.Builder request = HttpRequest.newBuilder(uri(url)).timeout(TIMEOUT);
         Path credentials = options.credentials();
         if (credentials != null && Files.exists(credentials)) {
-            request.header(
-                    "Authorization", "Bearer " + Files.readString(credentials).strip());
+            String token = TextReader.readString(credentials, MAX_BYTES).strip();
+            request.header("Authorization", "Bearer " + token);
         }
         HttpResponse<byte[]> response;
         try {

@@ -61,6 +61,13 @@ class LeaseResourcesTest extends HttpTestBase {
     }
 
     @Test
+    void nameOfALockMustBeUtf8() {
+        String request = "{\"lease\":\"" + grant("60") + "\"}";
+        assertThat(send("POST", LOCK + "%E4", request).status()).isEqualTo(400);
+        assertThat(json(send("POST", LOCK + "%C3%A4", request)).getString("key")).startsWith("mä/");
+    }
+
+    @Test
     void lockHasOneOwnerAtATime() {
         String first = grant("60");
         String second = grant("60");

@@ -1,0 +1,88 @@
+package dev.paxoskv.operator;
+
+import io.quarkus.runtime.StartupEvent;
+import io.quarkus.runtime.configuration.ConfigurationException;
+import jakarta.annotation.Priority;
+import jakarta.enterprise.event.Observes;
+import jakarta.inject.Singleton;
+import java.lang.reflect.Method;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import org.jboss.logging.Logger;
+
+/**
+ * Checks the variables for {@link OperatorSettings} before the operator acts. Quarkus ignores a misspelled name, and reads
+ * a number without a unit as seconds.
+ */
+@Singleton
+final class SettingsCheck {
+    private static final Logger LOG = Logger.getLogger(SettingsCheck.class);
+    private static final String PREFIX = "PAXOSKV_OPERATOR_";
+
+    /** The variable of the start script, and those that Kubernetes sets for a Service. */
+    private static final Pattern OF_OTHERS =
+            Pattern.compile(PREFIX + "(HOME|(\\w+_)?(SERVICE_HOST|SERVICE_PORT|PORT)(_\\w+)?)");
+
+    private static final Pattern WITHOUT_UNIT = Pattern.compile("\\d*[1-9]\\d*");
+    private static final Map<String, Class<?>> TYPES = typesByVariable();
+
+    void atStart(@Observes @Priority(0) StartupEvent event) {
+        check(System.getenv()).forEach(LOG::warn);
+    }
+
+    /**
+     * Returns a warning for each unknown variable, and for each duration without a unit.
+     *
+     * @throws ConfigurationException if a name is a near miss of a known one
+     */
+    static List<String> check(Map<String, String> environment) {
+        List<String> warnings = new ArrayList<>();
+        new TreeMap<>(environment).forEach((name, value) -> {
+            Class<?> type = TYPES.get(name);
+            if (type == Duration.class && WITHOUT_UNIT.matcher(value.strip()).matches()) {
+                warnings.add(name + " has no unit, and is read as " + value.strip() + " seconds");
+            }
+            if (type == null && name.startsWith(PREFIX) && !OF_OTHERS.matcher(name).matches()) {
+                intended(name).ifPresent(setting -> {
+                    throw new ConfigurationException(name + " is not a setting; did you mean " + setting + "?");
+                });
+                warnings.add(name + " is not a setting, and is ignored");
+            }
+        });
+        return warnings;
+    }
+
+    private static Optional<String> intended(String typed) {
+        return TYPES.keySet().stream().filter(name -> isNearMiss(typed, name)).findFirst();
+    }
+
+    /** Returns whether the names differ in one place, by at most two characters. */
+    private static boolean isNearMiss(String typed, String name) {
+        int shorter = Math.min(typed.length(), name.length());
+        int same = 0;
+        while (same < shorter && typed.charAt(same) == name.charAt(same)) {
+            same++;
+        }
+        for (int back = 1;
+                same < shorter && typed.charAt(typed.length() - back) == name.charAt(name.length() - back);
+                back++) {
+            same++;
+        }
+        return Math.max(typed.length(), name.length()) - same <= 2;
+    }
+
+    private static Map<String, Class<?>> typesByVariable() {
+        Map<String, Class<?>> types = new TreeMap<>();
+        for (Method setting : OperatorSettings.class.getDeclaredMethods()) {
+            String words = setting.getName().replaceAll("(?=[A-Z])", "_");
+            types.put(PREFIX + words.toUpperCase(Locale.ROOT), setting.getReturnType());
+        }
+        return types;
+    }
+}
