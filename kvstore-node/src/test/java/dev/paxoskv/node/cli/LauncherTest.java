@@ -173,7 +173,7 @@ class LauncherTest {
         String options = "@" + copy.resolve("opt/aot/client.options");
 
         assertThat(inTheImage("", "status")).contains(options).doesNotContain("-jar");
-        assertThat(inTheImage("", "local", "--stop")).contains(options).doesNotContain("-jar");
+        assertThat(inTheImage("", "local", "--stop")).contains("-jar").doesNotContain(options);
         assertThat(inTheImage("", "snapshot", "status", "f")).contains("-jar").doesNotContain(options);
     }
 

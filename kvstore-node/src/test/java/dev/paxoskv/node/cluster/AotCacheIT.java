@@ -41,6 +41,19 @@ class AotCacheIT {
         }
     }
 
+    /** It reads the names of the node's settings, which needs more libraries than a client command has. */
+    @Test
+    void localChecksVariablesBesideTheCaches() {
+        List<String> arguments = List.of("local", "--data", directory.resolve("data").toString());
+        try (NodeProcess command =
+                new NodeProcess(arguments, directory.resolve("local.log")).with("PAXOSKV_JOIN", "true")) {
+            int exitCode = command.start().awaitEnd(TestCluster.PATIENCE);
+
+            assertThat(command.output()).contains("did you mean PAXOSKV_CLUSTER_MODE=join?");
+            assertThat(exitCode).isEqualTo(2);
+        }
+    }
+
     @Test
     void clientCommandStartsWithCache() {
         try (NodeProcess command = new NodeProcess(List.of("get", "--help"), directory.resolve("get.log"))
