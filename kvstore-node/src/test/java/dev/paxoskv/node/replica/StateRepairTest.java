@@ -27,6 +27,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.BiConsumer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -121,6 +122,7 @@ class StateRepairTest {
     }
 
     /** The only other running member has a snapshot from before the last checkpoint of the damaged member. */
+    @Tag("full")
     @Test
     void cancelsOlderSnapshotAtFirstFrame() {
         begin(4);

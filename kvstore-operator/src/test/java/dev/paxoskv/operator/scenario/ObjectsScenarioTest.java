@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests the objects of a cluster when webhooks, users or other operators change them. */
@@ -38,6 +39,7 @@ class ObjectsScenarioTest {
     }
 
     /** On GKE Autopilot or with Kyverno, the stored object always differs from the applied one. */
+    @Tag("full")
     @Test
     void upgradesDespiteWebhookThatChangesPodTemplate() {
         assumeTrue(world.mock != null, "a test cannot add a webhook to a real API server");
@@ -58,6 +60,7 @@ class ObjectsScenarioTest {
         assertThat(world.requests.writes).as("repeated writes").isEmpty();
     }
 
+    @Tag("full")
     @Test
     void managesMembersDespiteRejectedObject() {
         world.client.resource("""
@@ -78,6 +81,7 @@ class ObjectsScenarioTest {
     }
 
     /** A user deletes the resource with {@code --cascade=orphan}, and creates it again. */
+    @Tag("full")
     @Test
     void adoptsOrphanedObjects() {
         createThreeMembers();

@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -58,6 +59,7 @@ class PackagedOperatorIT {
      * Manages many clusters, and edits one of them. {@code -Doperator.clusters=100} measures the performance. The default is
      * a few clusters, without time limits.
      */
+    @Tag("full")
     @Test
     void manyClustersAreKept() {
         assumeTrue(world.mock != null, "a process needs an API server without authentication");

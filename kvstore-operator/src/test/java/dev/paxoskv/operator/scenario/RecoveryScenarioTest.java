@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests the recovery from the loss of most volumes, and invalid requests for it. */
@@ -77,6 +78,7 @@ class RecoveryScenarioTest {
         assertThat(world.nodes.formed).isOne();
     }
 
+    @Tag("full")
     @Test
     void toleratesRepeatedJob() {
         loseMajority();
@@ -109,6 +111,7 @@ class RecoveryScenarioTest {
     /**
      * Regression test: an old request once destroyed a healthy cluster when the operator later could not reach the members.
      */
+    @Tag("full")
     @Test
     void removesRequestIfClusterHasQuorum() {
         createThreeMembers();
@@ -138,6 +141,7 @@ class RecoveryScenarioTest {
         assertThat(world.resource().getStatus().recovery()).isNull();
     }
 
+    @Tag("full")
     @Test
     void requestExpires() {
         loseMajority();
@@ -162,6 +166,7 @@ class RecoveryScenarioTest {
         assertThat(jobs()).isEmpty();
     }
 
+    @Tag("full")
     @Test
     void rejectsSurvivorWithoutDataAndRestartsMembers() {
         loseMajority();
@@ -172,6 +177,7 @@ class RecoveryScenarioTest {
     }
 
     /** Only the user can distinguish a stopped Kubernetes node from an isolated one whose pods still run. */
+    @Tag("full")
     @Test
     void waitsForPodsOnUnreachableNodes() {
         createThreeMembers();

@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Objects;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests the automatic replacement of a member whose local volume is lost with its Kubernetes node. */
@@ -108,6 +109,7 @@ class ReplacementScenarioTest {
     }
 
     /** An operator that manages only some namespaces usually has no access to nodes. */
+    @Tag("full")
     @Test
     void managesClusterWithoutAccessToNodes() {
         Objects.requireNonNull(world.mock).reject("GET .*/persistentvolumes/.*", "persistentvolumes is forbidden", "");

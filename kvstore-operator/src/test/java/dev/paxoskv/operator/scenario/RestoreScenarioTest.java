@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests the creation of a cluster from a backup, with failures during the restore. */
@@ -110,6 +111,7 @@ class RestoreScenarioTest {
     }
 
     /** The first pod on a volume may decide on its zone. So the pod of the job needs the same nodes as the member. */
+    @Tag("full")
     @Test
     void jobRunsOnNodesOfMembers() {
         createClaim("backups");
@@ -134,6 +136,7 @@ class RestoreScenarioTest {
         assertThat(world.jobs.commands).isEmpty();
     }
 
+    @Tag("full")
     @Test
     void reportsFailedRestoreAndStartsNoMember() {
         createClaim("backups");
@@ -176,6 +179,7 @@ class RestoreScenarioTest {
         assertThat(world.jobs.commands).hasSize(1);
     }
 
+    @Tag("full")
     @Test
     void waitsForMissingBackup() {
         world.apply(RESTORED);
@@ -205,6 +209,7 @@ class RestoreScenarioTest {
         assertThat(claim("data-demo-0").get()).isNull();
     }
 
+    @Tag("full")
     @Test
     void newOperatorContinuesAfterCrash() {
         createClaim("backups");

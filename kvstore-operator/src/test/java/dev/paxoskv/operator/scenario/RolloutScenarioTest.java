@@ -12,6 +12,7 @@ import io.fabric8.kubernetes.client.WatcherException;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests failed rollouts and manual rollouts. */
@@ -59,6 +60,7 @@ class RolloutScenarioTest {
     }
 
     /** {@code kubectl wait}, Flux and {@code helm --wait} rely on this. */
+    @Tag("full")
     @Test
     void isReadyOnlyWithNewVersion() {
         world.apply(OperatorHarness.THREE);
@@ -103,6 +105,7 @@ class RolloutScenarioTest {
                                 && condition.getObservedGeneration() >= generation);
     }
 
+    @Tag("full")
     @Test
     void manualStrategyRestartsNoPods() {
         world.apply(OperatorHarness.THREE + "updateStrategy: {type: Manual}\n");

@@ -23,6 +23,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Scanner;
 import org.eclipse.microprofile.config.ConfigProvider;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -61,6 +62,7 @@ class WatchRouteTest extends HttpTestBase {
     }
 
     /** The events of the deletion need more memory than a watcher without fragments may use. */
+    @Tag("full")
     @Test
     void sendsLargeRevisionAsOneEvent() throws Exception {
         int keys = 70;

@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -32,6 +33,7 @@ class SnapshotBucketTest {
         bucket.close();
     }
 
+    @Tag("full")
     @Test
     void aLargeSnapshotIsSavedInPartsAndRestored() {
         byte[] snapshot = BucketCommands.snapshot(20);

@@ -93,6 +93,7 @@ class BoundsTest {
     }
 
     /** After a start with a clock that was ahead, the file has chunks from the future. Their space must be reused too. */
+    @Tag("full")
     @Test
     void filesDoNotGrowAfterTheClockWasSetBack() throws IOException, ReflectiveOperationException {
         try (NodeStorage storage = open(disk)) {
