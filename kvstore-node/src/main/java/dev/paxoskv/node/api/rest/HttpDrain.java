@@ -6,6 +6,7 @@ import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpHeaderValues;
+import io.quarkus.runtime.LaunchMode;
 import io.vertx.core.http.HttpConnection;
 import io.vertx.core.http.HttpVersion;
 import io.vertx.core.net.impl.ConnectionBase;
@@ -61,9 +62,12 @@ public final class HttpDrain {
 
     /**
      * Accepts no more connections, and returns when all are closed or the time is over. Remaining requests are interrupted
-     * when the server stops.
+     * when the server stops. Does nothing in dev mode, where the port and its connections outlive each reload.
      */
     public void drain(Duration patience) {
+        if (LaunchMode.current() == LaunchMode.DEVELOPMENT) {
+            return;
+        }
         clients.keySet().stream().findAny().ifPresent(any -> closeListener(any).syncUninterruptibly());
         draining = true;
         clients.values().forEach(Client::askToLeave);
