@@ -48,7 +48,9 @@ final class SettingsCheck {
             if (type == Duration.class && WITHOUT_UNIT.matcher(value.strip()).matches()) {
                 warnings.add(name + " has no unit, and is read as " + value.strip() + " seconds");
             }
-            if (type == null && name.startsWith(PREFIX) && !OF_OTHERS.matcher(name).matches()) {
+            if (type == null
+                    && name.startsWith(PREFIX)
+                    && !OF_OTHERS.matcher(name).matches()) {
                 intended(name).ifPresent(setting -> {
                     throw new ConfigurationException(name + " is not a setting; did you mean " + setting + "?");
                 });

@@ -44,7 +44,8 @@ class AotCacheIT {
     /** It reads the names of the node's settings, which needs more libraries than a client command has. */
     @Test
     void localChecksVariablesBesideTheCaches() {
-        List<String> arguments = List.of("local", "--data", directory.resolve("data").toString());
+        List<String> arguments =
+                List.of("local", "--data", directory.resolve("data").toString());
         try (NodeProcess command =
                 new NodeProcess(arguments, directory.resolve("local.log")).with("PAXOSKV_JOIN", "true")) {
             int exitCode = command.start().awaitEnd(TestCluster.PATIENCE);

@@ -64,7 +64,8 @@ class LeaseResourcesTest extends HttpTestBase {
     void nameOfALockMustBeUtf8() {
         String request = "{\"lease\":\"" + grant("60") + "\"}";
         assertThat(send("POST", LOCK + "%E4", request).status()).isEqualTo(400);
-        assertThat(json(send("POST", LOCK + "%C3%A4", request)).getString("key")).startsWith("mä/");
+        assertThat(json(send("POST", LOCK + "%C3%A4", request)).getString("key"))
+                .startsWith("mä/");
     }
 
     @Test
