@@ -87,7 +87,7 @@ delete_data() {
 delete_users() {
   local auth=http://localhost:4000/api/v1/auth
   command curl --silent --user root:secret -X POST $auth/disable
-  command curl --silent -X DELETE $auth/users/{alice,root,oidc:alice,oidc:developers} $auth/roles/app
+  command curl --silent -X DELETE $auth/users/{alice,root,oidc:alice@example.org,oidc-group:developers} $auth/roles/app
 }
 
 # Runs curl. A line with a comment such as "# 409: conflict" expects this status, all others expect success.

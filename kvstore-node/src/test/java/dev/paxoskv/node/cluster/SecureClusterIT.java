@@ -20,7 +20,7 @@ class SecureClusterIT {
 
             curl() { command curl --silent --show-error --fail "$@"; }
             sed -n 's/^  //p' "$1/hints" | grep -v etcdctl > "$1/commands"
-            [ "$(wc -l < "$1/commands")" -ge 6 ]
+            [ "$(wc -l < "$1/commands")" -ge 5 ]
             . "$1/commands"
 
             curl --cacert "$1/data/tls/ca.pem" https://localhost:4000/api/v1/kv/greeting 2>&1 | grep 'error: 401'

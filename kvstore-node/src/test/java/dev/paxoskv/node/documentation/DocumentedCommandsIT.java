@@ -138,7 +138,8 @@ class DocumentedCommandsIT {
         JsonObject claims = new JsonObject()
                 .put("iss", url)
                 .put("aud", TestIssuer.AUDIENCE)
-                .put("sub", "alice")
+                .put("sub", "4711")
+                .put("email", "alice@example.org")
                 .put("exp", Instant.now().plus(Duration.ofHours(2)).getEpochSecond());
         try (TestIssuer issuer = new TestIssuer()) {
             Path keys = Files.writeString(
@@ -148,6 +149,8 @@ class DocumentedCommandsIT {
                     url,
                     "PAXOSKV_OIDC_CLIENT_ID",
                     TestIssuer.AUDIENCE,
+                    "PAXOSKV_OIDC_USERNAME_CLAIM",
+                    "email",
                     "PAXOSKV_OIDC_KEYS",
                     keys.toString(),
                     "ID_TOKEN",
