@@ -60,6 +60,11 @@ final class Budget {
         return values >= 0;
     }
 
+    /** Whether this number of keys can still be examined. Subtracts nothing. */
+    boolean hasKeys(long count) {
+        return count <= keys;
+    }
+
     /** Subtracts examined keys. Returns false if the limit is exceeded. */
     boolean examine(long count) {
         keys -= count;

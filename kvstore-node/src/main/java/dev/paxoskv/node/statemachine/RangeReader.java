@@ -65,7 +65,7 @@ final class RangeReader {
             return failure(ErrorCode.TOO_MANY_KEYS);
         }
         if (range.countOnly()) {
-            long count = count(at, keys, 0);
+            long count = count(range, at, keys, 0);
             return count < 0 ? failure(ErrorCode.TOO_MANY_KEYS) : new RangeReply(revision, List.of(), count, false);
         }
         return readKeys(range, at, keys, counted);
@@ -95,9 +95,19 @@ final class RangeReader {
      *
      * @param visited the number of keys that the reader has already visited
      */
-    private long count(StateView at, KeyRange keys, long visited) {
+    private long count(Range range, StateView at, KeyRange keys, long visited) {
+        long current = view.count(keys.from(), keys.to());
+        if (at.equals(view)) {
+            return current;
+        }
+        // each later change created at most one key, so a count that must fail does not have to visit the range
+        boolean mayFit = budget.hasKeys(current - visited)
+                || budget.hasKeys(current - view.changesSince(range.revision()) - visited);
+        if (!mayFit) {
+            return -1;
+        }
         long count = at.count(keys.from(), keys.to());
-        return at.equals(view) || budget.examine(count - visited) ? count : -1;
+        return budget.examine(count - visited) ? count : -1;
     }
 
     private Reply readKeys(Range range, StateView at, KeyRange keys, boolean counted) {
@@ -129,7 +139,7 @@ final class RangeReader {
             return finish(range, entries, UNCOUNTED);
         }
         // the limit stopped the loop, and the cursor is at one more key
-        long count = count(at, keys, examined + 1);
+        long count = count(range, at, keys, examined + 1);
         return count < 0 ? failure(ErrorCode.TOO_MANY_KEYS) : finish(range, entries, count);
     }
 
