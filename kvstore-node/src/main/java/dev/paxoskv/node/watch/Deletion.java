@@ -1,19 +1,21 @@
 package dev.paxoskv.node.watch;
 
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Waits until a key is deleted, as a lock waits for its owner and a candidate for the leader.
+ * Waits until one of some keys is deleted, as a lock waits for its owner and a candidate for the leader.
  *
- * <p>Read the key first. If it exists, wait for a deletion from the next revision on, so that no deletion is missed between
+ * <p>Read the keys first. If they exist, wait for a deletion from the next revision on, so that no deletion is missed between
  * the read and the wait:
  *
  * <pre>{@code
- * CompletableFuture<Long> deletion = Deletion.of(watches, key, view.revision() + 1);
+ * CompletableFuture<Long> deletion = Deletion.of(watches, List.of(key), view.revision() + 1);
  * }</pre>
  * The future completes with the revision of the deletion, on a thread that must not be blocked. It fails with
- * {@link MissedException} if this node cannot tell: then read the key again. Cancel it if the client stops waiting.
+ * {@link MissedException} if this node cannot tell: then read the keys again. Cancel it if the client stops waiting.
  */
 public final class Deletion {
     private final CompletableFuture<Long> deleted = new CompletableFuture<>();
@@ -30,14 +32,17 @@ public final class Deletion {
         }
     }
 
-    /** Starts to wait. */
-    public static CompletableFuture<Long> of(Watches watches, byte[] key, long fromRevision) {
+    /** Starts to wait. It counts as one client of the watches, with a watcher for each key. */
+    public static CompletableFuture<Long> of(Watches watches, List<byte[]> keys, long fromRevision) {
         Deletion deletion = new Deletion();
         Outbox<Void> outbox = watches.open(deletion::drain);
         deletion.outbox = outbox;
-        Watcher watcher = watches.watch(WatchRequest.ofKey(key, fromRevision).onlyDeletes(), outbox, 0);
+        List<Watcher> watchers = new ArrayList<>();
+        for (byte[] key : keys) {
+            watchers.add(watches.watch(WatchRequest.ofKey(key, fromRevision).onlyDeletes(), outbox, watchers.size()));
+        }
         var _ = deletion.deleted.whenComplete((_, _) -> {
-            watches.cancel(watcher);
+            watchers.forEach(watches::cancel);
             watches.close(outbox);
         });
         deletion.drain(); // while the node stops, the outbox has ended before the field was set

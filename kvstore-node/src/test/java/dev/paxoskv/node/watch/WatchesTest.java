@@ -176,7 +176,8 @@ class WatchesTest {
     void waitForDeletionFailsWhenNodeStops() {
         store.watches().close();
 
-        assertThatThrownBy(() -> Deletion.of(store.watches(), bytes("lock"), 2).get(120, TimeUnit.SECONDS))
+        assertThatThrownBy(() ->
+                        Deletion.of(store.watches(), List.of(bytes("lock")), 2).get(120, TimeUnit.SECONDS))
                 .isInstanceOf(ExecutionException.class)
                 .hasCauseInstanceOf(Deletion.MissedException.class);
     }
@@ -184,13 +185,14 @@ class WatchesTest {
     @Test
     void waitsForDeletion() throws Exception {
         store.put("lock", "mine");
-        CompletableFuture<Long> deletion = Deletion.of(store.watches(), bytes("lock"), 3);
+        CompletableFuture<Long> deletion = Deletion.of(store.watches(), List.of(bytes("lock")), 3);
         store.put("lock", "still mine");
         store.delete("lock");
         assertThat(deletion.get(120, TimeUnit.SECONDS)).isEqualTo(4);
         store.put("lock", "again");
         store.apply(new Compact(5));
-        assertThatThrownBy(() -> Deletion.of(store.watches(), bytes("lock"), 2).get(120, TimeUnit.SECONDS))
+        assertThatThrownBy(() ->
+                        Deletion.of(store.watches(), List.of(bytes("lock")), 2).get(120, TimeUnit.SECONDS))
                 .isInstanceOf(ExecutionException.class)
                 .cause()
                 .isInstanceOf(Deletion.MissedException.class)

@@ -10,6 +10,7 @@ import dev.paxoskv.node.statemachine.Operation.SortTarget;
 import dev.paxoskv.node.statemachine.ReadView;
 import dev.paxoskv.node.watch.Deletion;
 import dev.paxoskv.node.watch.Watches;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
@@ -90,11 +91,9 @@ final class Turn {
     }
 
     private void awaitDeletion(byte[] before, long fromRevision) {
-        CompletableFuture<Long> left = Deletion.of(watches, before, fromRevision);
-        CompletableFuture<Long> lost = Deletion.of(watches, claim.key(), fromRevision);
-        var _ = CompletableFuture.anyOf(left, lost, first).whenComplete((_, missed) -> {
-            left.cancel(false);
-            lost.cancel(false);
+        CompletableFuture<Long> deleted = Deletion.of(watches, List.of(before, claim.key()), fromRevision);
+        var _ = CompletableFuture.anyOf(deleted, first).whenComplete((_, missed) -> {
+            deleted.cancel(false);
             if (first.isDone()) {
                 return;
             }

@@ -2,10 +2,13 @@ package dev.paxoskv.node.api.lock;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.paxoskv.node.api.LocalKeyValueService;
+import dev.paxoskv.node.cluster.Await;
 import dev.paxoskv.node.replica.KeyValueService.Consistency;
 import dev.paxoskv.node.statemachine.Operation.GrantLease;
+import dev.paxoskv.node.statemachine.Operation.RevokeLease;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
@@ -42,6 +45,20 @@ class QueuesTest {
 
     private Queues node() {
         return new Queues(store, store.watches(), Runnable::run);
+    }
+
+    @Test
+    void aWaitingContenderCountsAsOneClientAndNoticesItsOwnDeletion() {
+        Queues queues = node();
+        join(queues, 1);
+        CompletableFuture<Long> turn = queues.awaitTurn(join(queues, 2));
+        while (store.watches().watchers() < 2) {
+            Await.nextCheck();
+        }
+        assertThat(store.watches().clients()).isEqualTo(1);
+
+        store.write(new RevokeLease(2)).join();
+        assertThatThrownBy(turn::join).hasRootCauseInstanceOf(LostPlaceException.class);
     }
 
     private boolean exists(Claim claim) {
