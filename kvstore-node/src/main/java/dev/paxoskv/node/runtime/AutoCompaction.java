@@ -6,6 +6,7 @@ import dev.paxoskv.node.replica.KeyValueService.Consistency;
 import dev.paxoskv.node.statemachine.Operation;
 import dev.paxoskv.node.statemachine.Principal;
 import dev.paxoskv.node.statemachine.ReadView;
+import dev.paxoskv.node.storage.NodeStorage;
 import java.time.Duration;
 import java.util.OptionalLong;
 import java.util.concurrent.Executors;
@@ -17,13 +18,14 @@ import org.jboss.logging.Logger;
 /**
  * Compacts old revisions automatically while this node is the leader, so that a store with frequent updates does not grow
  * without limit. A compaction is a normal command in the log. Followers record the age of revisions too, so that a new
- * leader continues without a delay.
+ * leader continues without a delay. The ages are stored, so that nodes that restart often compact too.
  */
 final class AutoCompaction implements AutoCloseable {
     private static final Logger LOG = Logger.getLogger(AutoCompaction.class);
     private static final Duration INTERVAL = Duration.ofSeconds(5);
 
     private final KeyValueService service;
+    private final NodeStorage storage;
     private final LongSupplier nanoTime;
     private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor(
             Thread.ofPlatform().name("paxos-compaction").daemon(true).factory());
@@ -33,14 +35,22 @@ final class AutoCompaction implements AutoCloseable {
      * Creates a compaction that has not started.
      *
      * @param service the node
+     * @param storage keeps the ages of revisions
      * @param retention how long an old revision stays readable; zero for no limit
      * @param maxRevisions the number of revisions that stay readable; 0 for no limit
      * @param nanoTime a monotonic clock
      */
-    AutoCompaction(KeyValueService service, Duration retention, long maxRevisions, LongSupplier nanoTime) {
+    AutoCompaction(
+            KeyValueService service,
+            NodeStorage storage,
+            Duration retention,
+            long maxRevisions,
+            LongSupplier nanoTime) {
+        this.storage = storage;
         this.service = service;
         this.nanoTime = nanoTime;
         this.policy = new CompactionPolicy(retention.toNanos(), maxRevisions, nanoTime.getAsLong());
+        policy.resume(storage.revisionAges(), nanoTime.getAsLong());
     }
 
     /** Checks every few seconds whether there are revisions to compact. */
@@ -68,10 +78,12 @@ final class AutoCompaction implements AutoCloseable {
                 }
             });
         }
+        storage.saveRevisionAges(policy.ages(nanoTime.getAsLong()));
     }
 
+    /** Stops and waits for the thread, which must not be interrupted: that would close the store file. */
     @Override
     public void close() {
-        timer.shutdownNow();
+        timer.close();
     }
 }

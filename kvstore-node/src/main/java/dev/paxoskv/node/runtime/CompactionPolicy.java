@@ -1,12 +1,14 @@
 package dev.paxoskv.node.runtime;
 
-import java.util.ArrayDeque;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.OptionalLong;
 
 /**
  * Decides which revisions can be compacted: those replaced before the retention time, and those beyond the maximum number.
- * It knows the age of a revision only from its own observations. So after its start, a node waits for one retention time
- * before it compacts by age.
+ * It knows the age of a revision only from its own observations. Across a restart, only the time in which the node was running
+ * counts, so a wrong wall clock cannot make it compact early.
  *
  * <p>Not thread-safe.
  */
@@ -14,13 +16,15 @@ final class CompactionPolicy {
     /** Each compaction scans the history, so it runs at most once per this fraction of the retention time. */
     private static final int PARTS = 5;
 
+    private static final int OBSERVED_BYTES = 2 * Long.BYTES;
+
     private final long retentionNanos;
     private final long maxRevisions;
-    private final ArrayDeque<Observed> observed = new ArrayDeque<>();
-    private long compactedAt;
 
-    /** The newest revision that was observed at least one retention time ago. */
-    private long expired;
+    /** From old to new. Of those that are older than the retention time, only the newest is kept. */
+    private final List<Observed> observed = new ArrayList<>();
+
+    private long compactedAt;
 
     private record Observed(long nanos, long revision) {}
 
@@ -35,6 +39,22 @@ final class CompactionPolicy {
         this.retentionNanos = retentionNanos;
         this.maxRevisions = maxRevisions;
         this.compactedAt = nowNanos;
+    }
+
+    /** Returns the observations with their current ages, for {@link #resume}. */
+    byte[] ages(long nowNanos) {
+        ByteBuffer out = ByteBuffer.allocate(observed.size() * OBSERVED_BYTES);
+        observed.forEach(each -> out.putLong(nowNanos - each.nanos).putLong(each.revision));
+        return out.array();
+    }
+
+    /** Continues with the {@link #ages} of an earlier process. Call it before {@link #due}. */
+    void resume(byte[] ages, long nowNanos) {
+        ByteBuffer in = ByteBuffer.wrap(ages);
+        while (in.remaining() >= OBSERVED_BYTES) {
+            observed.add(new Observed(nowNanos - in.getLong(), in.getLong()));
+        }
+        compactedAt = nowNanos - retentionNanos / PARTS; // the node may not run for that long
     }
 
     /** Returns whether the policy ever compacts. */
@@ -65,10 +85,15 @@ final class CompactionPolicy {
         if (observed.isEmpty() || nowNanos - observed.getLast().nanos >= retentionNanos / (4 * PARTS)) {
             observed.addLast(new Observed(nowNanos, current));
         }
-        while (!observed.isEmpty() && nowNanos - observed.getFirst().nanos >= retentionNanos) {
-            expired = observed.removeFirst().revision;
+        while (observed.size() > 1 && isExpired(observed.get(1), nowNanos)) {
+            observed.removeFirst();
         }
-        return nowNanos - compactedAt < retentionNanos / PARTS ? 0 : expired;
+        boolean isDue = nowNanos - compactedAt >= retentionNanos / PARTS && isExpired(observed.getFirst(), nowNanos);
+        return isDue ? observed.getFirst().revision : 0;
+    }
+
+    private boolean isExpired(Observed observation, long nowNanos) {
+        return nowNanos - observation.nanos >= retentionNanos;
     }
 
     /** Waits for a quarter more revisions, so that there is not a compaction for every revision. */

@@ -213,7 +213,7 @@ final class Node implements RenewalBackup {
         discovery = new ClusterDiscovery(identify, runner::introduction, () -> acquaintances(runner), started);
         service.serve(running);
         AutoCompaction compacting =
-                new AutoCompaction(service, config.retention(), config.maxRevisions(), System::nanoTime);
+                new AutoCompaction(service, opened, config.retention(), config.maxRevisions(), System::nanoTime);
         compaction = compacting;
         compacting.start();
         LOG.infof("%s: member %s of cluster %s", config.name(), opened.member(), genesis.cluster());

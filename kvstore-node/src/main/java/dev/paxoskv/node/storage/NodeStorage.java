@@ -127,6 +127,12 @@ public interface NodeStorage extends AutoCloseable {
     /** Stores the time of a complete scrub. The next checkpoint makes it durable. Thread-safe. */
     void scrubbed(long millis);
 
+    /** The bytes of the last {@link #saveRevisionAges}; empty if there are none. Thread-safe. */
+    byte[] revisionAges();
+
+    /** Stores what this node knows about the age of revisions. The next checkpoint makes it durable. Thread-safe. */
+    void saveRevisionAges(byte[] ages);
+
     /**
      * Truncates the log's entries up to a slot. Readers no longer see them. On the disk they remain until one of the next
      * checkpoints, and a crash before that restores them. Configuration commands are stored separately and remain. Does

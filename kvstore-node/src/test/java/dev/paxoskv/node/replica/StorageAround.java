@@ -104,6 +104,16 @@ public class StorageAround implements NodeStorage {
     }
 
     @Override
+    public byte[] revisionAges() {
+        return delegate.revisionAges();
+    }
+
+    @Override
+    public void saveRevisionAges(byte[] ages) {
+        delegate.saveRevisionAges(ages);
+    }
+
+    @Override
     public void truncate(long upToSlot) {
         delegate.truncate(upToSlot);
     }

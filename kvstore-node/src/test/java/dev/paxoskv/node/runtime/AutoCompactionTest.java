@@ -6,9 +6,18 @@ import dev.paxoskv.node.api.LocalKeyValueService;
 import dev.paxoskv.node.replica.KeyValueService.Consistency;
 import dev.paxoskv.node.statemachine.Operation;
 import dev.paxoskv.node.statemachine.ReadView;
+import dev.paxoskv.node.storage.NodeStorage;
+import dev.paxoskv.node.storage.StorageEngines;
+import dev.paxoskv.node.storage.StorageListener;
+import dev.paxoskv.node.storage.StorageOptions;
+import java.nio.file.Path;
 import java.time.Duration;
-import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class AutoCompactionTest {
     private static final int RETENTION_MINUTES = 5;
@@ -16,9 +25,40 @@ class AutoCompactionTest {
     private final LocalKeyValueService service = new LocalKeyValueService();
     private long nanoTime;
 
-    @AutoClose
-    private final AutoCompaction compaction =
-            new AutoCompaction(service, Duration.ofMinutes(RETENTION_MINUTES), 0, () -> nanoTime);
+    @TempDir
+    Path directory;
+
+    private NodeStorage storage;
+    private AutoCompaction compaction;
+
+    @BeforeEach
+    void start() {
+        storage = StorageEngines.named(StorageEngines.DEFAULT)
+                .open(directory, new StorageOptions(StorageOptions.MIN_SEGMENT_BYTES, 1, StorageListener.NONE));
+        compaction = new AutoCompaction(service, storage, Duration.ofMinutes(RETENTION_MINUTES), 0, () -> nanoTime);
+    }
+
+    @AfterEach
+    void stop() {
+        compaction.close();
+        storage.checkpoint(0).join();
+        storage.close();
+    }
+
+    /** The clock of another process has another origin. */
+    @ParameterizedTest
+    @ValueSource(longs = {-1_000, 0, 1_000})
+    void compactsAlthoughNoProcessRunsForTheRetentionTime(long clockChangeMinutes) {
+        service.lead(true);
+        for (int run = 0; run < 4; run++) {
+            writeEachMinute(2);
+            stop();
+            nanoTime += Duration.ofMinutes(clockChangeMinutes).toNanos();
+            start();
+        }
+
+        assertThat(view().compactRevision()).isPositive().isEqualTo(view().revision() - RETENTION_MINUTES);
+    }
 
     @Test
     void followerDoesNotCompact() {

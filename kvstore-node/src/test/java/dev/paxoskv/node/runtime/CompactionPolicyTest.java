@@ -22,6 +22,22 @@ class CompactionPolicyTest {
     }
 
     @Test
+    void resumedPolicyCompactsAtOnceButObeysItsOwnRetention() {
+        CompactionPolicy before = new CompactionPolicy(RETENTION, 0, 0);
+        assertThat(before.due(0, 10, 0)).isEmpty();
+        assertThat(before.due(RETENTION, 20, 0)).hasValue(10);
+
+        CompactionPolicy same = new CompactionPolicy(RETENTION, 0, 77);
+        same.resume(before.ages(RETENTION), 77);
+        assertThat(same.due(77, 20, 0)).hasValue(10);
+
+        CompactionPolicy longer = new CompactionPolicy(2 * RETENTION, 0, 0);
+        longer.resume(before.ages(RETENTION), 0);
+        assertThat(longer.due(RETENTION - 1, 20, 0)).isEmpty();
+        assertThat(longer.due(RETENTION, 20, 0)).hasValue(10);
+    }
+
+    @Test
     void doesNotCompactAgainWithoutWrites() {
         CompactionPolicy policy = new CompactionPolicy(RETENTION, 0, 0);
         OptionalLong first = OptionalLong.empty();

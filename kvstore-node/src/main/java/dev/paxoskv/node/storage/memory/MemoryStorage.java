@@ -188,6 +188,14 @@ final class MemoryStorage implements NodeStorage, LogReader {
     public void scrubbed(long millis) {}
 
     @Override
+    public byte[] revisionAges() {
+        return new byte[0];
+    }
+
+    @Override
+    public void saveRevisionAges(byte[] ages) {}
+
+    @Override
     public CompletableFuture<Void> checkpoint(long appliedSlot) {
         requireNoInstallation();
         applied = appliedSlot;

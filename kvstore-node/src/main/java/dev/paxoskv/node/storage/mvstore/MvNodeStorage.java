@@ -231,6 +231,16 @@ final class MvNodeStorage implements NodeStorage {
     }
 
     @Override
+    public byte[] revisionAges() {
+        return meta.revisionAges();
+    }
+
+    @Override
+    public void saveRevisionAges(byte[] ages) {
+        useMaps(() -> meta.revisionAges(ages));
+    }
+
+    @Override
     public CompletableFuture<Void> checkpointLog() {
         requireNoInstallation();
         giveUpDamagedState();

@@ -40,6 +40,7 @@ final class NodeMeta {
     private static final String KEY_GENERATION = "node/generation";
     private static final String KEY_DAMAGE = "node/damage";
     private static final String KEY_SCRUBBED = "node/scrubbed";
+    private static final String KEY_REVISION_AGES = "node/revision-ages";
 
     private final Map<String, byte[]> map;
     private final String path;
@@ -153,6 +154,14 @@ final class NodeMeta {
 
     void scrubbed(long millis) {
         map.put(KEY_SCRUBBED, bytes(millis));
+    }
+
+    byte[] revisionAges() {
+        return map.getOrDefault(KEY_REVISION_AGES, new byte[0]);
+    }
+
+    void revisionAges(byte[] ages) {
+        map.put(KEY_REVISION_AGES, ages);
     }
 
     private long number(String key) {
