@@ -185,6 +185,18 @@ spec:
             summary: Internal errors in PaxosKV member {{ $labels.pod }}
             description: "{{ $value | printf \"%.0f\" }} requests to {{ $labels.namespace }}/{{ $labels.pod }} failed with an internal error in ten minutes. The log of the member has the reason."
             runbook_url: https://github.com/paxoskv/paxoskv/blob/main/src-docs/operations/monitoring.md#paxoskvrequestsfail
+        - alert: PaxosKVCertificateExpires
+          expr: |-
+            min by (namespace, paxoskv_dev_cluster, file) (paxoskv_tls_expiry_timestamp_seconds{paxoskv_dev_cluster!="", file="certificate"}) - time() < 7 * 86400
+            or
+            min by (namespace, paxoskv_dev_cluster, file) (paxoskv_tls_expiry_timestamp_seconds{paxoskv_dev_cluster!="", file="crl"}) - time() < 86400
+          for: 15m
+          labels:
+            severity: warning
+          annotations:
+            summary: A TLS file of PaxosKV cluster {{ $labels.paxoskv_dev_cluster }} expires soon
+            description: The {{ $labels.file }} of {{ $labels.namespace }}/{{ $labels.paxoskv_dev_cluster }} expires in {{ $value | humanizeDuration }}. Members do not start with an expired one.
+            runbook_url: https://github.com/paxoskv/paxoskv/blob/main/src-docs/operations/monitoring.md#paxoskvcertificateexpires
         - alert: PaxosKVLogDamaged
           # The series starts at 1, so increase() would miss the first damaged entry.
           expr: |-
