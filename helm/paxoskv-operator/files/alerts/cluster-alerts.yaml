@@ -100,8 +100,29 @@ spec:
             severity: critical
           annotations:
             summary: PaxosKV member {{ $labels.pod }} has no space for more data
-            description: The data of {{ $labels.namespace }}/{{ $labels.pod }} has reached its quota or fills its volume. If no quorum of the members has space, the cluster rejects writes that add data.
+            description: The data of {{ $labels.namespace }}/{{ $labels.pod }} has reached its quota or its memory limit, or fills its volume. If no quorum of the members has space, the cluster rejects writes that add data.
             runbook_url: https://github.com/paxoskv/paxoskv/blob/main/src-docs/operations/monitoring.md#paxoskvnospace
+        - alert: PaxosKVMemoryAlmostFull
+          expr: |-
+            (paxoskv_memory_index_bytes{paxoskv_dev_cluster!=""} + paxoskv_memory_leases_bytes{paxoskv_dev_cluster!=""})
+            / paxoskv_memory_limit_bytes{paxoskv_dev_cluster!=""} > 0.8
+          for: 5m
+          labels:
+            severity: warning
+          annotations:
+            summary: PaxosKV member {{ $labels.pod }} has little memory for more keys and leases
+            description: The index and the leases of {{ $labels.namespace }}/{{ $labels.pod }} use {{ $value | humanizePercentage }} of their memory limit. At the limit, the cluster rejects writes that add data.
+            runbook_url: https://github.com/paxoskv/paxoskv/blob/main/src-docs/operations/monitoring.md#paxoskvmemoryalmostfull
+        - alert: PaxosKVManyLeases
+          expr: |-
+            max by (namespace, paxoskv_dev_cluster) (paxoskv_leases{paxoskv_dev_cluster!=""} / paxoskv_leases_limit{paxoskv_dev_cluster!=""}) > 0.8
+          for: 5m
+          labels:
+            severity: warning
+          annotations:
+            summary: PaxosKV cluster {{ $labels.paxoskv_dev_cluster }} is near its limit of leases
+            description: "{{ $labels.namespace }}/{{ $labels.paxoskv_dev_cluster }} has {{ $value | humanizePercentage }} of the maximum number of leases. At the limit, it rejects new ones."
+            runbook_url: https://github.com/paxoskv/paxoskv/blob/main/src-docs/operations/monitoring.md#paxoskvmanyleases
         - alert: PaxosKVVolumeAlmostFull
           # A claim belongs to PaxosKV if its name contains the name of a pod with PaxosKV metrics.
           expr: |-

@@ -2,6 +2,7 @@ package dev.paxoskv.node.config;
 
 import dev.paxoskv.node.api.auth.IssuerOptions;
 import dev.paxoskv.node.input.Sizes;
+import dev.paxoskv.node.memory.MemoryPlan;
 import dev.paxoskv.node.paxos.Tuning;
 import dev.paxoskv.node.paxos.formation.FormationPlan;
 import dev.paxoskv.node.paxos.formation.ListedPeer;
@@ -32,7 +33,7 @@ import java.util.Set;
  * @param formation how it gets a cluster
  * @param engine the name of the storage engine
  * @param storage how it uses its data directory
- * @param space how much of its volume it may use
+ * @param space how much of its volume and heap its data may use
  * @param replica the settings of the replica
  * @param transport the settings of the connections to its peers
  * @param retention how long an old revision stays readable; zero for no limit
@@ -64,15 +65,6 @@ public record NodeConfig(
 
     private static final int DEFAULT_PEER_PORT = 3000;
     private static final long DEFAULT_TAIL_ENTRIES = 100_000;
-
-    /** The reply of one read uses at most this fraction of the heap. */
-    private static final int READ_SHARE_OF_HEAP = 8;
-
-    /**
-     * Commands that wait for a slot, and entries that wait for the applier, may each use this fraction of the heap. This
-     * counts their encoded size; in memory, an entry is about twice as large.
-     */
-    private static final int QUEUE_SHARE_OF_HEAP = 32;
 
     /**
      * Creates the configuration from the settings.
@@ -128,7 +120,8 @@ public record NodeConfig(
         long usual = 3 * ((long) storage.unsavedMegabytes() << 20) + 4L * storage.segmentBytes();
         return new SpaceLimits(
                 settings.storage().quota().orElse(Long.MAX_VALUE),
-                settings.storage().reserve().orElse(usual));
+                settings.storage().reserve().orElse(usual),
+                MemoryPlan.ofProcess().dataBytes());
     }
 
     private static StorageOptions storage(NodeSettings.Storage settings) {
@@ -158,20 +151,20 @@ public record NodeConfig(
 
     private static ReplicaOptions replica(NodeSettings settings) {
         NodeSettings.Protocol protocol = settings.protocol();
-        long heap = Runtime.getRuntime().maxMemory();
+        MemoryPlan memory = MemoryPlan.ofProcess();
         Tuning usual = Tuning.defaults();
         Tuning tuning = usual.withTimes(protocol.heartbeatTicks(), protocol.missedRounds(), protocol.resendTicks())
-                .withPendingBytes((int) Math.min(usual.pendingBytes(), heap / QUEUE_SHARE_OF_HEAP));
+                .withPendingBytes((int) Math.min(usual.pendingBytes(), memory.queueBytes()));
         return new ReplicaOptions(
                 tuning,
                 protocol.tick(),
-                Limits.DEFAULT.withMaxReadBytes(Math.min(Limits.DEFAULT.maxReadBytes(), heap / READ_SHARE_OF_HEAP)),
+                Limits.DEFAULT.withMaxReadBytes(Math.min(Limits.DEFAULT.maxReadBytes(), memory.readBytes())),
                 settings.requestTimeout(),
                 settings.storage().checkpointBytes(),
                 settings.storage().checkpointInterval(),
                 new ReplicaOptions.Tail(
                         tailEntries(settings.storage()), settings.storage().tailBytes()),
-                Math.min(ReplicaOptions.defaults().applyQueueBytes(), heap / QUEUE_SHARE_OF_HEAP));
+                memory.queueBytes());
     }
 
     private static Topology topology(NodeSettings settings) {

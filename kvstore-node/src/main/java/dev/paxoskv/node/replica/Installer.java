@@ -13,12 +13,18 @@ import java.io.IOException;
 
 /** Replaces this node's state with another member's snapshot, in one durable step. Runs on the applier's thread. */
 final class Installer {
+    /** Replaced leases stay readable beside the new ones only up to this fraction of the memory for the data. */
+    private static final int REPLACED_LEASES_SHARE = 16;
+
     private final NodeStorage storage;
     private final Checkpointer checkpoints;
     private final Limits limits;
     private final InstallRoom room;
+    private final long memoryBytes;
 
-    Installer(NodeStorage storage, Checkpointer checkpoints, Limits limits, InstallRoom room) {
+    /** @param memoryBytes the limit for the memory of the index and the leases */
+    Installer(NodeStorage storage, Checkpointer checkpoints, Limits limits, InstallRoom room, long memoryBytes) {
+        this.memoryBytes = memoryBytes;
         this.room = room;
         this.storage = storage;
         this.checkpoints = checkpoints;
@@ -49,6 +55,9 @@ final class Installer {
         }
         checkpoints.installed(header.slot());
         room.installed();
+        if (present.view().leases().bytes() > memoryBytes / REPLACED_LEASES_SHARE) {
+            present.discardLeases();
+        }
         return new StateMachine(storage.state(), limits);
     }
 

@@ -135,13 +135,19 @@ final class ReplicaThreads {
         InstallRoom installRoom = new InstallRoom(around.space()::hasRoomToInstall, System::nanoTime);
         this.repair = new StateRepair(
                 storage, () -> coreView.protocol().latest().members(), this::fetchSnapshot, System::nanoTime);
+        Installer installer = new Installer(
+                storage,
+                checkpoints,
+                options.limits(),
+                installRoom,
+                around.space().memory().limitBytes());
         this.applier = new Applier(
                 storage,
                 machine,
                 chosen,
                 disk,
                 checkpoints,
-                new Installer(storage, checkpoints, options.limits(), installRoom),
+                installer,
                 repair,
                 genesis,
                 recovered,
@@ -177,7 +183,13 @@ final class ReplicaThreads {
 
     private SpaceKeeper spaceKeeper() {
         return new SpaceKeeper(
-                around.space(), repair, storage.member(), () -> coreView.protocol(), leaveLeadership, System::nanoTime);
+                around.space(),
+                repair,
+                storage.member(),
+                () -> coreView.protocol(),
+                () -> state().leases().bytes(),
+                leaveLeadership,
+                System::nanoTime);
     }
 
     private void fetchSnapshot(MemberId from) {

@@ -16,7 +16,7 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /**
- * The space thread: measures the volume several times per second, and keeps the reserve filled. Transfers the leadership to
+ * The space thread: measures the volume and the memory several times per second, and keeps the reserve filled. Transfers the leadership to
  * a voter with space if this member has no space, or a damaged state. With a damaged state, a leader could not let leases
  * expire.
  */
@@ -31,6 +31,7 @@ final class SpaceKeeper implements Worker.Task {
     private final StateRepair repair;
     private final MemberId self;
     private final Supplier<PaxosNode.Status> protocol;
+    private final LongSupplier leaseBytes;
     private final Consumer<MemberId> transfer;
     private final LongSupplier nanoTime;
     /** Always empty: only for the pause between two measurements, which {@link #wake} ends. */
@@ -45,6 +46,7 @@ final class SpaceKeeper implements Worker.Task {
      * @param repair knows whether the state of this member is damaged
      * @param self this member
      * @param protocol the state of the core
+     * @param leaseBytes the memory of the leases
      * @param transfer requests a leadership transfer to a member
      * @param nanoTime a monotonic clock
      */
@@ -53,12 +55,14 @@ final class SpaceKeeper implements Worker.Task {
             StateRepair repair,
             MemberId self,
             Supplier<PaxosNode.Status> protocol,
+            LongSupplier leaseBytes,
             Consumer<MemberId> transfer,
             LongSupplier nanoTime) {
         this.guard = guard;
         this.repair = repair;
         this.self = self;
         this.protocol = protocol;
+        this.leaseBytes = leaseBytes;
         this.transfer = transfer;
         this.nanoTime = nanoTime;
         this.nextTransfer = nanoTime.getAsLong();
@@ -68,6 +72,7 @@ final class SpaceKeeper implements Worker.Task {
     public void runOnce(long waitNanos) {
         PaxosNode.Status now = protocol.get();
         List<MemberId> members = now.latest().members().stream().map(Member::id).toList();
+        guard.measureMemory(leaseBytes.getAsLong());
         guard.measure(self, members, now.latest().voters());
         if (now.role() == Role.LEADER && (guard.status().state() != State.OK || repair.isNeeded())) {
             leaveLeadership(now);

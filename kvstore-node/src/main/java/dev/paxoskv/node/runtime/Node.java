@@ -1,6 +1,7 @@
 package dev.paxoskv.node.runtime;
 
 import dev.paxoskv.node.config.NodeConfig;
+import dev.paxoskv.node.memory.MemoryPlan;
 import dev.paxoskv.node.paxos.Recovered;
 import dev.paxoskv.node.paxos.formation.Formation;
 import dev.paxoskv.node.paxos.formation.FormationStatus;
@@ -193,6 +194,7 @@ final class Node implements RenewalBackup {
         PeerTransport started = new PeerTransport(self, book, endpoint, channels, config.transport(), metrics);
         DirectorySize size = new DirectorySize(config.dataDirectory());
         SpaceGuard space = new SpaceGuard(opened.space(), size::bytes, config.space(), System::nanoTime);
+        planMemory(space);
         Replica running = new Replica(
                 config.replica(),
                 opened,
@@ -217,6 +219,19 @@ final class Node implements RenewalBackup {
         compaction = compacting;
         compacting.start();
         LOG.infof("%s: member %s of cluster %s", config.name(), opened.member(), genesis.cluster());
+    }
+
+    private void planMemory(SpaceGuard space) {
+        MemoryPlan plan = MemoryPlan.ofProcess();
+        int cacheMegabytes = config.storage().cacheMegabytes();
+        plan.follow((long) cacheMegabytes << 20, () -> space.memory().usedBytes());
+        metrics.data(service, space::memory);
+        if (plan.safeDataBytes() < plan.dataBytes()) {
+            LOG.warnf(
+                    "the heap is small for a cache of %d MiB: under load, this node can run out of memory if its index"
+                            + " and leases exceed %d MiB. Raise -Xmx, or lower paxoskv.storage.cache-megabytes",
+                    cacheMegabytes, plan.safeDataBytes() >> 20);
+        }
     }
 
     /** Asks other members to remember renewals of this node's clients. */

@@ -3,11 +3,15 @@ package dev.paxoskv.node.runtime;
 import dev.paxoskv.node.paxos.Effect.Role;
 import dev.paxoskv.node.paxos.model.Ballot;
 import dev.paxoskv.node.paxos.model.MemberId;
+import dev.paxoskv.node.replica.KeyValueService;
+import dev.paxoskv.node.replica.KeyValueService.Consistency;
 import dev.paxoskv.node.replica.NodeStatus;
 import dev.paxoskv.node.replica.ReplicaListener;
 import dev.paxoskv.node.replica.lease.LeaseKeeper;
+import dev.paxoskv.node.replica.space.DataMemory;
 import dev.paxoskv.node.replica.space.SpaceStatus;
 import dev.paxoskv.node.replica.space.SpaceStatus.State;
+import dev.paxoskv.node.statemachine.LeaseTable;
 import dev.paxoskv.node.storage.StorageListener;
 import dev.paxoskv.node.transport.TransportListener;
 import dev.paxoskv.node.watch.Watches;
@@ -125,9 +129,26 @@ final class NodeMetrics implements StorageListener, TransportListener, ReplicaLi
     /** Registers the metrics of the leases. */
     void leases(LeaseKeeper leases) {
         gauge(() -> leases, "paxoskv.leases", "Leases", LeaseKeeper::leases);
+        gauge(() -> leases, "paxoskv.leases.limit", "Limit for the number of leases", _ -> LeaseTable.MAX_LEASES);
         FunctionCounter.builder("paxoskv.leases.expired", leases, LeaseKeeper::expired)
                 .description("Leases that expired")
                 .register(registry);
+    }
+
+    /** Registers the metrics of the keys, and of the memory for them and the leases. */
+    void data(KeyValueService store, Supplier<DataMemory> memory) {
+        gauge(() -> store, "paxoskv.keys", "Keys", NodeMetrics::keys);
+        gauge(memory, "paxoskv.memory.index.bytes", "Heap for the index of all keys", DataMemory::indexBytes);
+        gauge(memory, "paxoskv.memory.leases.bytes", "Heap for the leases", DataMemory::leaseBytes);
+        gauge(memory, "paxoskv.memory.limit.bytes", "Limit for the index and the leases", DataMemory::limitBytes);
+    }
+
+    /** Not a number while the state cannot be read. */
+    private static double keys(KeyValueService store) {
+        return store.read(Consistency.STALE)
+                .thenApply(view -> (double) view.size())
+                .exceptionally(_ -> Double.NaN)
+                .join();
     }
 
     /** Registers the metrics of the watchers. */

@@ -52,12 +52,14 @@ public final class Lease {
         return set.containsAll(keys);
     }
 
-    synchronized void attach(byte[] key) {
-        keys.add(key);
+    /** Returns false if the key was attached before. */
+    synchronized boolean attach(byte[] key) {
+        return keys.add(key);
     }
 
-    synchronized void detach(byte[] key) {
-        keys.remove(key);
+    /** Returns false if the key was not attached. */
+    synchronized boolean detach(byte[] key) {
+        return keys.remove(key);
     }
 
     /** The keys themselves, for the applier when they no longer change. */

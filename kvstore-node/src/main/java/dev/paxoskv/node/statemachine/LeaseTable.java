@@ -20,7 +20,13 @@ import org.jspecify.annotations.Nullable;
  */
 public final class LeaseTable {
     /** The maximum number of leases. */
-    static final int MAX_LEASES = 1_000_000;
+    public static final int MAX_LEASES = 1_000_000;
+
+    /** The memory of a lease: its objects, its entries in this table, and the copies of its encoded form in a checkpoint. */
+    static final int LEASE_BYTES = 320;
+
+    /** The memory of an attached key without its bytes: an entry of a tree, and an array that the index may not share. */
+    static final int KEY_BYTES = 56;
 
     private static final Comparator<Lease> BY_DEADLINE =
             Comparator.comparingLong(Lease::deadline).thenComparingLong(Lease::id);
@@ -35,7 +41,9 @@ public final class LeaseTable {
     private final List<Attachment> tentative = new ArrayList<>();
 
     private boolean inTransaction;
+    private boolean discarded;
     private volatile int size;
+    private volatile long keyBytes;
     private volatile long time;
     private volatile long renewals;
     private volatile long datedRenewals;
@@ -50,14 +58,28 @@ public final class LeaseTable {
         return size;
     }
 
+    /** The approximate memory use of the leases and their keys. */
+    public long bytes() {
+        return (long) size * LEASE_BYTES + keyBytes;
+    }
+
     /** Returns the lease with an id; null if there is none. */
     public synchronized @Nullable Lease find(long id) {
+        requireLeases();
         return byId.get(id);
     }
 
     /** All leases, by id. */
     public synchronized Collection<Lease> all() {
+        requireLeases();
         return List.copyOf(byId.values());
+    }
+
+    /** An empty result would tell clients that their leases have expired. */
+    private void requireLeases() {
+        if (discarded) {
+            throw new DamagedStateException("the leases are being replaced by those of a snapshot");
+        }
     }
 
     /** The last measured lease time, in milliseconds. */
@@ -109,6 +131,19 @@ public final class LeaseTable {
         size = byId.size();
         byDeadline.remove(lease);
         undated.remove(lease);
+        for (byte[] key : lease.attached()) {
+            keyBytes -= KEY_BYTES + key.length;
+        }
+    }
+
+    /** See {@link StateMachine#discardLeases()}. */
+    synchronized void discard() {
+        discarded = true;
+        byId.clear();
+        byDeadline.clear();
+        undated.clear();
+        size = 0;
+        keyBytes = 0;
     }
 
     /**
@@ -170,14 +205,18 @@ public final class LeaseTable {
         }
     }
 
-    private void carryOut(Attachment change) {
+    private synchronized void carryOut(Attachment change) {
         Lease left = find(change.from);
-        if (left != null) {
-            left.detach(change.key);
+        if (left != null && left.detach(change.key)) {
+            keyBytes -= KEY_BYTES + change.key.length;
         }
-        Lease joined = find(change.to);
-        if (joined != null) {
-            joined.attach(change.key);
+        attach(change.key, change.to);
+    }
+
+    private synchronized void attach(byte[] key, long id) {
+        Lease lease = find(id);
+        if (lease != null && lease.attach(key)) {
+            keyBytes += KEY_BYTES + key.length;
         }
     }
 
@@ -233,9 +272,8 @@ public final class LeaseTable {
         VersionCursor keys = store.range(new byte[0], null);
         while (keys.next()) {
             VersionInfo info = store.info(keys.key());
-            Lease lease = info == null || info.lease() == 0 ? null : find(info.lease());
-            if (lease != null) {
-                lease.attach(keys.key());
+            if (info != null && info.lease() != 0) {
+                attach(keys.key(), info.lease());
             }
         }
     }

@@ -224,6 +224,14 @@ public final class StateMachine {
         return store.compact(maxVersions);
     }
 
+    /**
+     * Frees the memory of the leases for those of a state that replaces this one. From now on, a read of leases throws a
+     * {@link DamagedStateException}, and this state machine must not be written or saved.
+     */
+    public void discardLeases() {
+        leases.discard();
+    }
+
     /** Writes everything but the versions to the store's meta entries, for the checkpoint that follows. */
     public void saveMeta() {
         saved.save(appliedSlot());

@@ -1,5 +1,6 @@
 package dev.paxoskv.node.storage;
 
+import dev.paxoskv.node.memory.MemoryPlan;
 import java.util.function.LongSupplier;
 
 /**
@@ -8,15 +9,13 @@ import java.util.function.LongSupplier;
  * @param segmentBytes the size of a preallocated journal segment in bytes; a larger batch gets a segment of its own size
  * @param cacheMegabytes the size of the cache for the blocks of the state store, in MiB
  * @param unsavedMegabytes the size of the changes in memory at which the storage
- *     {@link NodeStorage#wantsCheckpoint wants a checkpoint}, in MiB. While the checkpoint is written, about six times
- *     as much memory is used
+ *     {@link NodeStorage#wantsCheckpoint wants a checkpoint}, in MiB. It wants one sooner if the
+ *     {@linkplain MemoryPlan#unsavedBytes memory plan} has less memory for checkpoints
  * @param listener receives events about writes and syncs
  * @param nanoTime a monotonic clock
  */
 public record StorageOptions(
         int segmentBytes, int cacheMegabytes, int unsavedMegabytes, StorageListener listener, LongSupplier nanoTime) {
-
-    private static final int MOST_UNSAVED_MEGABYTES = 64;
 
     /** The smallest segment. */
     public static final int MIN_SEGMENT_BYTES = 64 << 10;
@@ -31,17 +30,9 @@ public record StorageOptions(
         this(segmentBytes, cacheMegabytes, unsavedMegabytes, listener, System::nanoTime);
     }
 
-    /** Creates options whose limit for unsaved changes depends on the heap: a twenty-fourth of it, and at most 64 MiB. */
+    /** Creates options whose limit for unsaved changes is that of the memory plan. */
     public StorageOptions(int segmentBytes, int cacheMegabytes, StorageListener listener) {
-        this(
-                segmentBytes,
-                cacheMegabytes,
-                unsavedMegabytesOf(Runtime.getRuntime().maxMemory()),
-                listener);
-    }
-
-    private static int unsavedMegabytesOf(long heapBytes) {
-        return Math.clamp((heapBytes >> 20) / 24, 1, MOST_UNSAVED_MEGABYTES);
+        this(segmentBytes, cacheMegabytes, (int) (MemoryPlan.ofProcess().mostUnsavedBytes() >> 20), listener);
     }
 
     /**

@@ -45,9 +45,9 @@ public interface StorageSpace {
     /** Whether a write is waiting for space. */
     boolean isWaiting();
 
-    /** Whether the index of all keys has reached its memory limit, so there is no space for more keys. */
-    default boolean isIndexFull() {
-        return false;
+    /** The approximate memory use of the index of all keys, in bytes. */
+    default long indexBytes() {
+        return 0;
     }
 
     /** The space that a deletion of all keys would need, in bytes. */

@@ -17,8 +17,6 @@ final class FirstMessageLimit extends ServerStreamTracer {
     /** The introductions of members have less. They are accepted even if others have used all memory for first messages. */
     private static final int SMALL = 16 << 10;
 
-    private static final int SHARE_OF_HEAP = 8;
-
     /** The time in which a first message has to arrive. Otherwise it would keep its share of the memory. */
     private static final int ARRIVAL_SECONDS = 10;
 
@@ -32,11 +30,6 @@ final class FirstMessageLimit extends ServerStreamTracer {
     private FirstMessageLimit(PeerConnections connections, Semaphore memory) {
         this.connections = connections;
         this.memory = memory;
-    }
-
-    /** The memory limit for all incomplete first messages of a node: an eighth of the heap. */
-    static int shareOfHeap() {
-        return (int) Math.min(Integer.MAX_VALUE, Runtime.getRuntime().maxMemory() / SHARE_OF_HEAP);
     }
 
     /**

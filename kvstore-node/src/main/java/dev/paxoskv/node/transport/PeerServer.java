@@ -1,5 +1,6 @@
 package dev.paxoskv.node.transport;
 
+import dev.paxoskv.node.memory.MemoryPlan;
 import dev.paxoskv.node.network.FastRetransmission;
 import dev.paxoskv.node.network.Sockets;
 import dev.paxoskv.node.tls.NodeTls;
@@ -40,7 +41,7 @@ public final class PeerServer {
      * @param tls secures the port
      */
     public PeerServer(String host, int port, PeerEndpoint endpoint, int maxFrameBytes, NodeTls tls) {
-        this(host, port, endpoint, maxFrameBytes, tls, FirstMessageLimit.shareOfHeap());
+        this(host, port, endpoint, maxFrameBytes, tls, MemoryPlan.ofProcess().firstMessageBytes());
     }
 
     /** @param firstMessageBytes the memory limit for the incomplete first messages of all calls */

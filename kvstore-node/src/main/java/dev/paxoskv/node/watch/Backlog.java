@@ -5,6 +5,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongSupplier;
 
 /**
  * Limits the memory of the events that wait in all outboxes. A change that waits in several of them counts once. Any thread.
@@ -19,9 +20,9 @@ final class Backlog {
     private final AtomicLong bytes = new AtomicLong();
     private final AtomicLong lastCheck = new AtomicLong(System.nanoTime() - CHECK_NANOS);
     private final Collection<Outbox<?>> clients;
-    private final long limit;
+    private final LongSupplier limit;
 
-    Backlog(Collection<Outbox<?>> clients, long limit) {
+    Backlog(Collection<Outbox<?>> clients, LongSupplier limit) {
         this.clients = clients;
         this.limit = limit;
     }
@@ -43,7 +44,7 @@ final class Backlog {
     }
 
     boolean isFull() {
-        return bytes.get() > limit;
+        return bytes.get() > limit.getAsLong();
     }
 
     /** Makes room if necessary. Not to be called with the lock of an outbox. */

@@ -1,10 +1,12 @@
 package dev.paxoskv.node.watch;
 
+import dev.paxoskv.node.memory.MemoryPlan;
 import dev.paxoskv.node.statemachine.Principal;
 import dev.paxoskv.node.statemachine.ReadView;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jboss.logging.Logger;
 
@@ -22,7 +24,6 @@ public final class Watches implements AutoCloseable {
     private static final int MOST_WATCHERS = 200_000;
 
     private static final int MOST_CLIENTS = 20_000;
-    private static final int BACKLOG_SHARE_OF_HEAP = 16;
 
     private final Supplier<ReadView> newest;
     private final Feed feed;
@@ -39,11 +40,15 @@ public final class Watches implements AutoCloseable {
      * @param newest gives the newest view of the store; may fail while there is none
      */
     public Watches(Supplier<ReadView> newest) {
-        this(newest, Runtime.getRuntime().maxMemory() / BACKLOG_SHARE_OF_HEAP);
+        this(newest, MemoryPlan.ofProcess()::eventBytes);
     }
 
     /** @param backlogBytes limit for the events that wait for all clients */
     Watches(Supplier<ReadView> newest, long backlogBytes) {
+        this(newest, () -> backlogBytes);
+    }
+
+    private Watches(Supplier<ReadView> newest, LongSupplier backlogBytes) {
         this.newest = newest;
         backlog = new Backlog(clients, backlogBytes);
         feed = new Feed(newest, this::fellBehind, this::sendInParts, this::failed);

@@ -24,8 +24,8 @@ final class PackageTable {
             entry("paxos.session", Set.of("paxos.model", "paxos.message", "paxos")),
             entry("statemachine", Set.of()),
             // storage returns recovered data in a record of the core
-            entry("storage", Set.of("paxos.model", "paxos", "statemachine")),
-            entry("storage.mvstore", Set.of("paxos.model", "paxos", "statemachine", "storage")),
+            entry("storage", Set.of("paxos.model", "paxos", "statemachine", "memory")),
+            entry("storage.mvstore", Set.of("paxos.model", "paxos", "statemachine", "storage", "memory")),
             entry("storage.memory", Set.of("paxos.model", "paxos", "statemachine", "storage")),
             entry("snapshot", Set.of("paxos.model", "statemachine")),
             entry("snapshot.etcd", Set.of("statemachine", "snapshot")),
@@ -43,14 +43,23 @@ final class PackageTable {
                             "snapshot.etcd",
                             "codec")),
             entry("apply", Set.of("paxos.model", "statemachine")),
-            entry("watch", Set.of("statemachine")),
+            entry("watch", Set.of("statemachine", "memory")),
             entry("codec", Set.of("paxos.model", "paxos.message", "paxos.formation", "statemachine")),
             entry("input", Set.of()),
+            entry("memory", Set.of()),
             entry("tls", Set.of("input")),
             entry("network", Set.of()),
             entry(
                     "transport",
-                    Set.of("paxos.model", "paxos.message", "paxos.formation", "snapshot", "codec", "tls", "network")),
+                    Set.of(
+                            "paxos.model",
+                            "paxos.message",
+                            "paxos.formation",
+                            "snapshot",
+                            "codec",
+                            "tls",
+                            "network",
+                            "memory")),
             entry(
                     "replica",
                     Set.of(
@@ -67,7 +76,7 @@ final class PackageTable {
                             "codec",
                             "transport")),
             entry("api.metrics", Set.of()),
-            entry("api.limits", Set.of()),
+            entry("api.limits", Set.of("memory")),
             entry("api.sites", Set.of()),
             entry("api.lock", Set.of("statemachine", "watch", "replica")),
             // only to create files that other users cannot read
@@ -78,6 +87,7 @@ final class PackageTable {
                     "api.rest",
                     Set.of(
                             "input",
+                            "memory",
                             "api.metrics",
                             "api.limits",
                             "api.sites",
@@ -97,6 +107,7 @@ final class PackageTable {
                     "api.etcd",
                     Set.of(
                             "input",
+                            "memory",
                             "codec",
                             "api.metrics",
                             "api.limits",
@@ -117,6 +128,7 @@ final class PackageTable {
                     "config",
                     Set.of(
                             "input",
+                            "memory",
                             "paxos",
                             "paxos.formation",
                             "statemachine",
@@ -130,6 +142,7 @@ final class PackageTable {
                     "runtime",
                     Set.of(
                             "input",
+                            "memory",
                             "paxos.model",
                             "paxos",
                             "paxos.formation",

@@ -3,6 +3,7 @@ package dev.paxoskv.node.config;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
+import dev.paxoskv.node.memory.MemoryPlan;
 import dev.paxoskv.node.paxos.formation.FormationPlan;
 import dev.paxoskv.node.paxos.formation.FormationPlan.Mode;
 import dev.paxoskv.node.paxos.formation.ListedPeer;
@@ -139,7 +140,7 @@ class NodeConfigTest {
         assertThat(usual.reserveBytes()).isBetween(64L << 20, 256L << 20);
         assertThat(config(Map.of("storage.quota", "5000", "storage.reserve", "0"))
                         .space())
-                .isEqualTo(new SpaceLimits(5000, 0));
+                .isEqualTo(new SpaceLimits(5000, 0, MemoryPlan.ofProcess().dataBytes()));
         rejects(Map.of("storage.quota", "0"), "quota");
         rejects(Map.of("storage.reserve", "-1"), "reserve");
     }

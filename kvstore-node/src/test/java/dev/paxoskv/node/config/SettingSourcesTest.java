@@ -3,6 +3,7 @@ package dev.paxoskv.node.config;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
+import dev.paxoskv.node.memory.MemoryPlan;
 import dev.paxoskv.node.paxos.formation.FormationPlan.Mode;
 import dev.paxoskv.node.replica.space.SpaceLimits;
 import dev.paxoskv.node.tls.TestAuthority;
@@ -45,7 +46,9 @@ class SettingSourcesTest {
                 "STORAGE_CHECKPOINT_BYTES=2MB",
                 "STORAGE_TAIL_BYTES=1MiB",
                 "STORAGE_SCRUB_BYTES_PER_SECOND=1kB");
-        assertThat(config.space()).isEqualTo(new SpaceLimits(8_000_000_000L, 1 << 30));
+        assertThat(config.space())
+                .isEqualTo(new SpaceLimits(
+                        8_000_000_000L, 1 << 30, MemoryPlan.ofProcess().dataBytes()));
         assertThat(config.storage().segmentBytes()).isEqualTo(4 << 20);
         assertThat(config.storage().cacheMegabytes()).isEqualTo(1024);
         assertThat(config.replica().checkpointBytes()).isEqualTo(2_000_000);

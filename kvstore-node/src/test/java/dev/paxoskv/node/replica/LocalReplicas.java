@@ -56,6 +56,9 @@ final class LocalReplicas implements AutoCloseable {
     /** Gets the number of each snapshot frame. If it returns false, the transfer is interrupted at this frame. */
     volatile LongPredicate frames = frame -> true;
 
+    /** The limits of the nodes that start from now on, unless the test simulates their volumes. */
+    SpaceLimits limits = SpaceLimits.NONE;
+
     LocalReplicas(Path directory, int nodes, ReplicaOptions options) {
         this(directory, nodes, options, storage -> storage);
     }
@@ -134,7 +137,7 @@ final class LocalReplicas implements AutoCloseable {
                 new SpaceGuard(small, small::used, new SpaceLimits(Long.MAX_VALUE, 200), System::nanoTime);
             case HangingStorage hanging ->
                 new SpaceGuard(hanging.space(), hanging::storedBytes, SpaceLimits.NONE, System::nanoTime);
-            default -> new SpaceGuard(storage.space(), () -> 0, SpaceLimits.NONE, System::nanoTime);
+            default -> new SpaceGuard(storage.space(), () -> 0, limits, System::nanoTime);
         };
         guards.put(storage.member(), guard);
         return guard;

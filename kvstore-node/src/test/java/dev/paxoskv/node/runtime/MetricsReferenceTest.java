@@ -6,6 +6,7 @@ import dev.paxoskv.node.api.LocalKeyValueService;
 import dev.paxoskv.node.api.metrics.RequestMetrics;
 import dev.paxoskv.node.paxos.model.MemberId;
 import dev.paxoskv.node.replica.lease.LeaseKeeper;
+import dev.paxoskv.node.replica.space.DataMemory;
 import dev.paxoskv.node.tls.TestCertificates;
 import dev.paxoskv.node.transport.RenewalBackup;
 import dev.paxoskv.node.transport.TransportListener.Drop;
@@ -57,6 +58,7 @@ class MetricsReferenceTest {
             throw new AssertionError("unexpected watch");
         }));
         metrics.leases(new LeaseKeeper(new LocalKeyValueService(), RenewalBackup.NONE, System::nanoTime));
+        metrics.data(new LocalKeyValueService(), () -> new DataMemory(0, 0, 0));
         CertificateMetrics.register(registry, TestCertificates.NODE.node());
         MemberId peer = new MemberId(2);
         metrics.fellBack("a checkpoint is not whole");

@@ -6,6 +6,7 @@ import dev.paxoskv.node.api.LocalKeyValueService;
 import dev.paxoskv.node.paxos.Effect.Role;
 import dev.paxoskv.node.paxos.model.Ballot;
 import dev.paxoskv.node.paxos.model.MemberId;
+import dev.paxoskv.node.replica.space.DataMemory;
 import dev.paxoskv.node.statemachine.Operation;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import org.junit.jupiter.api.Test;
@@ -53,6 +54,19 @@ class NodeMetricsTest {
                         .counter()
                         .count())
                 .isEqualTo(2);
+    }
+
+    @Test
+    void showsTheKeysAndTheMemoryOfTheData() {
+        LocalKeyValueService store = new LocalKeyValueService();
+        metrics.data(store, () -> new DataMemory(10, 20, 100));
+        for (byte key : new byte[] {1, 2, 2}) {
+            store.write(Operation.Put.of(new byte[] {key}, new byte[0])).join();
+        }
+        assertThat(gauge("paxoskv.keys")).isEqualTo(2);
+        assertThat(gauge("paxoskv.memory.index.bytes")).isEqualTo(10);
+        assertThat(gauge("paxoskv.memory.leases.bytes")).isEqualTo(20);
+        assertThat(gauge("paxoskv.memory.limit.bytes")).isEqualTo(100);
     }
 
     private double gauge(String name) {

@@ -174,6 +174,34 @@ class LeaseRulesTest {
     }
 
     @Test
+    void countsTheMemoryOfLeasesAndTheirKeys() {
+        LeaseTable leases = machine.machine().view().leases();
+        grant(1, 60);
+        grant(2, 2);
+        put("moved", 1);
+        put("moved", 2);
+        put("kept", 1);
+        put("kept", 1);
+        put("detached", 1);
+        put("detached", 0);
+        put("deleted", 2);
+        machine.delete("deleted");
+        int first = LeaseTable.LEASE_BYTES + LeaseTable.KEY_BYTES + "kept".length();
+        int second = LeaseTable.LEASE_BYTES + LeaseTable.KEY_BYTES + "moved".length();
+        assertThat(leases.bytes()).isEqualTo(first + second);
+
+        machine.machine().saveMeta();
+        StateMachine restarted = new StateMachine(machine.store().copy(), Limits.DEFAULT);
+        assertThat(restarted.view().leases().bytes()).isEqualTo(first + second);
+
+        machine.apply(new LeaseTime(0, leases.renewals()));
+        machine.apply(new LeaseTime(2_000, leases.renewals()));
+        assertThat(leases.bytes()).isEqualTo(first);
+        machine.apply(new RevokeLease(1));
+        assertThat(leases.bytes()).isZero();
+    }
+
+    @Test
     void clusterWithOldMembersHasNoLeases() {
         machine.machine().featureLevel(Limits.LEASES_LEVEL - 1);
         assertThat(machine.fail(new GrantLease(1, 60))).isEqualTo(ErrorCode.LEASES_UNAVAILABLE);

@@ -45,7 +45,7 @@ class WatcherIndexTest {
         Watcher watcher = new Watcher(
                 request,
                 Principal.NODE,
-                new Outbox<>(() -> {}, _ -> {}, new Counts(), new Backlog(List.of(), 0)),
+                new Outbox<>(() -> {}, _ -> {}, new Counts(), new Backlog(List.of(), () -> 0)),
                 0,
                 new AtomicInteger());
         index.add(watcher);

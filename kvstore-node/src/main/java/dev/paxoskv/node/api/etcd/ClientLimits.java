@@ -1,6 +1,7 @@
 package dev.paxoskv.node.api.etcd;
 
 import dev.paxoskv.node.api.limits.MemoryLimits;
+import dev.paxoskv.node.memory.MemoryPlan;
 
 /**
  * The resource limits for clients of the gRPC port.
@@ -20,16 +21,8 @@ record ClientLimits(
         int lastingCallsOfConnection,
         int watchersOfConnection,
         MemoryLimits memory) {
-    private static final int HEAP_OF_CALL = 32 << 10;
-
     /** The limits of a node. */
     static ClientLimits ofNode() {
-        return new ClientLimits(
-                10_000,
-                (int) Math.min(Integer.MAX_VALUE, Runtime.getRuntime().maxMemory() / HEAP_OF_CALL),
-                1024,
-                768,
-                50_000,
-                MemoryLimits.ofPort());
+        return new ClientLimits(10_000, MemoryPlan.ofProcess().calls(), 1024, 768, 50_000, MemoryLimits.ofPort());
     }
 }

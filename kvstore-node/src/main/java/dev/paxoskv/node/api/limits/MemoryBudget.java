@@ -1,39 +1,45 @@
 package dev.paxoskv.node.api.limits;
 
+import dev.paxoskv.node.memory.MemoryPlan;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongSupplier;
 
 /** A limit for memory that many requests share. Any thread. */
 public class MemoryBudget {
-    private static final int SHARE_OF_HEAP = 8;
+    private final LongSupplier limit;
+    private final AtomicLong taken = new AtomicLong();
 
-    private final AtomicLong left;
+    /** The limit for the requests that are arriving at a port of this node. */
+    public MemoryBudget() {
+        this(MemoryPlan.ofProcess()::requestBytes);
+    }
 
     /** @param bytes the limit */
     public MemoryBudget(long bytes) {
-        left = new AtomicLong(bytes);
+        this(() -> bytes);
     }
 
-    /** The limit for requests that are arriving: an eighth of the heap. */
-    public static long forRequests() {
-        return Runtime.getRuntime().maxMemory() / SHARE_OF_HEAP;
+    /** @param limit the limit in bytes, which can change at any time */
+    MemoryBudget(LongSupplier limit) {
+        this.limit = limit;
     }
 
     /** Takes memory. Returns false, and takes nothing, if there is not enough. */
     public boolean take(long bytes) {
-        if (left.addAndGet(-bytes) >= 0) {
+        if (taken.addAndGet(bytes) <= limit.getAsLong()) {
             return true;
         }
-        left.addAndGet(bytes);
+        giveBack(bytes);
         return false;
     }
 
     /** The memory that is not taken. */
     public long left() {
-        return left.get();
+        return limit.getAsLong() - taken.get();
     }
 
     /** Returns memory that was taken. */
     public void giveBack(long bytes) {
-        left.addAndGet(bytes);
+        taken.addAndGet(-bytes);
     }
 }

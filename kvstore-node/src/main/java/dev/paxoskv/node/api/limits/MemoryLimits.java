@@ -1,5 +1,6 @@
 package dev.paxoskv.node.api.limits;
 
+import dev.paxoskv.node.memory.MemoryPlan;
 import java.time.Duration;
 
 /**
@@ -11,19 +12,13 @@ import java.time.Duration;
  * @param json the size of an answer that is converted to JSON
  */
 public record MemoryLimits(MemoryBudget requests, Duration arrival, UnreadAnswers answers, int json) {
-    private static final int MAX_JSON = 64 << 20;
-
-    /** A conversion to JSON needs up to ten times the size of the answer, and several run at the same time. */
-    private static final int JSON_SHARE_OF_HEAP = 64;
-
     /** The limits of a node, for one port. */
     public static MemoryLimits ofPort() {
-        return new MemoryLimits(
-                new MemoryBudget(MemoryBudget.forRequests()), Duration.ofMinutes(1), new UnreadAnswers(), forJson());
+        return new MemoryLimits(new MemoryBudget(), Duration.ofMinutes(1), new UnreadAnswers(), forJson());
     }
 
-    /** The limit for an answer that is converted to JSON: a sixty-fourth of the heap, and at most 64 MiB. */
+    /** The limit for an answer that is converted to JSON. */
     public static int forJson() {
-        return (int) Math.min(MAX_JSON, Runtime.getRuntime().maxMemory() / JSON_SHARE_OF_HEAP);
+        return MemoryPlan.ofProcess().jsonBytes();
     }
 }

@@ -1,5 +1,6 @@
 package dev.paxoskv.node.api.limits;
 
+import dev.paxoskv.node.memory.MemoryPlan;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -20,16 +21,15 @@ public final class UnreadAnswers {
     private static final int SMALL = 4 << 10;
 
     private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(10);
-    private static final int SHARE_OF_HEAP = 4;
 
     private final long limit;
     private final LongSupplier clock;
     private final SequencedSet<Answer> answers = new LinkedHashSet<>();
     private long bytes;
 
-    /** The limit for a port: a quarter of the heap. */
+    /** The limit for a port of this node. */
     public UnreadAnswers() {
-        this(Runtime.getRuntime().maxMemory() / SHARE_OF_HEAP, System::nanoTime);
+        this(MemoryPlan.ofProcess().unreadAnswerBytes(), System::nanoTime);
     }
 
     /**

@@ -10,7 +10,7 @@ final class BodyBudget extends MemoryBudget {
     private final Duration arrival;
 
     BodyBudget() {
-        this(forRequests(), Duration.ofMinutes(1));
+        arrival = Duration.ofMinutes(1);
     }
 
     BodyBudget(long bytes, Duration arrival) {

@@ -3,6 +3,7 @@ package dev.paxoskv.node.api.rest;
 import dev.paxoskv.node.api.limits.HeadLimit;
 import dev.paxoskv.node.api.metrics.RequestMetrics;
 import dev.paxoskv.node.api.metrics.RequestMetrics.Recorder;
+import dev.paxoskv.node.memory.MemoryPlan;
 import dev.paxoskv.node.replica.KeyValueService;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
@@ -32,7 +33,6 @@ public final class RequestLimits {
     /** Runs before all other routes. */
     private static final int ORDER = RawRoutes.FIRST - 5;
 
-    private static final int HEAP_OF_REQUEST = 32 << 10;
     private static final AttributeKey<AtomicInteger> REQUESTS = AttributeKey.valueOf("paxoskv.requests");
 
     private final KeyValueService service;
@@ -44,8 +44,7 @@ public final class RequestLimits {
 
     @Inject
     RequestLimits(KeyValueService service, BodyBudget arriving, RequestMetrics metrics) {
-        this(service, arriving, metrics, (int)
-                Math.min(Integer.MAX_VALUE, Runtime.getRuntime().maxMemory() / HEAP_OF_REQUEST));
+        this(service, arriving, metrics, MemoryPlan.ofProcess().calls());
     }
 
     RequestLimits(KeyValueService service, BodyBudget arriving, RequestMetrics metrics, int limit) {

@@ -63,13 +63,16 @@ final class RememberedRenewals {
     /** Renews the leases whose renewals are still not in the log, and checks them again later. */
     private void check() {
         var _ = service.read(Consistency.LINEARIZABLE).whenComplete((view, _) -> {
-            if (view != null) {
-                notLogged(view.leases()).forEach(renew::accept);
+            try {
+                if (view != null) {
+                    notLogged(view.leases()).forEach(renew::accept);
+                }
+            } finally { // a snapshot may have replaced these leases
+                synchronized (this) {
+                    checking = false;
+                }
+                checkLater();
             }
-            synchronized (this) {
-                checking = false;
-            }
-            checkLater();
         });
     }
 

@@ -33,6 +33,9 @@ public final class SpaceGuard implements SpaceExchange {
      */
     private static final int RECOVERED_SHARE = 4;
 
+    /** The same for memory, as a fraction of its limit: leases expire all the time. */
+    private static final int RECOVERED_SHARE_OF_MEMORY = 64;
+
     /** After this time the other members know that this one is full: they get a report at least every second. */
     private static final long KNOWN_NANOS = Duration.ofSeconds(3).toNanos();
 
@@ -42,11 +45,13 @@ public final class SpaceGuard implements SpaceExchange {
     private final LongSupplier nanoTime;
     private final ClusterRoom others;
     private volatile SpaceStatus status = SpaceStatus.UNLIMITED;
+    private volatile DataMemory memory;
     private volatile long storedBytes;
     private volatile boolean lacksQuorum;
     private volatile boolean lags;
     private long fullSince;
     private boolean missesData;
+    private boolean lacksMemory;
 
     /**
      * Creates a guard without measurements, which reports that there is space.
@@ -62,11 +67,17 @@ public final class SpaceGuard implements SpaceExchange {
         this.limits = limits;
         this.nanoTime = nanoTime;
         this.others = new ClusterRoom(nanoTime);
+        this.memory = new DataMemory(0, 0, limits.memoryBytes());
     }
 
     /** The last measurement. */
     public SpaceStatus status() {
         return status;
+    }
+
+    /** The last measurement of the memory. */
+    public DataMemory memory() {
+        return memory;
     }
 
     /** The last measured size of the data directory. */
@@ -111,6 +122,18 @@ public final class SpaceGuard implements SpaceExchange {
     }
 
     /**
+     * Measures the memory of the data. It takes effect with the next {@link #measure}.
+     *
+     * @param leaseBytes the memory of the leases, which the storage does not know
+     */
+    public void measureMemory(long leaseBytes) {
+        DataMemory now = new DataMemory(storage.indexBytes(), leaseBytes, limits.memoryBytes());
+        long recovered = lacksMemory ? now.limitBytes() / RECOVERED_SHARE_OF_MEMORY : 0;
+        lacksMemory = now.usedBytes() > now.limitBytes() - recovered;
+        memory = now;
+    }
+
+    /**
      * Measures the volume, and evaluates the reports of other members. May wait for the disk.
      *
      * <p>When less than half of the reserve is left, this member lags in two cases. The other members may still send data,
@@ -136,7 +159,7 @@ public final class SpaceGuard implements SpaceExchange {
         }
         others.retain(members);
         Room room = Room.of(usage, storedBytes, limits, storage.deletionBytes());
-        boolean full = storage.isWaiting() || storage.isIndexFull() || isFull(room);
+        boolean full = storage.isWaiting() || lacksMemory || isFull(room);
         if (full && status.state() == State.OK) {
             fullSince = nanoTime.getAsLong();
         }
@@ -183,15 +206,23 @@ public final class SpaceGuard implements SpaceExchange {
         }
         switch (next.state()) {
             case OK -> LOG.infof("there is room for more data again: %s", text(next));
-            case NO_SPACE ->
-                LOG.warnf(
-                        "no space for more data: %s. Delete keys and compact, or %s",
-                        text(next), storage.isIndexFull() ? "give the node a larger heap" : "enlarge the volume");
+            case NO_SPACE -> LOG.warnf("no space for more data: %s", lacksMemory ? advice(memory) : advice(next));
             case STALLED ->
                 LOG.errorf(
                         "the volume is full, so this member is lagging: %s. Enlarge the volume, or free space on it",
                         text(next));
         }
+    }
+
+    private static String advice(DataMemory used) {
+        return String.format(
+                "the index uses %d MiB and leases use %d MiB of the heap, and their limit is %d MiB."
+                        + " Delete keys and compact, revoke leases, or give the node a larger heap",
+                used.indexBytes() >> 20, used.leaseBytes() >> 20, used.limitBytes() >> 20);
+    }
+
+    private static String advice(SpaceStatus space) {
+        return text(space) + ". Delete keys and compact, or enlarge the volume";
     }
 
     private static String text(SpaceStatus space) {

@@ -1,13 +1,14 @@
 package dev.paxoskv.node.replica.space;
 
 /**
- * The limits for the space that a member uses on its volume.
+ * The limits for the space that a member uses on its volume and in its heap.
  *
  * @param quotaBytes the maximum size of its data; {@link Long#MAX_VALUE} for the volume without the reserve
  * @param reserveBytes the reserve: space that new data cannot use, so that deletes, compaction, checkpoints and a restart
  *     always work. On a small volume it is at most a quarter of the volume
+ * @param memoryBytes the maximum memory for the index of all keys and the leases together
  */
-public record SpaceLimits(long quotaBytes, long reserveBytes) {
+public record SpaceLimits(long quotaBytes, long reserveBytes, long memoryBytes) {
 
     /** The whole volume, without a reserve. */
     public static final SpaceLimits NONE = new SpaceLimits(Long.MAX_VALUE, 0);
@@ -26,6 +27,11 @@ public record SpaceLimits(long quotaBytes, long reserveBytes) {
         if (reserveBytes < 0) {
             throw new IllegalArgumentException("invalid reserve of " + reserveBytes + " bytes: must not be negative");
         }
+    }
+
+    /** Creates limits for the volume only. */
+    public SpaceLimits(long quotaBytes, long reserveBytes) {
+        this(quotaBytes, reserveBytes, Long.MAX_VALUE);
     }
 
     /** Returns the reserve for a volume with this number of usable bytes. */

@@ -4,6 +4,7 @@ import dev.paxoskv.node.storage.StorageListener;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.function.IntSupplier;
 
 /**
  * Writes checkpoints. The caller waits only until the roots of all maps are captured, during which nothing else may write to
@@ -18,7 +19,7 @@ final class Checkpoints implements AutoCloseable {
     private final Journal journal;
     private final Failure failure;
     private final StorageListener listener;
-    private final int compactBytes;
+    private final IntSupplier compactBytes;
     /** Not a "single thread executor": the JDK keeps those in memory until their threads end, which killed nodes of a simulation never do. */
     private final ExecutorService thread = Executors.newFixedThreadPool(
             1, task -> Thread.ofPlatform().daemon().name("storage-checkpoint").unstarted(task));
@@ -33,7 +34,7 @@ final class Checkpoints implements AutoCloseable {
             Journal journal,
             Failure failure,
             StorageListener listener,
-            int compactBytes,
+            IntSupplier compactBytes,
             long journalOfLast,
             long appliedByLast) {
         this.maps = maps;
@@ -81,7 +82,7 @@ final class Checkpoints implements AutoCloseable {
             journal.prepareSpare();
             log.dropTruncated();
             if (compact) {
-                maps.compact(compactBytes);
+                maps.compact(compactBytes.getAsInt());
             }
         } catch (Throwable e) {
             throw failure.ofCheckpoint(e);

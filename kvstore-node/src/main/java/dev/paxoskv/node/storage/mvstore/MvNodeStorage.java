@@ -1,5 +1,6 @@
 package dev.paxoskv.node.storage.mvstore;
 
+import dev.paxoskv.node.memory.MemoryPlan;
 import dev.paxoskv.node.paxos.Recovered;
 import dev.paxoskv.node.paxos.model.Configuration;
 import dev.paxoskv.node.paxos.model.Genesis;
@@ -87,7 +88,7 @@ final class MvNodeStorage implements NodeStorage {
         this.journaledBytes.set(scan.end() - opened.journal());
         meta.upgrade();
         this.checkpoints = new Checkpoints(
-                maps, log, journal, failure, listener, (int) (maxUnsavedBytes / 2), needed, meta.applied());
+                maps, log, journal, failure, listener, () -> (int) (unsavedLimit() / 2), needed, meta.applied());
         this.damaged = new DamagedState(meta.generation(), listener);
         this.states = new StateGenerations(maps, meta, options, damaged, failure, this::limitUnsavedState);
         states.open();
@@ -195,7 +196,11 @@ final class MvNodeStorage implements NodeStorage {
 
     @Override
     public boolean wantsCheckpoint() {
-        return maps.store().getUnsavedMemory() >= maxUnsavedBytes;
+        return maps.store().getUnsavedMemory() >= unsavedLimit();
+    }
+
+    private long unsavedLimit() {
+        return Math.min(maxUnsavedBytes, MemoryPlan.ofProcess().unsavedBytes());
     }
 
     @Override
@@ -297,7 +302,7 @@ final class MvNodeStorage implements NodeStorage {
     }
 
     private boolean hasTooMuchUnsaved() {
-        return maps.store().getUnsavedMemory() >= maxUnsavedBytes + maxUnsavedBytes / 2;
+        return maps.store().getUnsavedMemory() >= unsavedLimit() * 3 / 2;
     }
 
     @Override

@@ -12,9 +12,6 @@ final class MvStorageSpace implements StorageSpace {
     /** The reserve is only refilled if three times its size remains free. */
     private static final int LEAST_FREE_RESERVES = 4;
 
-    /** The fraction of the heap for the index of all keys. */
-    private static final int INDEX_SHARE_OF_HEAP = 2;
-
     /**
      * The fraction of the free space that compaction may fill with copies between two checkpoints, while space is scarce. The
      * file keeps the replaced blocks for several checkpoints.
@@ -52,13 +49,8 @@ final class MvStorageSpace implements StorageSpace {
     }
 
     @Override
-    public boolean isIndexFull() {
-        return state.get().map(VersionStore::indexBytes).orElse(0L) > mostIndexBytes();
-    }
-
-    /** The memory for the indexes of all open states. */
-    static long mostIndexBytes() {
-        return Runtime.getRuntime().maxMemory() / INDEX_SHARE_OF_HEAP;
+    public long indexBytes() {
+        return state.get().map(VersionStore::indexBytes).orElse(0L);
     }
 
     @Override

@@ -1,5 +1,6 @@
 package dev.paxoskv.node.storage.mvstore;
 
+import dev.paxoskv.node.memory.MemoryPlan;
 import dev.paxoskv.node.statemachine.DamagedStateException;
 import dev.paxoskv.node.statemachine.StateSink;
 import dev.paxoskv.node.statemachine.Version;
@@ -172,7 +173,7 @@ final class StateGenerations {
 
     private boolean hasRoomFor(long indexBytes) {
         long used = inMemory().mapToLong(VersionStore::indexBytes).sum();
-        return used == 0 || used + indexBytes <= MvStorageSpace.mostIndexBytes();
+        return used == 0 || used + indexBytes <= MemoryPlan.ofProcess().dataBytes();
     }
 
     private Stream<VersionStore> inMemory() {

@@ -254,13 +254,22 @@ class SpaceGuardTest {
     }
 
     @Test
-    void memberWithFullIndexHasNoSpace() {
-        volume.indexFull = true;
+    void indexAndLeasesShareTheLimitForMemory() {
+        guard = new SpaceGuard(volume, () -> volume.stored, new SpaceLimits(Long.MAX_VALUE, RESERVE, 6_400), () -> now);
+        assertThat(stateWithMemory(6_400, 0)).isEqualTo(State.OK);
+        assertThat(stateWithMemory(6_401, 0)).isEqualTo(State.NO_SPACE);
+        assertThat(stateWithMemory(0, 0)).isEqualTo(State.OK);
+        assertThat(stateWithMemory(3_000, 3_401)).isEqualTo(State.NO_SPACE);
+        assertThat(guard.memory()).isEqualTo(new DataMemory(3_000, 3_401, 6_400));
+        assertThat(stateWithMemory(3_000, 3_301)).isEqualTo(State.NO_SPACE);
+        assertThat(stateWithMemory(3_000, 3_300)).isEqualTo(State.OK);
+    }
+
+    private State stateWithMemory(long indexBytes, long leaseBytes) {
+        volume.indexBytes = indexBytes;
+        guard.measureMemory(leaseBytes);
         use(100);
-        assertThat(state()).isEqualTo(State.NO_SPACE);
-        volume.indexFull = false;
-        use(100);
-        assertThat(state()).isEqualTo(State.OK);
+        return state();
     }
 
     @Test
@@ -277,7 +286,7 @@ class SpaceGuardTest {
         private long others;
         private long reusable;
         private boolean waiting;
-        private boolean indexFull;
+        private long indexBytes;
         private long deletionBytes;
         private long requestedReserve;
 
@@ -290,8 +299,8 @@ class SpaceGuardTest {
         }
 
         @Override
-        public boolean isIndexFull() {
-            return indexFull;
+        public long indexBytes() {
+            return indexBytes;
         }
 
         @Override

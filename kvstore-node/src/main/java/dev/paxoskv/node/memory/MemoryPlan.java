@@ -1,0 +1,140 @@
+package dev.paxoskv.node.memory;
+
+import java.util.function.LongSupplier;
+
+/**
+ * Divides the heap among the parts of a node. No other class reads the size of the heap. All sizes are in bytes. Thread-safe.
+ *
+ * <p>The <em>data</em>, which is the index of all keys and the leases, may use half of the heap. The process itself, the cache,
+ * the queues and one response have fixed parts. Checkpoints, arriving requests and events for watchers share the rest, so their
+ * limits fall while the data grows. Fixed limits that fit beside a full index would slow down every small store.
+ *
+ * <p>The plan limits what a node accepts, and never what it opens or applies: members with different heaps have the same state.
+ */
+public final class MemoryPlan {
+    private static final long MIB = 1 << 20;
+
+    /** The frameworks, the connections, and the cache for the inner pages of the store file. */
+    private static final long PROCESS_BYTES = 32 * MIB;
+
+    /** Enough for the largest request and the smallest checkpoint, even if the heap is too small for the plan. */
+    private static final long LEAST_SHARED_BYTES = 16 * MIB;
+
+    /** While a checkpoint is written, memory holds the pages, the buffer for them, and new changes. */
+    private static final int CHECKPOINT_COPIES = 6;
+
+    /** A conversion to JSON needs up to this multiple of the size of the response. */
+    private static final int JSON_COPIES = 10;
+
+    /** An entry of a queue uses about this multiple of its encoded size. */
+    private static final int QUEUE_COPIES = 2;
+
+    private static final int QUEUES = 2;
+    private static final int CLIENT_PORTS = 2;
+    private static final int HEAP_OF_CALL = 32 << 10;
+
+    private static final MemoryPlan OF_PROCESS =
+            new MemoryPlan(Runtime.getRuntime().maxMemory());
+
+    private final long heap;
+    private volatile Store store = new Store(0, () -> 0);
+
+    private record Store(long cacheBytes, LongSupplier dataBytes) {}
+
+    /** Creates the plan for a heap of this size, without a cache and without data. */
+    public MemoryPlan(long heap) {
+        this.heap = heap;
+    }
+
+    /** The plan for the heap of this process. */
+    public static MemoryPlan ofProcess() {
+        return OF_PROCESS;
+    }
+
+    /**
+     * Makes the shared limits follow the memory use of a store.
+     *
+     * @param cacheBytes the size of its cache
+     * @param dataBytes the current size of its data; called often, on any thread
+     */
+    public void follow(long cacheBytes, LongSupplier dataBytes) {
+        store = new Store(cacheBytes, dataBytes);
+    }
+
+    /** The limit for the index of all keys and the leases together. */
+    public long dataBytes() {
+        return heap / 2;
+    }
+
+    /** The limit for the encoded size of each queue: commands that wait for a slot, and entries that wait for the applier. */
+    public long queueBytes() {
+        return Math.min(64 * MIB, heap / 32);
+    }
+
+    /** The limit for the response of a read. */
+    public long readBytes() {
+        return Math.min(512 * MIB, heap / 8);
+    }
+
+    /** The limit for a response that is converted to JSON. */
+    public int jsonBytes() {
+        return (int) Math.min(64 * MIB, heap / 64);
+    }
+
+    /** The highest value of {@link #unsavedBytes()}. */
+    public long mostUnsavedBytes() {
+        return Math.clamp(heap / MIB / 24, 1, 64) * MIB;
+    }
+
+    /** The current size of unsaved changes at which a checkpoint starts. */
+    public long unsavedBytes() {
+        return Math.min(mostUnsavedBytes(), sixteenthOfShared());
+    }
+
+    /** The current limit for the requests that are arriving at one client port. */
+    public long requestBytes() {
+        return Math.min(heap / 8, 4 * sixteenthOfShared());
+    }
+
+    /** The current limit for the events that wait for all watching clients. */
+    public long eventBytes() {
+        return Math.min(heap / 16, 2 * sixteenthOfShared());
+    }
+
+    private long sixteenthOfShared() {
+        return Math.max(LEAST_SHARED_BYTES, heap - fixedBytes() - store.dataBytes.getAsLong()) / 16;
+    }
+
+    private long fixedBytes() {
+        long response = Math.max(readBytes(), (long) JSON_COPIES * jsonBytes());
+        return PROCESS_BYTES + store.cacheBytes + QUEUES * QUEUE_COPIES * queueBytes() + response;
+    }
+
+    /** The heap that is needed now if the data keeps its size and each other part reaches its limit. */
+    long plannedBytes() {
+        long shared = CHECKPOINT_COPIES * unsavedBytes() + CLIENT_PORTS * requestBytes() + eventBytes();
+        return fixedBytes() + store.dataBytes.getAsLong() + shared;
+    }
+
+    /** The size of the data up to which all parts fit. Below {@link #dataBytes()} if the heap is too small for the cache. */
+    public long safeDataBytes() {
+        return Math.clamp(heap - fixedBytes() - LEAST_SHARED_BYTES, 0, dataBytes());
+    }
+
+    /** The limit for the concurrent calls or requests of one client port. */
+    public int calls() {
+        return (int) Math.min(Integer.MAX_VALUE, heap / HEAP_OF_CALL);
+    }
+
+    // Network buffers are outside the heap. By default, the JVM allows as many bytes for them as for the heap.
+
+    /** The limit for the answers that the clients of one port have not read. */
+    public long unreadAnswerBytes() {
+        return heap / 4;
+    }
+
+    /** The limit for the first messages that are arriving at the peer port. */
+    public int firstMessageBytes() {
+        return (int) Math.min(Integer.MAX_VALUE, heap / 8);
+    }
+}

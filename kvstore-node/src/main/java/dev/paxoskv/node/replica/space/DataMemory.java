@@ -1,0 +1,16 @@
+package dev.paxoskv.node.replica.space;
+
+/**
+ * The approximate memory use of a member's data, in bytes.
+ *
+ * @param indexBytes the index of all keys
+ * @param leaseBytes the leases with their keys
+ * @param limitBytes the limit for both together
+ */
+public record DataMemory(long indexBytes, long leaseBytes, long limitBytes) {
+
+    /** The index and the leases together. */
+    public long usedBytes() {
+        return indexBytes + leaseBytes;
+    }
+}

@@ -1,0 +1,92 @@
+package dev.paxoskv.node.memory;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class MemoryPlanTest {
+    private static final long MIB = 1 << 20;
+    private static final long DEFAULT_CACHE = 64 * MIB;
+
+    private final AtomicLong data = new AtomicLong();
+
+    private MemoryPlan plan(long heap, long cache) {
+        MemoryPlan plan = new MemoryPlan(heap);
+        plan.follow(cache, data::get);
+        return plan;
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {512, 513, 700, 1024, 1536, 2048, 4096, 5000, 32 << 10, 1 << 20})
+    void allPartsFitIntoTheHeapWithAnyAmountOfData(long mebibytes) {
+        long heap = mebibytes * MIB;
+        MemoryPlan plan = plan(heap, DEFAULT_CACHE);
+        assertThat(plan.safeDataBytes()).isEqualTo(plan.dataBytes()).isEqualTo(heap / 2);
+        for (int percent = 0; percent <= 100; percent++) {
+            data.set(plan.dataBytes() * percent / 100);
+            assertThat(plan.plannedBytes()).as("at %d percent", percent).isLessThanOrEqualTo(heap);
+        }
+    }
+
+    @Test
+    void dividesTheSmallestSupportedHeap() {
+        MemoryPlan plan = plan(512 * MIB, DEFAULT_CACHE);
+        assertThat(plan.queueBytes()).isEqualTo(16 * MIB);
+        assertThat(plan.readBytes()).isEqualTo(64 * MIB);
+        assertThat(plan.jsonBytes()).isEqualTo(8 * MIB);
+        assertThat(plan.calls()).isEqualTo(16_384);
+        assertThat(sharedLimits(plan)).containsExactly(17 * MIB, 64 * MIB, 32 * MIB);
+
+        data.set(256 * MIB);
+        assertThat(sharedLimits(plan)).containsExactly(MIB, 4 * MIB, 2 * MIB);
+        assertThat(plan.plannedBytes()).isEqualTo(512 * MIB);
+    }
+
+    private static List<Long> sharedLimits(MemoryPlan plan) {
+        return List.of(plan.unsavedBytes(), plan.requestBytes(), plan.eventBytes());
+    }
+
+    /** A node opens a store of any size, and clients must be able to delete from it. */
+    @Test
+    void leavesMemoryForRequestsIfTheDataExceedsItsLimit() {
+        data.set(450 * MIB);
+        assertThat(sharedLimits(plan(512 * MIB, DEFAULT_CACHE))).containsExactly(MIB, 4 * MIB, 2 * MIB);
+    }
+
+    @Test
+    void aLargeCacheLeavesLessForTheData() {
+        assertThat(plan(512 * MIB, 164 * MIB).safeDataBytes()).isEqualTo(156 * MIB);
+        assertThat(plan(512 * MIB, 1024 * MIB).safeDataBytes()).isZero();
+    }
+
+    @Test
+    void networkBuffersFitIntoTheDirectMemory() {
+        long heap = 512 * MIB;
+        MemoryPlan plan = plan(heap, DEFAULT_CACHE);
+        assertThat(2 * (plan.unreadAnswerBytes() + plan.requestBytes()) + plan.firstMessageBytes())
+                .isLessThan(heap);
+    }
+
+    @Test
+    void noOtherClassReadsTheSizeOfTheHeap() throws IOException {
+        List<String> readers = new ArrayList<>();
+        try (Stream<Path> files = Files.walk(Path.of("src", "main", "java"))) {
+            for (Path file : files.filter(Files::isRegularFile).toList()) {
+                String code = Files.readString(file);
+                if (code.contains("maxMemory") || code.contains("getHeapMemoryUsage")) {
+                    readers.add(file.getFileName().toString());
+                }
+            }
+        }
+        assertThat(readers).containsExactly("MemoryPlan.java");
+    }
+}
