@@ -10,9 +10,10 @@ import java.util.List;
  */
 final class BinaryWriter {
 
+    static final int LONGEST_VARINT = 10;
+
     private static final int BUFFER_BYTES = 16 << 10;
     private static final int LONGEST_COPIED = 1024;
-    private static final int LONGEST_VARINT = 10;
 
     /** The pieces before the buffer, ready to be read. */
     private final List<ByteBuffer> pieces = new ArrayList<>();
@@ -33,14 +34,17 @@ final class BinaryWriter {
 
     /** Writes one to ten bytes with seven bits each; short for small numbers that are not negative. */
     BinaryWriter putVarint(long value) {
-        ByteBuffer into = withRoom(LONGEST_VARINT);
+        putVarint(withRoom(LONGEST_VARINT), value);
+        return this;
+    }
+
+    static void putVarint(ByteBuffer into, long value) {
         long left = value;
         while ((left & ~0x7fL) != 0) {
             into.put((byte) (left | 0x80));
             left >>>= 7;
         }
         into.put((byte) left);
-        return this;
     }
 
     BinaryWriter putBytes(byte[] value) {
@@ -48,10 +52,17 @@ final class BinaryWriter {
         if (value.length <= LONGEST_COPIED) {
             withRoom(value.length).put(value);
         } else {
-            endPiece();
-            add(ByteBuffer.wrap(value));
+            putShared(value, value.length);
         }
         return this;
+    }
+
+    /** Writes the first bytes of an array, without their number. They must not change before {@link #toBytes}. */
+    void putShared(byte[] bytes, int length) {
+        if (buffer.position() > 0) {
+            endPiece();
+        }
+        add(ByteBuffer.wrap(bytes, 0, length));
     }
 
     /** Writes the bytes of another writer as one byte string, like {@link #putBytes}. */
@@ -67,11 +78,12 @@ final class BinaryWriter {
     byte[] toBytes() {
         endPiece();
         ByteBuffer all = ByteBuffer.allocate(pieceBytes);
-        pieces.forEach(piece -> all.put(piece.duplicate()));
+        pieces.forEach(piece -> all.put(piece.array(), piece.arrayOffset(), piece.limit()));
         return all.array();
     }
 
-    private ByteBuffer withRoom(int bytes) {
+    /** Returns the buffer for the next bytes, with room for at least this number. */
+    ByteBuffer withRoom(int bytes) {
         if (buffer.remaining() < bytes) {
             endPiece();
             buffer = ByteBuffer.allocate(BUFFER_BYTES);

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.NavigableSet;
 import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A lease: its keys are deleted when it expires, unless a client renews it. Any thread may read it; only the applier changes
@@ -20,6 +21,9 @@ public final class Lease {
     private final NavigableSet<byte[]> keys = new TreeSet<>(Keys.ORDER);
     private volatile long deadline = UNDATED;
     private volatile long renewal;
+
+    /** The place of its saved form; null while it has no deadline. Only {@link EncodedLeases} uses it. */
+    EncodedLeases.@Nullable Page page;
 
     Lease(long id, long ttl) {
         this.id = id;

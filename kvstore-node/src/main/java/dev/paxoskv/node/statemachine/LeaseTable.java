@@ -34,6 +34,9 @@ public final class LeaseTable {
     private final Map<Long, Lease> byId = new TreeMap<>();
     private final TreeSet<Lease> byDeadline = new TreeSet<>(BY_DEADLINE);
 
+    /** The leases with a deadline again, ready for a checkpoint. */
+    private final EncodedLeases encoded = new EncodedLeases();
+
     /** Leases without a deadline, in the order of their last renewals. */
     private final LinkedHashSet<Lease> undated = new LinkedHashSet<>();
 
@@ -118,19 +121,28 @@ public final class LeaseTable {
     }
 
     synchronized void renew(Lease lease) {
-        byDeadline.remove(lease);
-        undated.remove(lease);
+        forgetDeadline(lease);
         renewals++;
         lease.renew(renewals);
         undated.add(lease);
+    }
+
+    private void addDated(Lease lease) {
+        byDeadline.add(lease);
+        encoded.add(lease);
+    }
+
+    private void forgetDeadline(Lease lease) {
+        byDeadline.remove(lease);
+        encoded.remove(lease);
+        undated.remove(lease);
     }
 
     /** Removes a lease. Its keys remain, but are no longer attached. */
     synchronized void remove(Lease lease) {
         byId.remove(lease.id());
         size = byId.size();
-        byDeadline.remove(lease);
-        undated.remove(lease);
+        forgetDeadline(lease);
         for (byte[] key : lease.attached()) {
             keyBytes -= KEY_BYTES + key.length;
         }
@@ -141,6 +153,7 @@ public final class LeaseTable {
         discarded = true;
         byId.clear();
         byDeadline.clear();
+        encoded.clear();
         undated.clear();
         size = 0;
         keyBytes = 0;
@@ -162,7 +175,7 @@ public final class LeaseTable {
             }
             renewed.remove();
             lease.date(time);
-            byDeadline.add(lease);
+            addDated(lease);
         }
         datedRenewals = Math.max(datedRenewals, Math.min(seen, renewals));
     }
@@ -255,8 +268,19 @@ public final class LeaseTable {
         if (lease.deadline() == Lease.UNDATED) {
             undated.add(lease);
         } else {
-            byDeadline.add(lease);
+            addDated(lease);
         }
+    }
+
+    /**
+     * Writes the number of leases, those with a deadline, and the other ones in the order of their renewals. Only the latter are
+     * encoded now; the leader dates them about twice a second. No lease may change before {@link BinaryWriter#toBytes}.
+     */
+    synchronized void writeTo(BinaryWriter out) {
+        requireLeases();
+        out.putVarint(encoded.size() + undated.size());
+        encoded.writeTo(out);
+        undated.forEach(lease -> EncodedLeases.write(out, lease));
     }
 
     /** The value of {@link #renewals()} up to which the lease time is known. */

@@ -2,10 +2,13 @@ package dev.paxoskv.node.statemachine;
 
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.Consumer;
 
 /**
  * Encodes the session table and the leases. If there was never a lease, the result is the session table alone, which
  * versions without leases can read.
+ *
+ * <p>The order of leases with a deadline has no meaning, and differs between members.
  */
 final class LeaseTableCodec {
     /** The first byte, which {@link SessionCodec} never uses. */
@@ -21,23 +24,29 @@ final class LeaseTableCodec {
         return encode(SessionCodec.encode(sessions), leases);
     }
 
+    /** The same bytes for equal tables on every member. Sorts all leases, so it is too slow for a checkpoint. */
+    static BinaryWriter encodeSorted(SessionTable sessions, LeaseTable leases) {
+        return encode(SessionCodec.encode(sessions), leases, out -> {
+            List<Lease> all = leases.all().stream().sorted(ORDER).toList();
+            out.putVarint(all.size());
+            all.forEach(lease -> EncodedLeases.write(out, lease));
+        });
+    }
+
     private static BinaryWriter encode(BinaryWriter sessions, LeaseTable leases) {
+        return encode(sessions, leases, leases::writeTo);
+    }
+
+    private static BinaryWriter encode(BinaryWriter sessions, LeaseTable leases, Consumer<BinaryWriter> writeLeases) {
         if (leases.isUnused()) {
             return sessions;
         }
-        List<Lease> all = leases.all().stream().sorted(ORDER).toList();
         BinaryWriter out = new BinaryWriter()
                 .putByte(WITH_LEASES)
                 .putFixed(leases.time())
                 .putFixed(leases.renewals())
-                .putFixed(leases.datedRenewals())
-                .putVarint(all.size());
-        for (Lease lease : all) {
-            out.putFixed(lease.id())
-                    .putVarint(lease.ttl())
-                    .putVarint(lease.renewal())
-                    .putVarint(lease.deadline());
-        }
+                .putFixed(leases.datedRenewals());
+        writeLeases.accept(out);
         return out.putBytesOf(sessions);
     }
 

@@ -62,8 +62,16 @@ final class SavedState {
 
     /** The sessions, the leases, the users and the quotas, in bytes. */
     byte[] tables() {
-        return QuotaTableCodec.encode(
-                        quotas, AuthTableCodec.encode(auth.state(), LeaseTableCodec.encode(sessions, leases)))
+        return tables(LeaseTableCodec.encode(sessions, leases));
+    }
+
+    /** The same in an order that is equal on all members. */
+    byte[] sortedTables() {
+        return tables(LeaseTableCodec.encodeSorted(sessions, leases));
+    }
+
+    private byte[] tables(BinaryWriter sessionsAndLeases) {
+        return QuotaTableCodec.encode(quotas, AuthTableCodec.encode(auth.state(), sessionsAndLeases))
                 .toBytes();
     }
 

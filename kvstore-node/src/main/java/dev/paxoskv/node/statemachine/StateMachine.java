@@ -265,7 +265,7 @@ public final class StateMachine {
      */
     public long stateHash() {
         return new StateHash(RevisionHash.of(store, revisions.current(), revisions.compacted()))
-                .add(saved.tables())
+                .add(saved.sortedTables())
                 .add(chain.value())
                 .value();
     }
