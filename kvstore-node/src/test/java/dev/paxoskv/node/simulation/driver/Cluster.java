@@ -1,6 +1,8 @@
 package dev.paxoskv.node.simulation.driver;
 
+import dev.paxoskv.node.paxos.model.Configuration;
 import dev.paxoskv.node.paxos.model.MemberId;
+import dev.paxoskv.node.replica.Replica;
 import dev.paxoskv.node.simulation.Dice;
 import dev.paxoskv.node.simulation.Violation;
 import java.nio.file.Path;
@@ -8,7 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Three hosts and the links between them. */
+/** Three founding members, hosts that may join later, and the links between them. */
 final class Cluster {
     static final int NODES = 3;
 
@@ -19,7 +21,17 @@ final class Cluster {
     private final List<Host> hosts = new ArrayList<>();
     private final List<List<Link>> links = new ArrayList<>();
     private final Statistics statistics = new Statistics();
+    private final List<Observer> observers = new ArrayList<>();
     private @Nullable Violation violation;
+
+    /** Receives events of the nodes, on their threads. */
+    interface Observer {
+        /** A new process serves. */
+        default void serves(Host host, Replica replica) {}
+
+        /** A node knows that this configuration is chosen. */
+        default void configured(Host host, Configuration configuration) {}
+    }
 
     /** Counts events, so that a test can check that they occurred. */
     static final class Statistics {
@@ -30,17 +42,18 @@ final class Cluster {
     /**
      * Creates a formed cluster whose nodes do not run yet.
      *
+     * @param spares the number of hosts that are no members yet
      * @param directory the directory for downloaded snapshots
      * @param notes receives a readable trace, or null
      */
-    Cluster(Scheduler scheduler, Dice dice, Plan plan, Path directory, @Nullable List<String> notes) {
+    Cluster(Scheduler scheduler, Dice dice, Plan plan, int spares, Path directory, @Nullable List<String> notes) {
         this.scheduler = scheduler;
         this.plan = plan;
         this.directory = directory;
         this.notes = notes;
-        List<FormedVolumes.Formed> volumes = FormedVolumes.of(NODES);
+        List<FormedVolumes.Formed> volumes = FormedVolumes.of(NODES, spares);
         Jdk.use(scheduler);
-        for (int i = 0; i < NODES; i++) {
+        for (int i = 0; i < volumes.size(); i++) {
             hosts.add(new Host(this, dice.split(), i, volumes.get(i)));
         }
         for (Host from : hosts) {
@@ -68,6 +81,10 @@ final class Cluster {
 
     List<Host> hosts() {
         return hosts;
+    }
+
+    List<Observer> observers() {
+        return observers;
     }
 
     Host host(MemberId id) {

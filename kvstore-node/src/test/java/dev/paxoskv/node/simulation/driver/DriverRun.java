@@ -1,5 +1,7 @@
 package dev.paxoskv.node.simulation.driver;
 
+import static dev.paxoskv.node.simulation.driver.Timeline.SECOND;
+
 import dev.paxoskv.node.simulation.Dice;
 import dev.paxoskv.node.simulation.Violation;
 import java.io.IOException;
@@ -10,9 +12,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.function.BiFunction;
-import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,8 +23,6 @@ import org.jspecify.annotations.Nullable;
  * nodes must reach the same state, and the clients' history must be linearizable.
  */
 public final class DriverRun implements BiFunction<Long, Boolean, Outcome> {
-    private static final long SECOND = 1_000_000_000L;
-
     /** The maximum time until writes through both healthy nodes succeed. */
     private static final long RECOVERY_NANOS = 3 * SECOND;
 
@@ -40,13 +40,13 @@ public final class DriverRun implements BiFunction<Long, Boolean, Outcome> {
         Dice dice = new Dice(seed);
         Plan plan = Plan.of(dice.split());
         Scheduler scheduler = new Scheduler(new SplittableRandom(dice.any()), plan.preemption());
-        Cluster cluster = new Cluster(scheduler, dice.split(), plan, directory(), traced ? notes : null);
+        Cluster cluster = new Cluster(scheduler, dice.split(), plan, 0, directory(), traced ? notes : null);
         Clients clients = new Clients(cluster, dice.split());
         String oracle = "";
         String seen = "";
         long recovery = 0;
         try {
-            recovery = new Run(cluster, clients, dice.split()).run();
+            recovery = new Run(cluster, new Timeline(cluster), clients, dice.split()).run();
         } catch (Violation violation) {
             oracle = violation.oracle();
             seen = text(violation);
@@ -62,16 +62,17 @@ public final class DriverRun implements BiFunction<Long, Boolean, Outcome> {
                 cluster.statistics().installs,
                 plan.faults(),
                 recovery / 1_000_000,
+                Map.of(),
                 notes);
     }
 
-    private static String text(Throwable thrown) {
+    static String text(Throwable thrown) {
         StringWriter text = new StringWriter();
         thrown.printStackTrace(new PrintWriter(text));
         return text.toString();
     }
 
-    private static synchronized Path directory() {
+    static synchronized Path directory() {
         if (directory == null) {
             try {
                 directory = Files.createTempDirectory(Files.createDirectories(Path.of("target")), "driver-simulation");
@@ -82,7 +83,7 @@ public final class DriverRun implements BiFunction<Long, Boolean, Outcome> {
         return directory;
     }
 
-    private record Run(Cluster cluster, Clients clients, Dice dice) {
+    private record Run(Cluster cluster, Timeline timeline, Clients clients, Dice dice) {
 
         /** Returns the time until writes succeeded again. */
         long run() {
@@ -92,33 +93,11 @@ public final class DriverRun implements BiFunction<Long, Boolean, Outcome> {
             cluster.link(hosts.get(2), hosts.get(1).id()).reset();
             hosts.forEach(Host::start);
             clients.start();
-            boolean[] faulty = {true};
-            scheduleFaults(faulty);
-            advance(cluster.plan().faultNanos(), () -> false);
-            faulty[0] = false;
+            timeline.runWithFaults(dice);
             long recovery = recover(dice.shuffled(hosts));
             catchUp();
             judge();
             return recovery;
-        }
-
-        private void scheduleFaults(boolean[] faulty) {
-            for (int i = 0; i < cluster.plan().faults(); i++) {
-                Fault fault = dice.oneOf(List.of(Fault.values()));
-                Host host = dice.oneOf(cluster.hosts());
-                long begin = dice.between(0L, cluster.plan().faultNanos());
-                long duration = dice.skewed(1_000_000L, 4 * SECOND);
-                cluster.scheduler().after(begin, () -> {
-                    cluster.note(host.index(), "fault: " + fault);
-                    fault.begin(cluster, host, dice);
-                });
-                cluster.scheduler().after(begin + duration, () -> {
-                    if (faulty[0]) {
-                        cluster.note(host.index(), "end of the fault: " + fault);
-                        fault.end(cluster, host);
-                    }
-                });
-            }
         }
 
         /** Ends the faults at two hosts, starts a lasting fault at the third one, and requires that writes succeed. */
@@ -140,7 +119,7 @@ public final class DriverRun implements BiFunction<Long, Boolean, Outcome> {
         private void requireWrites(List<Host> through, int successes, long limit) {
             List<Host> done = new ArrayList<>();
             through.forEach(host -> clients.writeUntilDone(host, "probe", () -> done.add(host)));
-            require(limit, () -> done.size() >= successes, "writes succeed again");
+            timeline.require(limit, () -> done.size() >= successes, "writes succeed again");
         }
 
         /** Heals the last host and requires that all nodes apply the same slots. */
@@ -148,7 +127,7 @@ public final class DriverRun implements BiFunction<Long, Boolean, Outcome> {
             clients.stop();
             cluster.hosts().forEach(Host::heal);
             requireWrites(cluster.hosts(), Cluster.NODES, CATCH_UP_NANOS);
-            require(CATCH_UP_NANOS, this::isQuiet, "all nodes apply the same slots");
+            timeline.require(CATCH_UP_NANOS, this::isQuiet, "all nodes apply the same slots");
         }
 
         private boolean isQuiet() {
@@ -159,31 +138,8 @@ public final class DriverRun implements BiFunction<Long, Boolean, Outcome> {
         private void judge() {
             Judge judge = new Judge(clients);
             cluster.hosts().forEach(host -> host.run(() -> judge.read(host)));
-            require(10 * SECOND, judge::hasAll, "all nodes can be read");
+            timeline.require(10 * SECOND, judge::hasAll, "all nodes can be read");
             judge.check();
-        }
-
-        private void require(long limit, BooleanSupplier condition, String what) {
-            if (!advance(limit, condition)) {
-                throw new Violation(
-                        "progress",
-                        "not within %d s: %s. %s"
-                                .formatted(
-                                        limit / SECOND,
-                                        what,
-                                        cluster.hosts().stream()
-                                                .map(Host::state)
-                                                .toList()));
-            }
-        }
-
-        /** Runs the simulation for this time or until the condition holds. Ends it at the first violation. */
-        private boolean advance(long nanos, BooleanSupplier condition) {
-            boolean held = cluster.scheduler()
-                    .runUntil(
-                            cluster.scheduler().now() + nanos, () -> cluster.isViolated() || condition.getAsBoolean());
-            cluster.check();
-            return held;
         }
     }
 }

@@ -9,7 +9,9 @@ import dev.paxoskv.node.storage.StorageListener;
 import dev.paxoskv.node.storage.StorageOptions;
 import dev.paxoskv.node.storage.mvstore.SimulatedVolume;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.SplittableRandom;
 
 /** The data directories of a newly formed cluster. They are created once, and each simulation starts with copies. */
@@ -17,21 +19,24 @@ final class FormedVolumes {
     private static final int ALPHA = 256;
     private static final long TIME_LIMIT_NANOS = 60_000_000_000L;
 
-    private static List<Formed> formed = List.of();
+    private static final Map<List<Integer>, List<Formed>> FORMED = new HashMap<>();
 
     /** A member and its volume. */
     record Formed(MemberId member, SimulatedVolume volume) {}
 
     private FormedVolumes() {}
 
-    static List<Formed> of(int nodes) {
-        if (formed.size() != nodes) {
-            formed = form(nodes);
-        }
-        return formed;
+    /** Returns the volumes of the founding members, then those of the spares, which know the genesis as joining nodes do. */
+    static List<Formed> of(int founders, int spares) {
+        return FORMED.computeIfAbsent(List.of(founders, spares), _ -> form(founders, spares));
     }
 
-    private static List<Formed> form(int nodes) {
+    /** The member on the host with this index, as a voter. */
+    static Member member(MemberId id, int index) {
+        return new Member(id, "n" + index, Member.Role.VOTER, "p" + index, "h" + index, "g" + index);
+    }
+
+    private static List<Formed> form(int founders, int spares) {
         Scheduler scheduler = new Scheduler(new SplittableRandom(1), 0);
         Jdk.use(scheduler);
         List<Formed> volumes = new ArrayList<>();
@@ -39,15 +44,15 @@ final class FormedVolumes {
         scheduler.process(0).run(() -> {
             List<NodeStorage> storages = new ArrayList<>();
             List<Member> members = new ArrayList<>();
-            for (int i = 0; i < nodes; i++) {
+            for (int i = 0; i < founders + spares; i++) {
                 SimulatedVolume volume = new SimulatedVolume((request, file) -> {});
                 NodeStorage storage =
                         volume.open(new StorageOptions(StorageOptions.MIN_SEGMENT_BYTES, 1, 1, StorageListener.NONE));
                 storages.add(storage);
                 volumes.add(new Formed(storage.member(), volume));
-                members.add(new Member(storage.member(), "n" + i, Member.Role.VOTER, "p" + i, "h" + i, "g" + i));
+                members.add(member(storage.member(), i));
             }
-            Genesis genesis = new Genesis(Host.CLUSTER, ALPHA, new Configuration(1, members));
+            Genesis genesis = new Genesis(Host.CLUSTER, ALPHA, new Configuration(1, members.subList(0, founders)));
             storages.forEach(storage -> storage.form(genesis));
             storages.forEach(NodeStorage::close);
             done[0] = true;

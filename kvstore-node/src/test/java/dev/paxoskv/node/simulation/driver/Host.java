@@ -4,6 +4,7 @@ import dev.paxoskv.node.paxos.message.Envelope;
 import dev.paxoskv.node.paxos.message.Message;
 import dev.paxoskv.node.paxos.model.AcceptedEntry;
 import dev.paxoskv.node.paxos.model.ClusterId;
+import dev.paxoskv.node.paxos.model.Configuration;
 import dev.paxoskv.node.paxos.model.Genesis;
 import dev.paxoskv.node.paxos.model.MemberId;
 import dev.paxoskv.node.replica.Replica;
@@ -47,6 +48,7 @@ final class Host {
     private @Nullable ProcessThreads process;
     private @Nullable Replica replica;
     private @Nullable SpaceGuard space;
+    private boolean admitted;
     private boolean down;
     private boolean wasFull;
     private long appliedSlot;
@@ -57,6 +59,7 @@ final class Host {
         this.dice = dice;
         this.index = index;
         this.id = formed.member();
+        this.admitted = index < Cluster.NODES;
         this.disk = new DiskFaults(scheduler, dice.split(), cluster.plan().diskNanos());
         this.volume = formed.volume().copy(disk);
         volume.leaveFree(VOLUME_BYTES);
@@ -84,7 +87,8 @@ final class Host {
         return appliedSlot;
     }
 
-    @Nullable Replica replica() {
+    @Nullable
+    Replica replica() {
         return replica;
     }
 
@@ -95,10 +99,18 @@ final class Host {
         }
     }
 
-    /** Starts a process, unless one runs. */
+    /** Starts a spare host for the first time. A joining node runs no replica until it is added to the cluster. */
+    void admit() {
+        if (!admitted) {
+            admitted = true;
+            start();
+        }
+    }
+
+    /** Starts a process, unless one runs or the host waits to be admitted. */
     void start() {
         down = false;
-        if (process == null) {
+        if (process == null && admitted) {
             ProcessThreads next = scheduler.process(index);
             process = next;
             cluster.note(index, "starts");
@@ -128,6 +140,7 @@ final class Host {
             space = guard;
             replica = next;
             cluster.note(index, "serves");
+            cluster.observers().forEach(observer -> observer.serves(this, next));
         } catch (StorageException failure) {
             failed(own, String.valueOf(failure.getMessage()));
         }
@@ -329,6 +342,11 @@ final class Host {
         @Override
         public void applied(long slot) {
             appliedSlot = slot;
+        }
+
+        @Override
+        public void configurationChanged(Configuration lastSettled, Configuration latest) {
+            cluster.observers().forEach(observer -> observer.configured(Host.this, latest));
         }
 
         @Override

@@ -1,6 +1,7 @@
 package dev.paxoskv.node.simulation.driver;
 
 import java.util.List;
+import java.util.Map;
 
 /**
  * The result of one run. The simulated classes and the tests share this class, so it only uses types of the JDK.
@@ -15,6 +16,7 @@ import java.util.List;
  * @param installs the number of installed snapshots
  * @param faults the number of faults
  * @param recoveryMillis the simulated time until writes succeeded again
+ * @param events how often other things happened, by name
  * @param notes the trace, if it was requested
  */
 public record Outcome(
@@ -28,4 +30,5 @@ public record Outcome(
         long installs,
         long faults,
         long recoveryMillis,
+        Map<String, Long> events,
         List<String> notes) {}

@@ -26,10 +26,15 @@ public final class SimulatedClasses extends PatchedCore {
         super(patches, List.of("dev.paxoskv.node.", "org.h2."));
     }
 
-    /** Returns a function that runs a seed on these classes. */
-    @SuppressWarnings("unchecked") // the class is loaded anew, and its interface is the JDK's
+    /** Returns a function that runs a seed of {@link DriverRun} on these classes. */
     public BiFunction<Long, Boolean, Outcome> runs() {
-        return create(DriverRun.class, BiFunction.class);
+        return runs(DriverRun.class);
+    }
+
+    /** Returns a function that runs a seed of this kind of run on these classes. */
+    @SuppressWarnings("unchecked") // the class is loaded anew, and its interface is the JDK's
+    public BiFunction<Long, Boolean, Outcome> runs(Class<? extends BiFunction<Long, Boolean, Outcome>> kind) {
+        return create(kind, BiFunction.class);
     }
 
     @Override

@@ -1,0 +1,46 @@
+package dev.paxoskv.node.simulation.driver;
+
+import dev.paxoskv.node.replica.Replica;
+import dev.paxoskv.node.replica.lease.LeaseKeeper;
+import dev.paxoskv.node.replica.lease.Timer;
+import dev.paxoskv.node.transport.RenewalBackup;
+import java.util.IdentityHashMap;
+import java.util.Objects;
+import java.util.concurrent.TimeUnit;
+
+/** Gives each process a real {@link LeaseKeeper}. Without a {@link RenewalBackup}, each renewal waits for the log. */
+final class LeaseKeepers implements Cluster.Observer {
+    private final Scheduler scheduler;
+    private final IdentityHashMap<Replica, LeaseKeeper> keepers = new IdentityHashMap<>();
+
+    LeaseKeepers(Scheduler scheduler) {
+        this.scheduler = scheduler;
+    }
+
+    @Override
+    public void serves(Host host, Replica replica) {
+        LeaseKeeper keeper = new LeaseKeeper(
+                replica, RenewalBackup.NONE, scheduler::nanoTime, new ProcessTimer(scheduler, host, replica));
+        keepers.put(replica, keeper);
+        keeper.start();
+    }
+
+    LeaseKeeper of(Replica replica) {
+        return Objects.requireNonNull(keepers.get(replica));
+    }
+
+    /** A timer that ends with its process. */
+    private record ProcessTimer(Scheduler scheduler, Host host, Replica replica) implements Timer {
+        @Override
+        public void after(long millis, Runnable task) {
+            scheduler.after(TimeUnit.MILLISECONDS.toNanos(millis), () -> {
+                if (replica.equals(host.replica())) {
+                    host.run(task);
+                }
+            });
+        }
+
+        @Override
+        public void close() {}
+    }
+}
