@@ -20,7 +20,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 class DriverMutationTest {
     private static final long SEEDS = Long.getLong("simulation.driver.mutation.seeds", 300);
 
-    private static final BiFunction<Long, Boolean, Outcome> INTACT = new SimulatedClasses(List.of()).runs();
+    private static final SimulatedClasses INTACT = new SimulatedClasses(List.of());
 
     /**
      * A defect in the source.
@@ -70,6 +70,37 @@ class DriverMutationTest {
                         1));
     }
 
+    /** Defects that need leases, compaction or new members. */
+    static Stream<Defect> churnDefects() {
+        return Stream.of(
+                new Defect(
+                        "an ended lease leaves its keys",
+                        new Patch("statemachine/LeaseCommands.java", "revisions.delete(key);", ""),
+                        1),
+                new Defect(
+                        "a lease expires early",
+                        new Patch(
+                                "statemachine/Lease.java",
+                                "deadline = time + ttl * MILLIS;",
+                                "deadline = time + ttl * MILLIS / 4;"),
+                        1),
+                new Defect(
+                        "a start or a snapshot forgets the keys of leases",
+                        new Patch("statemachine/SavedState.java", "leases.attachAll(store);", ""),
+                        1),
+                new Defect(
+                        "compaction keeps deleted keys",
+                        new Patch("storage/versions/Compaction.java", "cleaned.add(each.key());", ""),
+                        1),
+                new Defect(
+                        "a snapshot does not give the applier its configurations",
+                        new Patch(
+                                "replica/Applier.java",
+                                "entryApplier(machine, genesis, header.configurations());",
+                                "entryApplier(machine, genesis, new java.util.TreeMap<>());"),
+                        1));
+    }
+
     @BeforeAll
     static void muteNodeLog() {
         NodeLog.mute();
@@ -83,11 +114,21 @@ class DriverMutationTest {
     @ParameterizedTest
     @MethodSource("defects")
     void findsDefect(Defect defect) {
-        BiFunction<Long, Boolean, Outcome> run = new SimulatedClasses(List.of(defect.patch())).runs();
+        requireFound(defect, DriverRun.class);
+    }
+
+    @ParameterizedTest
+    @MethodSource("churnDefects")
+    void findsDefectWithChurn(Defect defect) {
+        requireFound(defect, ChurnRun.class);
+    }
+
+    private static void requireFound(Defect defect, Class<? extends BiFunction<Long, Boolean, Outcome>> kind) {
+        BiFunction<Long, Boolean, Outcome> run = new SimulatedClasses(List.of(defect.patch())).runs(kind);
         for (long seed = defect.firstSeed(); seed < defect.firstSeed() + SEEDS; seed++) {
             Outcome outcome = run.apply(seed, false);
             if (!outcome.oracle().isEmpty()
-                    && INTACT.apply(seed, false).oracle().isEmpty()) {
+                    && INTACT.runs(kind).apply(seed, false).oracle().isEmpty()) {
                 System.out.printf("%-58s found by \"%s\" with seed %d%n", defect, outcome.oracle(), seed);
                 return;
             }
