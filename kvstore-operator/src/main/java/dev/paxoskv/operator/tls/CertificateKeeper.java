@@ -171,7 +171,7 @@ public final class CertificateKeeper {
             throw new UnusableException(
                     "waiting for the Secret " + secrets.providedName(spec) + " with tls.crt, tls.key" + " and ca.crt");
         }
-        wanted.get().check(domain(cluster), now);
+        wanted.get().check(domain(cluster), Hosts.ofMembers(cluster), now);
         Credentials trusting = wanted.get().trusting(authority.certificate());
         Rollover next = held == null
                 ? new Rollover(trusting, Instant.EPOCH)

@@ -80,14 +80,12 @@ record Credentials(String certificate, String key, String authorities) {
      * Checks that members can use this certificate.
      *
      * @param domain the part of the pods' host names that follows the name of the pod
+     * @param hosts the host names of all members
      * @throws UnusableException if they cannot; the message says why
      */
-    void check(String domain, Instant now) throws UnusableException {
+    void check(String domain, List<String> hosts, Instant now) throws UnusableException {
         X509Certificate first = first();
-        if (now.isAfter(first.getNotAfter().toInstant())) {
-            throw new UnusableException(
-                    "the certificate expired at " + first.getNotAfter().toInstant() + ": renew it");
-        }
+        MemberCertificate.check(first, hosts, now);
         if (!matches(Pem.key(key), first)) {
             throw new UnusableException("the private key does not belong to the certificate");
         }

@@ -2,6 +2,7 @@ package dev.paxoskv.operator.tls;
 
 import dev.paxoskv.operator.Names;
 import dev.paxoskv.operator.api.v1alpha1.PaxosKVCluster;
+import dev.paxoskv.operator.api.v1alpha1.PaxosKVClusterStatus;
 import dev.paxoskv.operator.api.v1alpha1.TlsSpec;
 import java.net.InetAddress;
 import java.security.cert.CertificateParsingException;
@@ -10,10 +11,14 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
+import java.util.stream.IntStream;
 
 /** The host names and IP addresses in the certificate of a cluster's members. */
 final class Hosts {
+
+    private static final int DNS_NAME = 2;
 
     private Hosts() {}
 
@@ -37,6 +42,30 @@ final class Hosts {
             }
         }
         return hosts.stream().distinct().toList();
+    }
+
+    /** The host names of the desired members, and of those that have not left yet. */
+    static List<String> ofMembers(PaxosKVCluster cluster) {
+        PaxosKVClusterStatus status = cluster.getStatus();
+        int desired = Objects.requireNonNullElse(cluster.getSpec().replicas(), 1);
+        int current = status == null ? 0 : Objects.requireNonNullElse(status.replicas(), 0);
+        return IntStream.range(0, Math.max(desired, current))
+                .mapToObj(ordinal -> Names.host(
+                        cluster.getMetadata().getName(),
+                        ordinal,
+                        cluster.getMetadata().getNamespace()))
+                .toList();
+    }
+
+    /** Whether a certificate is valid for the host name of a member. A wildcard matches exactly one label. */
+    static boolean include(X509Certificate certificate, String host) throws CertificateParsingException {
+        Collection<List<?>> names = certificate.getSubjectAlternativeNames();
+        String wildcard = "*" + host.substring(host.indexOf('.'));
+        return names != null
+                && names.stream()
+                        .filter(name -> name.get(0).equals(DNS_NAME))
+                        .map(name -> String.valueOf(name.get(1)))
+                        .anyMatch(name -> name.equalsIgnoreCase(host) || name.equalsIgnoreCase(wildcard));
     }
 
     /** Whether a host is an IP address, and not a name. */

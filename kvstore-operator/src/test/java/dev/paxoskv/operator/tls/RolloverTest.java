@@ -13,6 +13,7 @@ class RolloverTest {
 
     private static final String DOMAIN = "demo-peers.shop.svc";
     private static final List<String> HOSTS = List.of("*." + DOMAIN, "localhost", "127.0.0.1");
+    private static final List<String> MEMBERS = List.of("demo-0." + DOMAIN);
     private static final Duration DAY = Duration.ofDays(1);
     /** The current time, because Java validates certificates with the system clock. */
     private final Instant now = Instant.now();
@@ -27,7 +28,7 @@ class RolloverTest {
     @Test
     void issuedCertificatesAreUsable() throws UnusableException {
         Credentials issued = issue(first);
-        issued.check(DOMAIN, now);
+        issued.check(DOMAIN, MEMBERS, now);
         assertThat(first.hasIssued(issued, HOSTS)).isTrue();
         assertThat(first.hasIssued(issued, List.of("localhost"))).isFalse();
         assertThat(second.hasIssued(issued, HOSTS)).isFalse();
@@ -38,13 +39,14 @@ class RolloverTest {
     @Test
     void rejectsUnusableCertificatesWithReason() {
         Credentials issued = issue(first);
-        assertThatThrownBy(() -> issued.check("other.shop.svc", now)).hasMessageContaining("*.other.shop.svc");
-        assertThatThrownBy(() -> issued.check(DOMAIN, now.plus(Duration.ofDays(400))))
+        assertThatThrownBy(() -> issued.check("other.shop.svc", List.of("demo-0.other.shop.svc"), now))
+                .hasMessageContaining("*.other.shop.svc");
+        assertThatThrownBy(() -> issued.check(DOMAIN, MEMBERS, now.plus(Duration.ofDays(400))))
                 .hasMessageContaining("expired");
         Credentials untrusted = new Credentials(issued.certificate(), issued.key(), Pem.of(second.certificate()));
-        assertThatThrownBy(() -> untrusted.check(DOMAIN, now)).hasMessageContaining("members would reject");
+        assertThatThrownBy(() -> untrusted.check(DOMAIN, MEMBERS, now)).hasMessageContaining("members would reject");
         Credentials mixed = new Credentials(issued.certificate(), issue(first).key(), issued.authorities());
-        assertThatThrownBy(() -> mixed.check(DOMAIN, now)).hasMessageContaining("private key");
+        assertThatThrownBy(() -> mixed.check(DOMAIN, MEMBERS, now)).hasMessageContaining("private key");
     }
 
     @Test

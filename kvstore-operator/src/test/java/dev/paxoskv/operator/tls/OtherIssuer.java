@@ -1,0 +1,77 @@
+package dev.paxoskv.operator.tls;
+
+import java.io.IOException;
+import java.math.BigInteger;
+import java.security.GeneralSecurityException;
+import java.security.KeyPair;
+import java.security.KeyPairGenerator;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Date;
+import java.util.List;
+import javax.security.auth.x500.X500Principal;
+import org.bouncycastle.asn1.x509.ExtendedKeyUsage;
+import org.bouncycastle.asn1.x509.Extension;
+import org.bouncycastle.asn1.x509.GeneralName;
+import org.bouncycastle.asn1.x509.GeneralNames;
+import org.bouncycastle.asn1.x509.KeyPurposeId;
+import org.bouncycastle.asn1.x509.KeyUsage;
+import org.bouncycastle.cert.jcajce.JcaX509CertificateConverter;
+import org.bouncycastle.cert.jcajce.JcaX509v3CertificateBuilder;
+import org.bouncycastle.operator.ContentSigner;
+import org.bouncycastle.operator.OperatorCreationException;
+import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
+
+/** The CA of a company, which issues whatever a test requests. */
+public final class OtherIssuer {
+
+    final Instant now = Instant.now();
+    final Authority authority = Authority.create("company", now);
+
+    /**
+     * Issues a certificate that is valid from an hour ago until tomorrow.
+     *
+     * @param usages the bits of {@link KeyUsage}; 0 for a certificate without this extension
+     * @param purposes empty for a certificate without this extension
+     */
+    Credentials issue(List<String> hosts, int usages, List<KeyPurposeId> purposes) {
+        try {
+            KeyPairGenerator generator = KeyPairGenerator.getInstance("EC");
+            generator.initialize(256);
+            KeyPair keys = generator.generateKeyPair();
+            JcaX509v3CertificateBuilder builder = new JcaX509v3CertificateBuilder(
+                    authority.certificate(),
+                    BigInteger.TEN,
+                    Date.from(now.minus(Duration.ofHours(1))),
+                    Date.from(now.plus(Duration.ofDays(1))),
+                    new X500Principal("CN=member"),
+                    keys.getPublic());
+            GeneralName[] names = hosts.stream()
+                    .map(host -> new GeneralName(GeneralName.dNSName, host))
+                    .toArray(GeneralName[]::new);
+            builder.addExtension(Extension.subjectAlternativeName, false, new GeneralNames(names));
+            if (usages != 0) {
+                builder.addExtension(Extension.keyUsage, true, new KeyUsage(usages));
+            }
+            if (!purposes.isEmpty()) {
+                builder.addExtension(
+                        Extension.extendedKeyUsage, false, new ExtendedKeyUsage(purposes.toArray(KeyPurposeId[]::new)));
+            }
+            return new Credentials(
+                    Pem.of(new JcaX509CertificateConverter().getCertificate(builder.build(signer()))),
+                    Pem.of(keys.getPrivate()),
+                    certificate());
+        } catch (IOException | GeneralSecurityException | OperatorCreationException e) {
+            throw new IllegalStateException(e);
+        }
+    }
+
+    /** The certificate of this CA, as PEM. */
+    public String certificate() {
+        return Pem.of(authority.certificate());
+    }
+
+    private ContentSigner signer() throws OperatorCreationException {
+        return new JcaContentSignerBuilder("SHA256withECDSA").build(authority.key());
+    }
+}
