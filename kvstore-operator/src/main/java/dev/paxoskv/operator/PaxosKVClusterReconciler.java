@@ -21,6 +21,7 @@ import dev.paxoskv.operator.plan.TlsStage;
 import dev.paxoskv.operator.status.ChangedConditions;
 import dev.paxoskv.operator.status.Events;
 import dev.paxoskv.operator.status.Findings;
+import dev.paxoskv.operator.status.PlannedStarts;
 import dev.paxoskv.operator.status.StatusBuilder;
 import dev.paxoskv.operator.tls.CertificateKeeper;
 import dev.paxoskv.operator.tls.TlsState;
@@ -67,6 +68,7 @@ import org.jspecify.annotations.Nullable;
 public class PaxosKVClusterReconciler implements Reconciler<PaxosKVCluster> {
 
     private final Planner planner = new Planner();
+    private final PlannedStarts starts = new PlannedStarts();
     private final OperatorSettings settings;
     private final KubernetesClient client;
     private final CertificateKeeper certificates;
@@ -157,13 +159,16 @@ public class PaxosKVClusterReconciler implements Reconciler<PaxosKVCluster> {
         boolean applies = !spec.intent().paused() && (spec.rejection() == null || action.mutates());
         List<String> rejected = applies ? keeper.keep(cluster, authorities(tls), context) : List.of();
         Outcome set = applies ? actor.apply(cluster, setChange(spec, seen, action)) : Outcome.NOTHING;
-        Outcome outcome = actor.perform(cluster, seen, action, set, defaults);
+        String uid = cluster.getMetadata().getUid();
+        Outcome outcome = starts.tolerate(uid, actor.perform(cluster, seen, action, set, defaults), clock.instant());
+        Set<Integer> starting = starts.update(uid, seen.observation(), action, outcome, clock.instant());
         recordOutcome(cluster, seen, action, outcome);
         Monitor.Result monitoring = spec.intent().paused() ? new Monitor.Result.Unwanted() : monitor.keep(cluster);
         UserKeeper.Result applied = keepUsers(cluster, spec, tls, seen);
         Boolean login = users.isLoginRequired(applied, seen.readyMember()).orElse(null);
         return report(
-                new Findings(cluster, spec, tls, seen, action, outcome, rejected, set, monitoring, applied, login),
+                new Findings(
+                        cluster, spec, tls, seen, action, outcome, starting, rejected, set, monitoring, applied, login),
                 context);
     }
 

@@ -114,7 +114,7 @@ public final class Actor {
     private static Outcome outcome(KubernetesClientException e) {
         return switch (e.getCode()) {
             case CONFLICT, NOT_FOUND -> Outcome.outdated();
-            case TOO_MANY_REQUESTS -> Outcome.rejected("the disruption budget does not allow it now");
+            case TOO_MANY_REQUESTS -> Outcome.BUDGET_IN_USE;
             default -> Outcome.rejected(Rejection.text(e));
         };
     }

@@ -164,6 +164,6 @@ final class ObjectChanges {
                                 .endPreconditions()
                                 .build())
                         .build());
-        return evicted ? Outcome.done() : Outcome.rejected("the disruption budget does not allow it now");
+        return evicted ? Outcome.done() : Outcome.BUDGET_IN_USE;
     }
 }

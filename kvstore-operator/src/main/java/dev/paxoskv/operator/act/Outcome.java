@@ -13,6 +13,9 @@ public record Outcome(Result result, String text, @Nullable String newId) {
     /** The action changes nothing. */
     public static final Outcome NOTHING = new Outcome(Result.NOTHING, "", null);
 
+    /** Kubernetes rejects an eviction. */
+    public static final Outcome BUDGET_IN_USE = rejected("the disruption budget does not allow it now");
+
     /** The results of actions. */
     public enum Result {
         NOTHING,

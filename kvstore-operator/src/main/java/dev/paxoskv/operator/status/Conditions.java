@@ -76,8 +76,10 @@ public final class Conditions {
                 : condition("Available", false, "QuorumLost", "the members have no quorum");
     }
 
+    /** The first member of a new cluster needs a moment to become the leader. */
     private boolean isFormed() {
-        return seen.memory().clusterId() != null || seen.forming() instanceof BootstrapRecord;
+        boolean starts = !seen.pods().isEmpty() && seen.pods().stream().noneMatch(pod -> pod.ready() || pod.late());
+        return seen.memory().clusterId() != null || (seen.forming() instanceof BootstrapRecord && !starts);
     }
 
     private boolean isUnreachable() {
@@ -126,11 +128,20 @@ public final class Conditions {
             String text = found.set().text();
             return condition("Progressing", true, "RollingUpdate", text.isEmpty() ? "changed the StatefulSet" : text);
         }
+        if (action instanceof Action.Wait wait && wait.why() == Why.NO_QUORUM && !isFormed()) {
+            return condition("Progressing", true, "Bootstrapping", "waiting until the first member is ready");
+        }
+        String text = sentences.describe(action, found.outcome());
         return condition(
                 "Progressing",
                 action.mutates() || (action instanceof Action.Wait wait && isProgress(wait.why())),
                 sentences.progress(action),
-                sentences.describe(action, found.outcome()));
+                waitsForPods(action) ? withPods(text, problems.troubled()) : text);
+    }
+
+    private static boolean waitsForPods(Action action) {
+        return action instanceof Action.Wait wait
+                && (wait.why() == Why.BOOTSTRAPPING || wait.why() == Why.STARTING || wait.why() == Why.ROLLING);
     }
 
     private static boolean isProgress(Why why) {
@@ -188,7 +199,9 @@ public final class Conditions {
         if (found.action() instanceof Action.Wait(Why why, String text) && why == Why.STORAGE_REJECTED) {
             return condition("Degraded", true, "ActionRejected", text);
         }
-        if (isFormed() && seen.membership() == null && !seen.intent().hibernate()) {
+        boolean onlyMemberStarts =
+                seen.memory().topOrdinal() == 0 && found.starting().contains(0);
+        if (isFormed() && seen.membership() == null && !seen.intent().hibernate() && !onlyMemberStarts) {
             return isUnreachable()
                     ? condition("Degraded", true, "MembersUnreachable", "the operator cannot reach the members")
                     : condition(
@@ -198,8 +211,9 @@ public final class Conditions {
                             withPods("the members have no quorum", problems.troubled()));
         }
         List<String> down = problems.down();
+        String healthy = found.starting().isEmpty() ? "no member is down" : "a member starts as planned";
         return down.isEmpty()
-                ? condition("Degraded", false, "AsExpected", "no member is down")
+                ? condition("Degraded", false, "AsExpected", healthy)
                 : condition("Degraded", true, "MemberDown", withPods("members are not ready", down));
     }
 

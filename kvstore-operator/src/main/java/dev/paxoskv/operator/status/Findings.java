@@ -9,6 +9,7 @@ import dev.paxoskv.operator.plan.Action;
 import dev.paxoskv.operator.tls.TlsState;
 import dev.paxoskv.operator.users.UserKeeper;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -16,6 +17,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The observations and results of a reconciliation.
  *
+ * @param starting the ordinals of the members that start as planned
  * @param rejected the objects other than the StatefulSet that were rejected, with the reasons
  * @param set the outcome for the StatefulSet
  * @param monitoring the outcome for the ServiceMonitor
@@ -29,6 +31,7 @@ public record Findings(
         Observed seen,
         Action action,
         Outcome outcome,
+        Set<Integer> starting,
         List<String> rejected,
         Outcome set,
         Monitor.Result monitoring,
@@ -36,6 +39,7 @@ public record Findings(
         @Nullable Boolean loginRequired) {
 
     public Findings {
+        starting = Set.copyOf(starting);
         rejected = List.copyOf(rejected);
     }
 

@@ -7,6 +7,7 @@ import dev.paxoskv.operator.plan.PodView;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Describes what is wrong with the pods and claims of a cluster. */
 final class Problems {
@@ -20,6 +21,10 @@ final class Problems {
     }
 
     boolean works(Membership.Member member) {
+        return works(seen, member);
+    }
+
+    static boolean works(ClusterObservation seen, Membership.Member member) {
         return seen.pods().stream()
                 .filter(pod -> pod.ordinal() == member.ordinal())
                 .map(PodView::report)
@@ -67,25 +72,39 @@ final class Problems {
         return ordinals.stream().map(ordinal -> Names.claim(cluster, ordinal)).collect(Collectors.joining(", "));
     }
 
+    /**
+     * The voters that do not work, unless the operator stops or starts them, and the other pods that have had a problem for
+     * a while. A new pod often waits a moment for its volume.
+     */
     List<String> down() {
         Membership membership = seen.membership();
-        return membership == null
-                ? troubled()
-                : membership.voters().stream()
-                        .filter(member -> !works(member))
-                        .map(member -> member.ordinal() < 0
-                                ? member.id()
-                                : Names.pod(found.cluster().getMetadata().getName(), member.ordinal())
-                                        + trouble(member.ordinal()))
-                        .toList();
+        List<Membership.Member> voters = membership == null ? List.of() : membership.voters();
+        Stream<String> ofVoters = voters.stream()
+                .filter(member -> !works(member) && !isPlanned(member.ordinal()))
+                .map(member -> member.ordinal() < 0 ? member.id() : describe(member.ordinal()));
+        Stream<String> others = troubledPods()
+                .filter(pod -> pod.stuck() && voters.stream().noneMatch(voter -> voter.ordinal() == pod.ordinal()))
+                .map(pod -> describe(pod.ordinal()));
+        return Stream.concat(ofVoters, others).toList();
+    }
+
+    private boolean isPlanned(int ordinal) {
+        boolean stops = seen.pods().stream().noneMatch(pod -> pod.ordinal() == ordinal && !pod.deleting());
+        return found.starting().contains(ordinal) || (seen.intent().hibernate() && stops);
     }
 
     /** The pods for which Kubernetes reports a problem. */
     List<String> troubled() {
-        return seen.pods().stream()
-                .filter(pod -> pod.trouble() != null)
-                .map(pod -> Names.pod(found.cluster().getMetadata().getName(), pod.ordinal()) + trouble(pod.ordinal()))
-                .toList();
+        return troubledPods().map(pod -> describe(pod.ordinal())).toList();
+    }
+
+    /** The exit code of a deleted pod only shows that it got the signal to stop. */
+    private Stream<PodView> troubledPods() {
+        return seen.pods().stream().filter(pod -> pod.trouble() != null && !pod.deleting());
+    }
+
+    private String describe(int ordinal) {
+        return Names.pod(found.cluster().getMetadata().getName(), ordinal) + trouble(ordinal);
     }
 
     private String trouble(int ordinal) {

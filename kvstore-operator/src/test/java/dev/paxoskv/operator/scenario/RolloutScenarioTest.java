@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.paxoskv.operator.api.v1alpha1.PaxosKVCluster;
 import dev.paxoskv.operator.api.v1alpha1.PaxosKVClusterStatus;
 import dev.paxoskv.operator.plan.Action;
+import io.fabric8.kubernetes.api.model.Event;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.Watch;
 import io.fabric8.kubernetes.client.Watcher;
@@ -131,5 +132,26 @@ class RolloutScenarioTest {
                                     : world.has("Ready", "False", "SpecNotApplied")));
         }
         world.until("a stable cluster", () -> world.isStable(3));
+    }
+
+    @Test
+    @Tag("full")
+    void creationRestartAndScalingCauseNoWarning() {
+        world.apply(OperatorHarness.THREE);
+        world.until("three members", () -> world.isStable(3));
+        world.patch("{\"spec\":{\"version\":\"1.1.0\"}}");
+        world.until("the new version in all pods", () -> world.isStable(3));
+        world.patch("{\"spec\":{\"replicas\":5}}");
+        world.until("five members", () -> world.isStable(5));
+        assertThat(world.events("RestartPod")).hasSizeGreaterThanOrEqualTo(3);
+        assertThat(world.client
+                        .v1()
+                        .events()
+                        .inNamespace(world.namespace)
+                        .list()
+                        .getItems())
+                .filteredOn(event -> event.getType().equals("Warning"))
+                .extracting(Event::getMessage)
+                .isEmpty();
     }
 }

@@ -1,0 +1,125 @@
+package dev.paxoskv.operator.status;
+
+import dev.paxoskv.operator.act.Outcome;
+import dev.paxoskv.operator.api.v1alpha1.PaxosKVCluster;
+import dev.paxoskv.operator.api.v1alpha1.PaxosKVClusterStatus;
+import dev.paxoskv.operator.api.v1alpha1.TlsSpec;
+import dev.paxoskv.operator.dependent.Monitor;
+import dev.paxoskv.operator.observe.Observed;
+import dev.paxoskv.operator.observe.SpecReading;
+import dev.paxoskv.operator.plan.Action;
+import dev.paxoskv.operator.plan.BootstrapRecord;
+import dev.paxoskv.operator.plan.ClaimView;
+import dev.paxoskv.operator.plan.ClusterObservation;
+import dev.paxoskv.operator.plan.Membership;
+import dev.paxoskv.operator.plan.Memory;
+import dev.paxoskv.operator.plan.NodeReport;
+import dev.paxoskv.operator.plan.PodView;
+import dev.paxoskv.operator.plan.TlsStage;
+import dev.paxoskv.operator.tls.TlsState;
+import dev.paxoskv.operator.users.UserKeeper;
+import io.fabric8.kubernetes.api.model.Condition;
+import io.fabric8.kubernetes.client.utils.Serialization;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/** The observed state of a cluster, which a test changes between reconciliations. */
+final class Sample {
+
+    private static final String CLUSTER_ID = "c1";
+
+    private final PaxosKVCluster cluster = Serialization.unmarshal("""
+        apiVersion: paxoskv.dev/v1alpha1
+        kind: PaxosKVCluster
+        metadata: {name: demo, namespace: shop, uid: u1}
+        spec: {version: 1.0.0, storage: {size: 1Gi}}
+        """, PaxosKVCluster.class);
+
+    private final PlannedStarts starts = new PlannedStarts();
+    private final int voters;
+
+    final Map<Integer, PodView> pods = new TreeMap<>();
+    Instant now = Instant.parse("2026-01-01T00:00:00Z");
+    boolean quorum = true;
+    boolean hasRun = true;
+
+    /** A cluster whose voters all work. */
+    Sample(int voters) {
+        this.voters = voters;
+        IntStream.range(0, voters).forEach(ordinal -> ready(ordinal, "old"));
+    }
+
+    void ready(int ordinal, String uid) {
+        NodeReport report = new NodeReport("m" + ordinal, CLUSTER_ID, true, 1, List.of());
+        pods.put(
+                ordinal,
+                new PodView(ordinal, uid, true, false, false, false, false, false, TlsStage.OFF, null, report));
+    }
+
+    /** The states of a pod that is not ready. */
+    enum State {
+        STOPPING,
+        YOUNG,
+        STUCK,
+        LATE
+    }
+
+    void notReady(int ordinal, String uid, State state, @Nullable String trouble) {
+        boolean late = state == State.LATE;
+        boolean stuck = late || state == State.STUCK;
+        boolean deleting = state == State.STOPPING;
+        pods.put(
+                ordinal,
+                new PodView(ordinal, uid, false, stuck, late, false, deleting, false, TlsStage.OFF, trouble, null));
+    }
+
+    /** Returns the condition of a type after a reconciliation with an action. */
+    Condition after(Action action, Outcome result, String type) {
+        SpecReading spec = SpecReading.of(cluster, null, null, TlsStage.OFF, now);
+        ClusterObservation seen = new ClusterObservation(
+                spec.intent(),
+                new BootstrapRecord(CLUSTER_ID, "m0"),
+                null,
+                hasRun ? new Memory(CLUSTER_ID, 1, voters - 1, null) : Memory.NONE,
+                null,
+                pods.keySet().stream().map(Sample::claim).toList(),
+                List.copyOf(pods.values()),
+                quorum ? membership() : null,
+                List.of());
+        Outcome outcome = starts.tolerate("u1", result, now);
+        Findings found = new Findings(
+                cluster,
+                spec,
+                new TlsState(TlsSpec.Mode.Disabled, null, TlsStage.OFF, null, null, null, null),
+                new Observed(seen, null, Map.of(), Map.of()),
+                action,
+                outcome,
+                starts.update("u1", seen, action, outcome, now),
+                List.of(),
+                Outcome.NOTHING,
+                new Monitor.Result.Unwanted(),
+                new UserKeeper.Result.Unwanted(),
+                null);
+        return new Conditions(found, PaxosKVClusterStatus.NONE, 1L, now)
+                .build().stream()
+                        .filter(condition -> condition.getType().equals(type))
+                        .findFirst()
+                        .orElseThrow();
+    }
+
+    private static ClaimView claim(int ordinal) {
+        return new ClaimView(ordinal, "c", "1", 1, null, false, false, false, null, null, ClaimView.Restoration.NONE);
+    }
+
+    private Membership membership() {
+        List<Membership.Member> members = IntStream.range(0, voters)
+                .mapToObj(ordinal -> new Membership.Member("m" + ordinal, ordinal, true, true, ordinal == 0))
+                .toList();
+        return new Membership(CLUSTER_ID, 1, true, members, Set.of());
+    }
+}
