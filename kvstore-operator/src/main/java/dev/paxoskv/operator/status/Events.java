@@ -19,7 +19,7 @@ import java.time.temporal.ChronoUnit;
 import org.jboss.logging.Logger;
 
 /**
- * Publishes events about changes and failures.
+ * Publishes events about changes and failures, and logs them, because Kubernetes keeps events only for an hour.
  *
  * <p>Repeated failures with the same message are one event, until Kubernetes deletes it. If an event cannot be written, the
  * operator logs this and continues.
@@ -82,10 +82,14 @@ public final class Events {
                     .resource(event(resource, warning, reason, message))
                     .create();
         } catch (KubernetesClientException e) {
-            if (e.getCode() != CONFLICT) {
-                LOG.warnf("cannot write an event: %s", e.getMessage());
+            if (e.getCode() == CONFLICT) {
+                return;
             }
+            LOG.warnf("cannot write an event: %s", e.getMessage());
         }
+        String subject = resource.getKind() + " " + resource.getMetadata().getNamespace() + "/"
+                + resource.getMetadata().getName();
+        LOG.log(warning ? Logger.Level.WARN : Logger.Level.INFO, subject + ": " + reason + ": " + message);
     }
 
     private Event event(HasMetadata resource, boolean warning, String reason, String message) {
