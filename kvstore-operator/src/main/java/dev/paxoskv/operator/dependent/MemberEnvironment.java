@@ -20,6 +20,7 @@ final class MemberEnvironment {
 
     private final PaxosKVClusterSpec spec;
     private final String name;
+    private final String namespace;
     private final String domain;
     private final String data;
     private final TlsStage tls;
@@ -28,7 +29,8 @@ final class MemberEnvironment {
         this.tls = tls;
         this.spec = cluster.getSpec();
         this.name = cluster.getMetadata().getName();
-        this.domain = Names.domain(name, cluster.getMetadata().getNamespace());
+        this.namespace = cluster.getMetadata().getNamespace();
+        this.domain = Names.domain(name, namespace);
         this.data = data;
     }
 
@@ -56,12 +58,31 @@ final class MemberEnvironment {
             variables.addAll(tls());
         }
         variables.add(variable("PAXOSKV_JAVA_OPTS", javaOptions()));
-        new TreeMap<>(Objects.requireNonNullElse(spec.config(), Map.<String, String>of()))
-                .forEach((key, value) -> variables.add(variable("PAXOSKV_" + name(key), value)));
+        config().forEach((key, value) -> variables.add(variable("PAXOSKV_" + name(key), value)));
         if (spec.podTemplate() != null && spec.podTemplate().env() != null) {
             variables.addAll(spec.podTemplate().env());
         }
         return variables;
+    }
+
+    /** Without a certificate, a member does not know the short name of its Service for other namespaces. */
+    private Map<String, String> config() {
+        Map<String, String> config = new TreeMap<>(Objects.requireNonNullElse(spec.config(), Map.<String, String>of()));
+        if (tls == TlsStage.OFF) {
+            String key = config.containsKey("allowed.hosts") ? "allowed.hosts" : "allowed-hosts";
+            config.merge(key, name + "." + namespace, (given, own) -> given.isBlank() ? own : given + "," + own);
+        }
+        return config;
+    }
+
+    /** Whether the members read the keys for tokens of service accounts from the API server, which needs a login. */
+    static boolean readsKeysOfKubernetes(PaxosKVClusterSpec spec) {
+        Map<String, String> settings = new TreeMap<>();
+        Objects.requireNonNullElse(spec.config(), Map.<String, String>of())
+                .forEach((key, value) -> settings.put(name(key), value));
+        String keys = settings.get("SERVICE_ACCOUNT_KEYS");
+        return settings.containsKey("SERVICE_ACCOUNT_ISSUER")
+                && (keys == null || keys.startsWith("https://kubernetes.default.svc"));
     }
 
     /** The variables of TLS for the node, and for commands that users run in the container. */

@@ -84,7 +84,7 @@ public final class MemberPod {
                 .endMetadata()
                 .withNewSpec()
                 .withServiceAccountName(Objects.requireNonNullElse(extra.serviceAccountName(), name))
-                .withAutomountServiceAccountToken(false)
+                .withAutomountServiceAccountToken(MemberEnvironment.readsKeysOfKubernetes(spec))
                 .withEnableServiceLinks(false)
                 .withTerminationGracePeriodSeconds(
                         Objects.requireNonNullElse(extra.terminationGracePeriodSeconds(), GRACE_SECONDS))

@@ -6,9 +6,11 @@ import dev.paxoskv.operator.api.v1alpha1.PaxosKVCluster;
 import dev.paxoskv.operator.job.PodDefaults;
 import dev.paxoskv.operator.plan.TlsStage;
 import io.fabric8.kubernetes.api.model.Container;
+import io.fabric8.kubernetes.api.model.EnvVar;
 import io.fabric8.kubernetes.api.model.PodSecurityContext;
 import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.client.utils.Serialization;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** Tests the pod template of the members. */
@@ -97,6 +99,32 @@ class MemberPodTest {
                     assertThat(spread.getWhenUnsatisfiable()).isEqualTo("ScheduleAnyway");
                 });
         assertThat(pod("podTemplate: {topologySpreadConstraints: []}", PLAIN).getTopologySpreadConstraints())
+                .isEmpty();
+    }
+
+    private static List<String> variable(PodSpec pod, String name) {
+        return pod.getContainers().getFirst().getEnv().stream()
+                .filter(variable -> variable.getName().equals(name))
+                .map(EnvVar::getValue)
+                .toList();
+    }
+
+    @Test
+    void mountsTokenOnlyToReadKeysOfKubernetes() {
+        String issuer = "config: {service-account.issuer: 'https://issuer.example.org'";
+        assertThat(pod("", PLAIN).getAutomountServiceAccountToken()).isFalse();
+        assertThat(pod(issuer + "}", PLAIN).getAutomountServiceAccountToken()).isTrue();
+        assertThat(pod(issuer + ", service-account.keys: /etc/keys/jwks.json}", PLAIN)
+                        .getAutomountServiceAccountToken())
+                .isFalse();
+    }
+
+    @Test
+    void allowsShortNameOfServiceWithoutTls() {
+        assertThat(variable(pod("", PLAIN), "PAXOSKV_ALLOWED_HOSTS")).containsExactly("demo.shop");
+        assertThat(variable(pod("config: {allowed-hosts: kv.example.org}", PLAIN), "PAXOSKV_ALLOWED_HOSTS"))
+                .containsExactly("kv.example.org,demo.shop");
+        assertThat(variable(pod("", PLAIN, TlsStage.REQUIRED), "PAXOSKV_ALLOWED_HOSTS"))
                 .isEmpty();
     }
 }
