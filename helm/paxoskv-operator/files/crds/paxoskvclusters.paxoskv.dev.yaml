@@ -1116,7 +1116,7 @@ spec:
                 - message: "replicas must be odd: an even number tolerates no more failures than the odd one below it"
                   rule: self % 2 == 1
               resources:
-                description: CPU and memory of a member. The default is half a CPU and 1 GiB.
+                description: "CPU and memory of a member. The default requests half a CPU and 1 GiB, with a limit of 1.5 GiB in new clusters and a heap of 512 MiB."
                 properties:
                   claims:
                     items:

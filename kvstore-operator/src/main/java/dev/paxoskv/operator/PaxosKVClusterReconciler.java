@@ -4,6 +4,7 @@ import dev.paxoskv.operator.act.Actor;
 import dev.paxoskv.operator.act.Outcome;
 import dev.paxoskv.operator.api.v1alpha1.PaxosKVCluster;
 import dev.paxoskv.operator.api.v1alpha1.PaxosKVClusterStatus;
+import dev.paxoskv.operator.dependent.MemberOptions;
 import dev.paxoskv.operator.dependent.Monitor;
 import dev.paxoskv.operator.dependent.ObjectKeeper;
 import dev.paxoskv.operator.dependent.SetChange;
@@ -147,8 +148,13 @@ public class PaxosKVClusterReconciler implements Reconciler<PaxosKVCluster> {
     public UpdateControl<PaxosKVCluster> reconcile(PaxosKVCluster cluster, Context<PaxosKVCluster> context) {
         ClusterObjects cached = new CachedObjects(cluster, context);
         SpecReading.Rejection rejection = SpecReading.check(cluster);
-        TlsState tls =
-                certificates.keep(cluster, rejection != null, stage(cached), stagesOfPods(cached), isPaused(cluster));
+        MemberOptions current = options(cached);
+        TlsState tls = certificates.keep(
+                cluster,
+                rejection != null,
+                current == null ? null : current.tls(),
+                stagesOfPods(cached),
+                isPaused(cluster));
         SpecReading spec = SpecReading.of(cluster, rejection, growthRejection(cluster), tls.desired(), clock.instant());
         Observed seen = observer.observe(cluster, spec.intent(), tls.trust(), cached);
         Action action = planner.decide(seen.observation());
@@ -158,7 +164,7 @@ public class PaxosKVClusterReconciler implements Reconciler<PaxosKVCluster> {
         }
         boolean applies = !spec.intent().paused() && (spec.rejection() == null || action.mutates());
         List<String> rejected = applies ? keeper.keep(cluster, authorities(tls), context) : List.of();
-        Outcome set = applies ? actor.apply(cluster, setChange(spec, seen, action)) : Outcome.NOTHING;
+        Outcome set = applies ? actor.apply(cluster, setChange(spec, current, seen, action)) : Outcome.NOTHING;
         String uid = cluster.getMetadata().getUid();
         Outcome outcome = starts.tolerate(uid, actor.perform(cluster, seen, action, set, defaults), clock.instant());
         Set<Integer> starting = starts.update(uid, seen.observation(), action, outcome, clock.instant());
@@ -185,11 +191,11 @@ public class PaxosKVClusterReconciler implements Reconciler<PaxosKVCluster> {
     }
 
     /** Null if the cluster has neither a StatefulSet nor pods. */
-    private static @Nullable TlsStage stage(ClusterObjects objects) {
+    private static @Nullable MemberOptions options(ClusterObjects objects) {
         return objects.set()
                 .map(set -> set.getSpec().getTemplate().getMetadata())
                 .or(() -> objects.pods().stream().findFirst().map(Pod::getMetadata))
-                .map(metadata -> TlsStage.of(Names.tls(metadata)))
+                .map(MemberOptions::of)
                 .orElse(null);
     }
 
@@ -209,13 +215,17 @@ public class PaxosKVClusterReconciler implements Reconciler<PaxosKVCluster> {
         return tls.trust() == null ? null : tls.trust().authorities();
     }
 
-    private SetChange setChange(SpecReading spec, Observed seen, Action action) {
+    private SetChange setChange(SpecReading spec, @Nullable MemberOptions cached, Observed seen, Action action) {
+        StatefulSet set = seen.set();
+        MemberOptions current = set == null
+                ? cached
+                : MemberOptions.of(set.getSpec().getTemplate().getMetadata());
         return new SetChange(
                 action instanceof Action.PodChange pods ? pods : null,
-                seen.set(),
+                set,
                 spec.rejection() != null,
                 defaults,
-                TlsStage.next(seen.observation()));
+                new MemberOptions(TlsStage.next(seen.observation()), current == null || current.headroom()));
     }
 
     private void recordOutcome(PaxosKVCluster cluster, Observed seen, Action action, Outcome outcome) {

@@ -47,10 +47,10 @@ final class MemberContainer {
     private final MemberEnvironment environment;
     private final TlsStage tls;
 
-    MemberContainer(PaxosKVCluster cluster, TlsStage tls) {
+    MemberContainer(PaxosKVCluster cluster, MemberOptions options) {
         this.extra = Objects.requireNonNullElse(cluster.getSpec().podTemplate(), PodTemplateSpec.NONE);
-        this.environment = new MemberEnvironment(cluster, MemberPod.DATA, tls);
-        this.tls = tls;
+        this.environment = new MemberEnvironment(cluster, MemberPod.DATA, options);
+        this.tls = options.tls();
     }
 
     Container build(String image, String pullPolicy, ResourceRequirements resources) {

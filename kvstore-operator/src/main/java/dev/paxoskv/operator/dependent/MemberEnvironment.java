@@ -24,9 +24,11 @@ final class MemberEnvironment {
     private final String domain;
     private final String data;
     private final TlsStage tls;
+    private final boolean headroom;
 
-    MemberEnvironment(PaxosKVCluster cluster, String data, TlsStage tls) {
-        this.tls = tls;
+    MemberEnvironment(PaxosKVCluster cluster, String data, MemberOptions options) {
+        this.tls = options.tls();
+        this.headroom = options.headroom();
         this.spec = cluster.getSpec();
         this.name = cluster.getMetadata().getName();
         this.namespace = cluster.getMetadata().getNamespace();
@@ -127,6 +129,8 @@ final class MemberEnvironment {
         boolean sized = options.stream()
                 .anyMatch(option -> option.startsWith("-Xmx") || option.startsWith("-XX:MaxRAMPercentage"));
         String given = String.join(" ", options);
-        return sized ? given : ("-XX:MaxRAMPercentage=50 " + given).strip();
+        // The headroom is not for the heap, which gets 512 MiB of either default limit.
+        String share = headroom && spec.resources() == null ? "33.4" : "50";
+        return sized ? given : ("-XX:MaxRAMPercentage=" + share + " " + given).strip();
     }
 }

@@ -48,23 +48,23 @@ public final class MemberPod {
     private final String image;
     private final PodSecurityContext securityContext;
     private final MemberContainer container;
-    private final TlsStage tls;
+    private final MemberOptions options;
 
     /** Creates a template for jobs, which use parts of it. */
     public MemberPod(PaxosKVCluster cluster, PodDefaults defaults) {
-        this(cluster, defaults, TlsStage.OFF);
+        this(cluster, defaults, new MemberOptions(TlsStage.OFF, false));
     }
 
-    MemberPod(PaxosKVCluster cluster, PodDefaults defaults, TlsStage tls) {
+    MemberPod(PaxosKVCluster cluster, PodDefaults defaults, MemberOptions options) {
         this.name = cluster.getMetadata().getName();
         this.spec = cluster.getSpec();
-        this.tls = tls;
+        this.options = options;
         this.extra = Objects.requireNonNullElse(spec.podTemplate(), PodTemplateSpec.NONE);
         this.image = image(spec, defaults.image());
         this.securityContext = extra.securityContext() == null
                 ? PodRestrictions.ofPod(defaults.assignsUsers())
                 : PodRestrictions.ofPod(extra.securityContext());
-        this.container = new MemberContainer(cluster, tls);
+        this.container = new MemberContainer(cluster, options);
     }
 
     io.fabric8.kubernetes.api.model.PodTemplateSpec template() {
@@ -74,9 +74,7 @@ public final class MemberPod {
         if (spec.restartedAt() != null) {
             annotations.put("paxoskv.dev/restarted-at", spec.restartedAt());
         }
-        if (tls != TlsStage.OFF) {
-            annotations.put(Names.TLS, tls.text());
-        }
+        annotations.putAll(options.annotations());
         return new PodTemplateSpecBuilder()
                 .withNewMetadata()
                 .withLabels(labels)
@@ -148,7 +146,7 @@ public final class MemberPod {
                 ? spec.resources()
                 : new ResourceRequirementsBuilder()
                         .withRequests(Map.of("cpu", new Quantity("500m"), "memory", new Quantity("1Gi")))
-                        .withLimits(Map.of("memory", new Quantity("1Gi")))
+                        .withLimits(Map.of("memory", new Quantity(options.headroom() ? "1536Mi" : "1Gi")))
                         .build();
     }
 
@@ -199,7 +197,7 @@ public final class MemberPod {
                 .withName("tmp")
                 .withEmptyDir(new EmptyDirVolumeSource())
                 .build());
-        if (tls != TlsStage.OFF) {
+        if (options.tls() != TlsStage.OFF) {
             volumes.add(secret(MemberContainer.TLS, Names.nodeTls(name)));
             volumes.add(secret(MemberContainer.ROOT_TLS, Names.rootTls(name)));
         }

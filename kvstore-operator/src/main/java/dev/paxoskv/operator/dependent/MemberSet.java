@@ -6,7 +6,6 @@ import dev.paxoskv.operator.Names;
 import dev.paxoskv.operator.api.v1alpha1.PaxosKVCluster;
 import dev.paxoskv.operator.api.v1alpha1.PaxosKVClusterSpec;
 import dev.paxoskv.operator.api.v1alpha1.TlsSpec;
-import dev.paxoskv.operator.plan.TlsStage;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
@@ -76,10 +75,10 @@ public final class MemberSet {
         boolean unchanged = old != null
                 && podSpec.equals(annotation(old, Names.POD_SPEC))
                 && !rendering.equals(annotation(old, Names.RENDERING));
-        boolean sameTls = old != null
-                && change.tls()
-                        == TlsStage.of(Names.tls(old.getSpec().getTemplate().getMetadata()));
-        StatefulSet kept = change.frozen() || (unchanged && sameTls) ? old : null;
+        boolean sameOptions = old != null
+                && change.options()
+                        .equals(MemberOptions.of(old.getSpec().getTemplate().getMetadata()));
+        StatefulSet kept = change.frozen() || (unchanged && sameOptions) ? old : null;
         return new StatefulSetBuilder()
                 .withNewMetadata()
                 .withResourceVersion(old == null ? NEW : old.getMetadata().getResourceVersion())
@@ -105,7 +104,7 @@ public final class MemberSet {
                 .endSelector()
                 .withTemplate(
                         kept == null
-                                ? new MemberPod(cluster, change.defaults(), change.tls()).template()
+                                ? new MemberPod(cluster, change.defaults(), change.options()).template()
                                 : kept.getSpec().getTemplate())
                 .withVolumeClaimTemplates(claim(cluster, old))
                 .endSpec()

@@ -2,7 +2,6 @@ package dev.paxoskv.operator.dependent;
 
 import dev.paxoskv.operator.job.PodDefaults;
 import dev.paxoskv.operator.plan.Action;
-import dev.paxoskv.operator.plan.TlsStage;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -13,14 +12,14 @@ import org.jspecify.annotations.Nullable;
  * @param pods the new pods; null to keep the current ones
  * @param old the observed StatefulSet; null if there is none
  * @param frozen the operator rejected the spec, so the pod template must not change
- * @param tls the connections that new pods accept
+ * @param options the options of new pods
  */
 public record SetChange(
         Action.@Nullable PodChange pods,
         @Nullable StatefulSet old,
         boolean frozen,
         PodDefaults defaults,
-        TlsStage tls) {
+        MemberOptions options) {
 
     /** Whether the StatefulSet exists or is created. */
     boolean hasSet() {

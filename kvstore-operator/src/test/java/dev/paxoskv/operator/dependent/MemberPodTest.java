@@ -9,6 +9,7 @@ import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.EnvVar;
 import io.fabric8.kubernetes.api.model.PodSecurityContext;
 import io.fabric8.kubernetes.api.model.PodSpec;
+import io.fabric8.kubernetes.api.model.PodTemplateSpec;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -23,6 +24,10 @@ class MemberPodTest {
     }
 
     private static PodSpec pod(String more, PodDefaults defaults, TlsStage tls) {
+        return template(more, defaults, new MemberOptions(tls, true)).getSpec();
+    }
+
+    private static PodTemplateSpec template(String more, PodDefaults defaults, MemberOptions options) {
         PaxosKVCluster cluster = Serialization.unmarshal("""
             apiVersion: paxoskv.dev/v1alpha1
             kind: PaxosKVCluster
@@ -31,7 +36,7 @@ class MemberPodTest {
               version: 1.0.0
               storage: {size: 1Gi}
             """ + more.indent(2), PaxosKVCluster.class);
-        return new MemberPod(cluster, defaults, tls).template().getSpec();
+        return new MemberPod(cluster, defaults, options).template();
     }
 
     @Test
@@ -126,5 +131,21 @@ class MemberPodTest {
                 .containsExactly("kv.example.org,demo.shop");
         assertThat(variable(pod("", PLAIN, TlsStage.REQUIRED), "PAXOSKV_ALLOWED_HOSTS"))
                 .isEmpty();
+    }
+
+    private static String memory(String more, MemberOptions options) {
+        PodTemplateSpec template = template(more, PLAIN, options);
+        assertThat(MemberOptions.of(template.getMetadata())).isEqualTo(options);
+        PodSpec pod = template.getSpec();
+        return pod.getContainers().getFirst().getResources().getLimits().get("memory") + " "
+                + variable(pod, "PAXOSKV_JAVA_OPTS").getFirst();
+    }
+
+    @Test
+    void defaultLimitOfNewClustersHasRoomForCommands() {
+        MemberOptions roomy = new MemberOptions(TlsStage.OFF, true);
+        assertThat(memory("", roomy)).isEqualTo("1536Mi -XX:MaxRAMPercentage=33.4");
+        assertThat(memory("resources: {limits: {memory: 4Gi}}", roomy)).isEqualTo("4Gi -XX:MaxRAMPercentage=50");
+        assertThat(memory("", new MemberOptions(TlsStage.OFF, false))).isEqualTo("1Gi -XX:MaxRAMPercentage=50");
     }
 }

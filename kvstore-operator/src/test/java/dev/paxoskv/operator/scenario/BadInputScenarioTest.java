@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.paxoskv.operator.dependent.Applier;
+import dev.paxoskv.operator.dependent.MemberOptions;
 import dev.paxoskv.operator.dependent.MemberSet;
 import dev.paxoskv.operator.dependent.SetChange;
 import dev.paxoskv.operator.job.PodDefaults;
 import dev.paxoskv.operator.plan.Action;
-import dev.paxoskv.operator.plan.TlsStage;
 import io.fabric8.kubernetes.api.model.DeletionPropagation;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaimBuilder;
@@ -225,13 +225,17 @@ class BadInputScenarioTest {
         assertThat(world.nodes.formed).isOne();
     }
 
+    private MemberOptions options() {
+        return MemberOptions.of(set().get().getSpec().getTemplate().getMetadata());
+    }
+
     /** An operator decides to create the StatefulSet, and pauses. Meanwhile, another operator creates it. */
     @Test
     void lateCreationDoesNotChangeStatefulSet() {
         createThreeMembers();
         world.stopOperator();
         SetChange late = new SetChange(
-                new Action.CreateSet(1), null, false, new PodDefaults("example.org/paxoskv", false), TlsStage.REQUIRED);
+                new Action.CreateSet(1), null, false, new PodDefaults("example.org/paxoskv", false), options());
         MemberSet sets = new MemberSet(new Applier(world.client));
         assertThatThrownBy(() -> sets.apply(world.resource(), late))
                 .isInstanceOfSatisfying(
@@ -246,8 +250,8 @@ class BadInputScenarioTest {
         assumeTrue(world.mock != null, "a real controller changes the version of the StatefulSet at any time");
         createThreeMembers();
         world.stopOperator();
-        SetChange cached = new SetChange(
-                null, set().get(), false, new PodDefaults("example.org/paxoskv", false), TlsStage.REQUIRED);
+        SetChange cached =
+                new SetChange(null, set().get(), false, new PodDefaults("example.org/paxoskv", false), options());
         MemberSet sets = new MemberSet(new Applier(world.client));
         world.patch("{\"spec\":{\"version\":\"1.1.0\"}}");
         assertThat(sets.apply(world.resource(), cached)).isTrue();

@@ -66,7 +66,10 @@ public record PaxosKVClusterSpec(
                         + "removes the request when it is complete or does not apply.")
         @Nullable RecoverySpec recovery,
 
-        @JsonPropertyDescription("CPU and memory of a member. The default is half a CPU and 1 GiB.") @Nullable ResourceRequirements resources,
+        @JsonPropertyDescription(
+                "CPU and memory of a member. The default requests half a CPU and 1 GiB, with a limit of 1.5 GiB in new"
+                        + " clusters and a heap of 512 MiB.")
+        @Nullable ResourceRequirements resources,
 
         @JsonPropertyDescription(
                 "Options of the Java virtual machine of each member, for example -Xmx2g. By default, the "
