@@ -1208,6 +1208,19 @@ spec:
                   allowPlaintext:
                     description: Also accept connections without TLS. Set this to true while clients of a running cluster change to TLS.
                     type: boolean
+                  clientCaSecret:
+                    description: "A Secret whose key ca.crt has more CA certificates that verify clients, as PEM."
+                    maxLength: 253
+                    pattern: "^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$"
+                    type: string
+                  clientCertAuth:
+                    description: "Require a client certificate, even with a password or token."
+                    type: boolean
+                  crlSecret:
+                    description: "A Secret whose key ca.crl has certificate revocation lists, as PEM."
+                    maxLength: 253
+                    pattern: "^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$"
+                    type: string
                   hosts:
                     description: "More host names and IP addresses that clients use, for example of a load balancer. The operator adds them to the certificates that it requests."
                     items:
@@ -1244,17 +1257,39 @@ spec:
                     - Secret
                     - SelfManaged
                     type: string
+                  request:
+                    description: The certificate to request when mode is CertManager.
+                    properties:
+                      commonName:
+                        description: "The common name. By default, there is none."
+                        maxLength: 64
+                        type: string
+                      keyAlgorithm:
+                        description: "ECDSA (P-256, the default) or RSA (2048 bits)."
+                        enum:
+                        - ECDSA
+                        - RSA
+                        type: string
+                      shortNames:
+                        description: "Whether to request localhost, 127.0.0.1, NAME and NAME.NAMESPACE. The default is true."
+                        type: boolean
+                    type: object
                   secretName:
                     description: "The Secret with your certificate when mode is Secret. It needs the keys tls.crt, tls.key and ca.crt."
                     maxLength: 253
                     pattern: "^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$"
                     type: string
+                  trustIssuerForClients:
+                    description: Whether the issuer of the members' certificate also verifies clients. Then all its users can log in as root. The default is false for new clusters and with clientCaSecret. Otherwise a cluster keeps its setting.
+                    type: boolean
                 type: object
                 x-kubernetes-validations:
                 - message: tls.secretName is required when tls.mode is Secret
                   rule: '!has(self.mode) || self.mode != ''Secret'' || has(self.secretName)'
                 - message: tls.issuerRef is required when tls.mode is CertManager
                   rule: '!has(self.mode) || self.mode != ''CertManager'' || has(self.issuerRef)'
+                - message: "tls.clientCertAuth needs TLS for all clients: set tls.allowPlaintext to false, and enable TLS"
+                  rule: '!has(self.clientCertAuth) || !self.clientCertAuth || ((!has(self.allowPlaintext) || !self.allowPlaintext) && (!has(self.mode) || self.mode != ''Disabled''))'
               updateStrategy:
                 description: How the operator restarts members after a change of their pods.
                 properties:
@@ -1408,6 +1443,19 @@ spec:
                       allowPlaintext:
                         description: Also accept connections without TLS. Set this to true while clients of a running cluster change to TLS.
                         type: boolean
+                      clientCaSecret:
+                        description: "A Secret whose key ca.crt has more CA certificates that verify clients, as PEM."
+                        maxLength: 253
+                        pattern: "^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$"
+                        type: string
+                      clientCertAuth:
+                        description: "Require a client certificate, even with a password or token."
+                        type: boolean
+                      crlSecret:
+                        description: "A Secret whose key ca.crl has certificate revocation lists, as PEM."
+                        maxLength: 253
+                        pattern: "^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$"
+                        type: string
                       hosts:
                         description: "More host names and IP addresses that clients use, for example of a load balancer. The operator adds them to the certificates that it requests."
                         items:
@@ -1441,11 +1489,31 @@ spec:
                         - Secret
                         - SelfManaged
                         type: string
+                      request:
+                        description: The certificate to request when mode is CertManager.
+                        properties:
+                          commonName:
+                            description: "The common name. By default, there is none."
+                            maxLength: 64
+                            type: string
+                          keyAlgorithm:
+                            description: "ECDSA (P-256, the default) or RSA (2048 bits)."
+                            enum:
+                            - ECDSA
+                            - RSA
+                            type: string
+                          shortNames:
+                            description: "Whether to request localhost, 127.0.0.1, NAME and NAME.NAMESPACE. The default is true."
+                            type: boolean
+                        type: object
                       secretName:
                         description: "The Secret with your certificate when mode is Secret. It needs the keys tls.crt, tls.key and ca.crt."
                         maxLength: 253
                         pattern: "^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$"
                         type: string
+                      trustIssuerForClients:
+                        description: Whether the issuer of the members' certificate also verifies clients. Then all its users can log in as root. The default is false for new clusters and with clientCaSecret. Otherwise a cluster keeps its setting.
+                        type: boolean
                     type: object
                   mode:
                     description: Where certificates come from.

@@ -149,12 +149,7 @@ public class PaxosKVClusterReconciler implements Reconciler<PaxosKVCluster> {
         ClusterObjects cached = new CachedObjects(cluster, context);
         SpecReading.Rejection rejection = SpecReading.check(cluster);
         MemberOptions current = options(cached);
-        TlsState tls = certificates.keep(
-                cluster,
-                rejection != null,
-                current == null ? null : current.tls(),
-                stagesOfPods(cached),
-                isPaused(cluster));
+        TlsState tls = certificates.keep(cluster, rejection != null, current, stagesOfPods(cached), isPaused(cluster));
         SpecReading spec = SpecReading.of(cluster, rejection, growthRejection(cluster), tls.desired(), clock.instant());
         Observed seen = observer.observe(cluster, spec.intent(), tls.trust(), cached);
         Action action = planner.decide(seen.observation());
@@ -164,7 +159,7 @@ public class PaxosKVClusterReconciler implements Reconciler<PaxosKVCluster> {
         }
         boolean applies = !spec.intent().paused() && (spec.rejection() == null || action.mutates());
         List<String> rejected = applies ? keeper.keep(cluster, authorities(tls), context) : List.of();
-        Outcome set = applies ? actor.apply(cluster, setChange(spec, current, seen, action)) : Outcome.NOTHING;
+        Outcome set = applies ? actor.apply(cluster, setChange(spec, tls, current, seen, action)) : Outcome.NOTHING;
         String uid = cluster.getMetadata().getUid();
         Outcome outcome = starts.tolerate(uid, actor.perform(cluster, seen, action, set, defaults), clock.instant());
         Set<Integer> starting = starts.update(uid, seen.observation(), action, outcome, clock.instant());
@@ -215,7 +210,8 @@ public class PaxosKVClusterReconciler implements Reconciler<PaxosKVCluster> {
         return tls.trust() == null ? null : tls.trust().authorities();
     }
 
-    private SetChange setChange(SpecReading spec, @Nullable MemberOptions cached, Observed seen, Action action) {
+    private SetChange setChange(
+            SpecReading spec, TlsState tls, @Nullable MemberOptions cached, Observed seen, Action action) {
         StatefulSet set = seen.set();
         MemberOptions current = set == null
                 ? cached
@@ -225,7 +221,8 @@ public class PaxosKVClusterReconciler implements Reconciler<PaxosKVCluster> {
                 set,
                 spec.rejection() != null,
                 defaults,
-                new MemberOptions(TlsStage.next(seen.observation()), current == null || current.headroom()));
+                new MemberOptions(
+                        TlsStage.next(seen.observation()), tls.checks(), current == null || current.headroom()));
     }
 
     private void recordOutcome(PaxosKVCluster cluster, Observed seen, Action action, Outcome outcome) {

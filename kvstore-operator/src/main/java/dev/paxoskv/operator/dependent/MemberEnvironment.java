@@ -24,10 +24,12 @@ final class MemberEnvironment {
     private final String domain;
     private final String data;
     private final TlsStage tls;
+    private final ClientChecks clients;
     private final boolean headroom;
 
     MemberEnvironment(PaxosKVCluster cluster, String data, MemberOptions options) {
         this.tls = options.tls();
+        this.clients = options.clients();
         this.headroom = options.headroom();
         this.spec = cluster.getSpec();
         this.name = cluster.getMetadata().getName();
@@ -58,6 +60,7 @@ final class MemberEnvironment {
             variables.add(variable("PAXOSKV_INSECURE", "true"));
         } else {
             variables.addAll(tls());
+            variables.addAll(clientChecks());
         }
         variables.add(variable("PAXOSKV_JAVA_OPTS", javaOptions()));
         config().forEach((key, value) -> variables.add(variable("PAXOSKV_" + name(key), value)));
@@ -99,6 +102,21 @@ final class MemberEnvironment {
                 variable("PAXOSKV_CERT", MemberContainer.ROOT_TLS_PATH + "/tls.crt"),
                 variable("PAXOSKV_KEY", MemberContainer.ROOT_TLS_PATH + "/tls.key"),
                 variable("PAXOSKV_ENDPOINTS", "https://" + address(Names.HTTP_PORT)));
+    }
+
+    private List<EnvVar> clientChecks() {
+        String directory = MemberContainer.TLS_PATH + "/";
+        List<EnvVar> variables = new ArrayList<>();
+        if (clients.ownAuthorities()) {
+            variables.add(variable("PAXOSKV_TLS_CLIENT_CA_FILE", directory + ClientChecks.AUTHORITIES));
+        }
+        if (clients.requiresCertificate()) {
+            variables.add(variable("PAXOSKV_TLS_CLIENT_CERT_AUTH", "true"));
+        }
+        if (clients.revocations()) {
+            variables.add(variable("PAXOSKV_TLS_CRL_FILE", directory + ClientChecks.REVOCATIONS));
+        }
+        return variables;
     }
 
     /**

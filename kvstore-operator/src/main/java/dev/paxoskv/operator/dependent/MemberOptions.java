@@ -12,17 +12,34 @@ import java.util.Objects;
  * template and the pods record them.
  *
  * @param tls which connections the members accept
+ * @param clients how the members check clients, as far as this stage of TLS permits
  * @param headroom whether the default memory limit has room for commands that users run in the container. Clusters that were
  *     created without it keep their limit, because a quota might reject their pods
  */
-public record MemberOptions(TlsStage tls, boolean headroom) {
+public record MemberOptions(TlsStage tls, ClientChecks clients, boolean headroom) {
 
     private static final String HEADROOM = "paxoskv.dev/memory-headroom";
+    private static final String CLIENT_CA = "paxoskv.dev/client-ca";
+    private static final String CLIENT_CERT_AUTH = "paxoskv.dev/client-cert-auth";
+    private static final String CRL = "paxoskv.dev/crl";
+
+    /** Drops the checks with which a node would not start in this stage. */
+    public MemberOptions {
+        clients = switch (tls) {
+            case OFF -> ClientChecks.NONE;
+            case OPTIONAL -> new ClientChecks(clients.ownAuthorities(), false, clients.revocations());
+            case REQUIRED -> clients;
+        };
+    }
 
     /** Reads the options of a pod or a template. */
     public static MemberOptions of(ObjectMeta metadata) {
         Map<String, String> annotations = Objects.requireNonNullElse(metadata.getAnnotations(), Map.of());
-        return new MemberOptions(TlsStage.of(Names.tls(metadata)), annotations.containsKey(HEADROOM));
+        ClientChecks clients = new ClientChecks(
+                annotations.containsKey(CLIENT_CA),
+                annotations.containsKey(CLIENT_CERT_AUTH),
+                annotations.containsKey(CRL));
+        return new MemberOptions(TlsStage.of(Names.tls(metadata)), clients, annotations.containsKey(HEADROOM));
     }
 
     Map<String, String> annotations() {
@@ -30,9 +47,16 @@ public record MemberOptions(TlsStage tls, boolean headroom) {
         if (tls != TlsStage.OFF) {
             annotations.put(Names.TLS, tls.text());
         }
-        if (headroom) {
-            annotations.put(HEADROOM, "true");
-        }
+        mark(annotations, HEADROOM, headroom);
+        mark(annotations, CLIENT_CA, clients.ownAuthorities());
+        mark(annotations, CLIENT_CERT_AUTH, clients.requiresCertificate());
+        mark(annotations, CRL, clients.revocations());
         return annotations;
+    }
+
+    private static void mark(Map<String, String> annotations, String name, boolean isSet) {
+        if (isSet) {
+            annotations.put(name, "true");
+        }
     }
 }

@@ -52,7 +52,7 @@ public final class MemberPod {
 
     /** Creates a template for jobs, which use parts of it. */
     public MemberPod(PaxosKVCluster cluster, PodDefaults defaults) {
-        this(cluster, defaults, new MemberOptions(TlsStage.OFF, false));
+        this(cluster, defaults, new MemberOptions(TlsStage.OFF, ClientChecks.NONE, false));
     }
 
     MemberPod(PaxosKVCluster cluster, PodDefaults defaults, MemberOptions options) {

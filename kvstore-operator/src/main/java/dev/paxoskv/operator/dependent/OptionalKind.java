@@ -27,20 +27,23 @@ public final class OptionalKind {
     /**
      * Creates or changes an object of a cluster.
      *
+     * @return the object with its status
      * @throws ForeignObjectException if the name is taken
      */
-    public void apply(PaxosKVCluster cluster, String name, Map<String, String> moreLabels, Map<String, Object> spec) {
+    public GenericKubernetesResource apply(
+            PaxosKVCluster cluster, String name, Map<String, String> moreLabels, Map<String, Object> spec) {
         GenericKubernetesResource found = resource(cluster, name).get();
         if (found != null && !Names.isOwned(found, cluster)) {
             throw new ForeignObjectException(type.getKind(), name);
         }
         GenericKubernetesResource desired = desired(cluster, name, moreLabels, spec);
-        if (found == null || !Subset.contains(found, desired)) {
-            var _ = client.genericKubernetesResources(type)
-                    .inNamespace(cluster.getMetadata().getNamespace())
-                    .resource(desired)
-                    .patch(Applier.APPLY, desired);
+        if (found != null && Subset.contains(found, desired)) {
+            return found;
         }
+        return client.genericKubernetesResources(type)
+                .inNamespace(cluster.getMetadata().getNamespace())
+                .resource(desired)
+                .patch(Applier.APPLY, desired);
     }
 
     private GenericKubernetesResource desired(

@@ -265,7 +265,8 @@ public final class Conditions {
     private Condition encrypted() {
         TlsState tls = found.tls();
         if (tls.problem() != null) {
-            return condition("Encrypted", accepts(TlsStage.REQUIRED), "CertificateProblem", tls.problem());
+            String reason = tls.pending() ? "WaitingForCertificate" : "CertificateProblem";
+            return condition("Encrypted", accepts(TlsStage.REQUIRED), reason, tls.problem());
         }
         if (tls.desired() == TlsStage.OFF) {
             return condition(

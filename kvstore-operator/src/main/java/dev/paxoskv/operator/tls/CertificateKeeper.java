@@ -9,7 +9,9 @@ import dev.paxoskv.operator.api.v1alpha1.PaxosKVCluster;
 import dev.paxoskv.operator.api.v1alpha1.PaxosKVClusterStatus;
 import dev.paxoskv.operator.api.v1alpha1.TlsSpec;
 import dev.paxoskv.operator.api.v1alpha1.TlsSpec.Mode;
+import dev.paxoskv.operator.dependent.ClientChecks;
 import dev.paxoskv.operator.dependent.ForeignObjectException;
+import dev.paxoskv.operator.dependent.MemberOptions;
 import dev.paxoskv.operator.plan.TlsStage;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
@@ -18,9 +20,10 @@ import jakarta.inject.Singleton;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -29,7 +32,8 @@ import org.jspecify.annotations.Nullable;
  * an authority of its own, cert-manager, or a Secret of the user. So renewed certificates and a new source need no restart.
  *
  * <p>It also provides the certificate with which the operator logs in as the user {@code root}. The operator's own authority
- * always issues it, so the members trust this authority in addition to that of the source.
+ * always issues it, so the members trust this authority in addition to that of the source. {@link ClientFiles} decides which
+ * authorities verify clients.
  */
 @Singleton
 public final class CertificateKeeper {
@@ -49,43 +53,103 @@ public final class CertificateKeeper {
      * Renews certificates that are about to expire or no longer match the spec.
      *
      * @param rejected whether the spec is rejected. Then the settings of the last accepted spec apply
-     * @param current the stage in the pod template of the members; null if there is no StatefulSet
+     * @param template the options in the pod template of the members; null if there is no StatefulSet
      * @param pods the stages of the existing pods, which may be older
      * @param readOnly whether to change nothing
      */
     public TlsState keep(
             PaxosKVCluster cluster,
             boolean rejected,
-            @Nullable TlsStage current,
+            @Nullable MemberOptions template,
             List<TlsStage> pods,
             boolean readOnly) {
-        TlsSpec spec = rejected ? lastAccepted(cluster) : withMode(cluster, current);
+        TlsStage current = template == null ? null : template.tls();
+        TlsSpec given = rejected
+                ? lastAccepted(cluster)
+                : Objects.requireNonNullElse(cluster.getSpec().tls(), TlsSpec.NONE);
+        TlsSpec spec = given == null ? null : withDefaults(cluster, given, template);
         Mode mode = spec != null && spec.mode() != null ? spec.mode() : previousMode(cluster, current);
         boolean used =
                 Stream.concat(Stream.ofNullable(current), pods.stream()).anyMatch(stage -> stage != TlsStage.OFF);
         if (mode == Mode.Disabled && !used) {
-            return new TlsState(mode, spec, TlsStage.OFF, null, null, null, null);
+            return new TlsState(mode, spec, TlsStage.OFF, ClientChecks.NONE, null, null, null, null, false);
         }
         Secrets secrets = new Secrets(client, cluster);
-        Authority authority = null;
-        Rollover held = null;
-        ClientCertificate login = null;
-        String problem = null;
+        Progress kept = new Progress(currentChecks(spec, template));
         try {
-            held = secrets.held();
-            login = secrets.login();
+            kept.members = secrets.held();
+            kept.login = secrets.login();
             if (spec != null && mode != Mode.Disabled && !readOnly) {
-                authority = secrets.authority(clock.instant());
-                held = renew(cluster, secrets, spec, authority, held);
-                login = secrets.renewLogin(authority, held, settings.authorityOverlap(), clock.instant());
+                renew(cluster, secrets, spec, kept);
             }
         } catch (UnusableException | ForeignObjectException e) {
-            problem = e.getMessage();
+            kept.fail(String.valueOf(e.getMessage()));
         } catch (KubernetesClientException e) {
-            problem = Rejection.text(e);
+            kept.fail(Rejection.text(e));
         }
-        TlsState state = state(cluster, mode, spec, desired(mode, spec, current, held), held, login, problem);
-        return authority == null || held == null ? state : state.with(clientSecret(cluster, secrets, authority, held));
+        TlsState state = state(cluster, mode, spec, desired(mode, spec, current, kept.members), kept);
+        return kept.authority == null || kept.members == null
+                ? state
+                : state.with(clientSecret(cluster, secrets, kept.authority, kept.members));
+    }
+
+    /** What a reconciliation has read or written so far. It stays valid if a later step fails. */
+    private static final class Progress {
+        final List<String> problems = new ArrayList<>();
+        ClientChecks checks;
+        boolean pending;
+
+        @Nullable Authority authority;
+
+        @Nullable Rollover members;
+
+        @Nullable ClientCertificate login;
+
+        Progress(ClientChecks checks) {
+            this.checks = checks;
+        }
+
+        void fail(String problem) {
+            problems.add(problem);
+            pending = false;
+        }
+    }
+
+    /** Existing pods change their checks only after the files are written. The first pods wait for the files. */
+    private static ClientChecks currentChecks(@Nullable TlsSpec spec, @Nullable MemberOptions template) {
+        if (template != null) {
+            return template.clients();
+        }
+        return spec == null ? ClientChecks.NONE : ClientFiles.wanted(spec);
+    }
+
+    /** A problem of the source delays neither revocations nor the renewal of the operator's login. */
+    private void renew(PaxosKVCluster cluster, Secrets secrets, TlsSpec spec, Progress kept) throws UnusableException {
+        Instant now = clock.instant();
+        Authority authority = secrets.authority(now);
+        kept.authority = authority;
+        Rollover next = kept.members;
+        try {
+            next = nextStep(cluster, secrets, spec, authority, kept.members, now);
+        } catch (UnusableException e) {
+            kept.fail(String.valueOf(e.getMessage()));
+            kept.pending = e.isPending();
+        }
+        if (next == null) {
+            return;
+        }
+        Map<String, String> held = secrets.heldData();
+        ClientFiles files = ClientFiles.of(spec, next.credentials(), authority.certificate(), held, secrets::read, now);
+        files.problems().forEach(kept::fail);
+        if (!next.equals(kept.members)
+                || !held.entrySet().containsAll(files.data().entrySet())) {
+            secrets.write(next, files);
+        }
+        kept.members = next;
+        kept.checks = files.checks(spec, kept.checks);
+        if (Pem.certificates(next.credentials().authorities()).contains(authority.certificate())) {
+            kept.login = secrets.renewLogin(authority, next, settings.authorityOverlap(), now);
+        }
     }
 
     /** Applications get a new certificate as soon as the members trust its authority, so they have time to read it. */
@@ -101,14 +165,22 @@ public final class CertificateKeeper {
         return status == null || status.tls() == null ? null : status.tls().lastAcceptedSpec();
     }
 
-    /** The settings of the spec, with the default mode if they have none. */
-    private static TlsSpec withMode(PaxosKVCluster cluster, @Nullable TlsStage current) {
-        TlsSpec spec = Objects.requireNonNullElse(cluster.getSpec().tls(), TlsSpec.NONE);
-        if (spec.mode() != null) {
-            return spec;
-        }
-        Mode mode = previousMode(cluster, current) == Mode.Disabled ? Mode.Disabled : Mode.SelfManaged;
-        return new TlsSpec(mode, spec.allowPlaintext(), spec.secretName(), spec.issuerRef(), spec.hosts());
+    /** Adds the defaults that depend on the history of the cluster. */
+    private static TlsSpec withDefaults(PaxosKVCluster cluster, TlsSpec spec, @Nullable MemberOptions template) {
+        Mode previous = previousMode(cluster, template == null ? null : template.tls());
+        Mode mode =
+                Objects.requireNonNullElse(spec.mode(), previous == Mode.Disabled ? Mode.Disabled : Mode.SelfManaged);
+        return new TlsSpec(
+                mode,
+                spec.allowPlaintext(),
+                spec.secretName(),
+                spec.issuerRef(),
+                spec.hosts(),
+                spec.request(),
+                ClientFiles.trustsIssuer(spec, cluster.getStatus(), template),
+                spec.clientCaSecret(),
+                spec.clientCertAuth(),
+                spec.crlSecret());
     }
 
     /** A cluster that was created before TLS was the default stays without it, because its clients do not use it. */
@@ -136,22 +208,18 @@ public final class CertificateKeeper {
     }
 
     private static TlsState state(
-            PaxosKVCluster cluster,
-            Mode mode,
-            @Nullable TlsSpec spec,
-            TlsStage desired,
-            @Nullable Rollover held,
-            @Nullable ClientCertificate login,
-            @Nullable String problem) {
-        if (held == null) {
-            return new TlsState(mode, spec, desired, null, null, null, problem);
+            PaxosKVCluster cluster, Mode mode, @Nullable TlsSpec spec, TlsStage desired, Progress kept) {
+        String problem = kept.problems.isEmpty() ? null : String.join("; ", kept.problems);
+        if (kept.members == null) {
+            return new TlsState(mode, spec, desired, kept.checks, null, null, null, problem, kept.pending);
         }
+        Credentials members = kept.members.credentials();
         try {
-            ClusterTrust trust = new ClusterTrust(held.credentials().authorities(), domain(cluster), login);
-            return new TlsState(
-                    mode, spec, desired, trust, held.credentials().expiry().toString(), null, problem);
+            ClusterTrust trust = new ClusterTrust(members.authorities(), domain(cluster), kept.login);
+            String expiry = members.expiry().toString();
+            return new TlsState(mode, spec, desired, kept.checks, trust, expiry, null, problem, kept.pending);
         } catch (UnusableException e) {
-            return new TlsState(mode, spec, desired, null, null, null, e.getMessage());
+            return new TlsState(mode, spec, desired, kept.checks, null, null, null, e.getMessage(), false);
         }
     }
 
@@ -160,33 +228,29 @@ public final class CertificateKeeper {
                 cluster.getMetadata().getName(), cluster.getMetadata().getNamespace());
     }
 
-    private Rollover renew(
-            PaxosKVCluster cluster, Secrets secrets, TlsSpec spec, Authority authority, @Nullable Rollover held)
+    private Rollover nextStep(
+            PaxosKVCluster cluster,
+            Secrets secrets,
+            TlsSpec spec,
+            Authority authority,
+            @Nullable Rollover held,
+            Instant now)
             throws UnusableException {
-        Instant now = clock.instant();
-        Optional<Credentials> wanted = spec.mode() == Mode.SelfManaged
-                ? Optional.of(selfManaged(cluster, spec, authority, held, now))
-                : secrets.provided(spec);
-        if (wanted.isEmpty()) {
-            throw new UnusableException(
-                    "waiting for the Secret " + secrets.providedName(spec) + " with tls.crt, tls.key" + " and ca.crt");
-        }
-        wanted.get().check(domain(cluster), Hosts.ofMembers(cluster), now);
-        Credentials trusting = wanted.get().trusting(authority.certificate());
-        Rollover next = held == null
+        Credentials wanted = spec.mode() == Mode.SelfManaged
+                ? selfManaged(cluster, spec, authority, held, now)
+                : secrets.provided(spec, now);
+        wanted.check(domain(cluster), Hosts.ofMembers(cluster), now);
+        Credentials trusting = wanted.trusting(authority.certificate());
+        return held == null
                 ? new Rollover(trusting, Instant.EPOCH)
                 : held.towards(trusting, settings.authorityOverlap(), now);
-        if (!next.equals(held)) {
-            secrets.write(next);
-        }
-        return next;
     }
 
     /** Keeps the current certificate if it is from this authority, for the same hosts, and not about to expire. */
     private static Credentials selfManaged(
             PaxosKVCluster cluster, TlsSpec spec, Authority authority, @Nullable Rollover held, Instant now)
             throws UnusableException {
-        List<String> hosts = Hosts.of(cluster, spec);
+        List<String> hosts = Hosts.of(cluster, spec, true);
         if (held != null
                 && authority.hasIssued(held.credentials(), hosts)
                 && !held.credentials().isOld(now)) {

@@ -22,8 +22,12 @@ final class Hosts {
 
     private Hosts() {}
 
-    /** All members have the same certificate, because pods of a StatefulSet cannot mount different Secrets. */
-    static List<String> of(PaxosKVCluster cluster, TlsSpec tls) throws UnusableException {
+    /**
+     * All members have the same certificate, because pods of a StatefulSet cannot mount different Secrets.
+     *
+     * @param shortNames whether to include the hosts outside of the domains of Kubernetes, which some issuers reject
+     */
+    static List<String> of(PaxosKVCluster cluster, TlsSpec tls, boolean shortNames) throws UnusableException {
         String name = cluster.getMetadata().getName();
         String namespace = cluster.getMetadata().getNamespace();
         String service = name + "." + namespace;
@@ -36,6 +40,9 @@ final class Hosts {
                 service + ".svc.cluster.local",
                 "localhost",
                 "127.0.0.1"));
+        if (!shortNames) {
+            hosts.removeAll(List.of(name, service, "localhost", "127.0.0.1"));
+        }
         if (tls.hosts() != null) {
             for (String host : tls.hosts()) {
                 hosts.add(normalized(host));

@@ -5,9 +5,11 @@ import java.io.IOException;
 import java.io.StringReader;
 import java.nio.charset.StandardCharsets;
 import java.security.PrivateKey;
+import java.security.cert.CRLException;
 import java.security.cert.CertificateEncodingException;
 import java.security.cert.CertificateException;
 import java.security.cert.CertificateFactory;
+import java.security.cert.X509CRL;
 import java.security.cert.X509Certificate;
 import java.util.Base64;
 import java.util.Collection;
@@ -18,7 +20,7 @@ import org.bouncycastle.openssl.PEMKeyPair;
 import org.bouncycastle.openssl.PEMParser;
 import org.bouncycastle.openssl.jcajce.JcaPEMKeyConverter;
 
-/** Reads and writes certificates and private keys as PEM. */
+/** Reads and writes certificates, revocation lists and private keys as PEM. */
 final class Pem {
 
     private Pem() {}
@@ -36,6 +38,22 @@ final class Pem {
             return certificates;
         } catch (CertificateException damaged) {
             throw new UnusableException("a certificate is damaged: " + damaged.getMessage());
+        }
+    }
+
+    static List<X509CRL> revocationLists(String text) throws UnusableException {
+        try {
+            List<X509CRL> lists = CertificateFactory.getInstance("X.509")
+                    .generateCRLs(new ByteArrayInputStream(text.getBytes(StandardCharsets.UTF_8)))
+                    .stream()
+                    .map(X509CRL.class::cast)
+                    .toList();
+            if (lists.isEmpty()) {
+                throw new UnusableException("there is no revocation list: expected -----BEGIN X509 CRL");
+            }
+            return lists;
+        } catch (CertificateException | CRLException damaged) {
+            throw new UnusableException("a revocation list is damaged, or not PEM: " + damaged.getMessage());
         }
     }
 
@@ -66,6 +84,14 @@ final class Pem {
             return block("CERTIFICATE", certificate.getEncoded());
         } catch (CertificateEncodingException impossible) {
             throw new IllegalStateException("a certificate without an encoding", impossible);
+        }
+    }
+
+    static String of(X509CRL list) {
+        try {
+            return block("X509 CRL", list.getEncoded());
+        } catch (CRLException impossible) {
+            throw new IllegalStateException("a revocation list without an encoding", impossible);
         }
     }
 

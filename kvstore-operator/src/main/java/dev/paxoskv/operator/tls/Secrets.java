@@ -2,12 +2,12 @@ package dev.paxoskv.operator.tls;
 
 import dev.paxoskv.operator.Names;
 import dev.paxoskv.operator.admin.ClientCertificate;
-import dev.paxoskv.operator.api.v1alpha1.IssuerRefSpec;
 import dev.paxoskv.operator.api.v1alpha1.PaxosKVCluster;
 import dev.paxoskv.operator.api.v1alpha1.TlsSpec;
 import dev.paxoskv.operator.api.v1alpha1.TlsSpec.Mode;
 import dev.paxoskv.operator.dependent.ForeignObjectException;
 import dev.paxoskv.operator.dependent.OptionalKind;
+import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.SecretBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -18,7 +18,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Base64;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -82,11 +81,19 @@ final class Secrets {
         }
     }
 
-    void write(Rollover next) {
+    /** The data of the members' Secret as last read. */
+    Map<String, String> heldData() {
+        return members == null ? Map.of() : data(members);
+    }
+
+    /** Writes the Secret of the members. One request changes all files, so that they always fit together. */
+    void write(Rollover next, ClientFiles clients) {
         Map<String, String> annotations = next.since().equals(Instant.EPOCH)
                 ? Map.of()
                 : Map.of(SINCE, next.since().toString());
-        write(members, Names.nodeTls(name), next.credentials().data(), annotations);
+        Map<String, String> data = new HashMap<>(next.credentials().data());
+        data.putAll(clients.data());
+        write(members, Names.nodeTls(name), data, annotations);
     }
 
     /** The authority of this cluster. Replaces it if it is missing, unusable or old. */
@@ -155,49 +162,35 @@ final class Secrets {
         }
     }
 
-    /** The certificate from cert-manager or the user. Empty if it does not exist yet. */
-    Optional<Credentials> provided(TlsSpec tls) throws UnusableException {
+    /** The certificate from cert-manager or the user. */
+    Credentials provided(TlsSpec tls, Instant now) throws UnusableException {
         if (tls.mode() == Mode.CertManager) {
-            request(tls);
-        } else if (tls.secretName() == null) {
+            GenericKubernetesResource certificate = request(tls);
+            String issued = Names.requested(name);
+            return Credentials.of(
+                    issued, data(get(issued).orElseThrow(() -> CertificateRequest.missing(certificate, now))));
+        }
+        String source = tls.secretName();
+        if (source == null) {
             throw new UnusableException("set spec.tls.secretName to the Secret with the certificate");
         }
-        String source = providedName(tls);
-        Optional<Secret> found = get(source);
-        return found.isEmpty() ? Optional.empty() : Optional.of(Credentials.of(source, data(found.get())));
+        Secret found = get(source)
+                .orElseThrow(() -> new UnusableException(
+                        "waiting for the Secret " + source + " with tls.crt, tls.key and ca.crt"));
+        return Credentials.of(source, data(found));
     }
 
-    String providedName(TlsSpec tls) {
-        return tls.mode() == Mode.CertManager
-                ? Names.requested(name)
-                : Objects.requireNonNullElse(tls.secretName(), "(spec.tls.secretName is missing)");
+    /** The value of a key in a Secret of the user. */
+    String read(String secret, String key) throws UnusableException {
+        return get(secret)
+                .map(found -> data(found).get(key))
+                .orElseThrow(() -> new UnusableException("there is no Secret " + secret + " with the key " + key));
     }
 
-    private void request(TlsSpec tls) throws UnusableException {
-        IssuerRefSpec issuer = tls.issuerRef();
-        if (issuer == null) {
-            throw new UnusableException("set spec.tls.issuerRef to the issuer of cert-manager");
-        }
-        Map<Boolean, List<String>> hosts =
-                Hosts.of(cluster, tls).stream().collect(java.util.stream.Collectors.partitioningBy(Hosts::isAddress));
-        Map<String, Object> spec = Map.of(
-                "secretName",
-                Names.requested(name),
-                "dnsNames",
-                Objects.requireNonNull(hosts.get(false)),
-                "ipAddresses",
-                Objects.requireNonNull(hosts.get(true)),
-                "usages",
-                List.of("digital signature", "server auth", "client auth"),
-                "privateKey",
-                Map.of("algorithm", "ECDSA", "size", 256, "rotationPolicy", "Always"),
-                "issuerRef",
-                Map.of(
-                        "name", issuer.name(),
-                        "kind", Objects.requireNonNullElse(issuer.kind(), "Issuer"),
-                        "group", Objects.requireNonNullElse(issuer.group(), "cert-manager.io")));
+    private GenericKubernetesResource request(TlsSpec tls) throws UnusableException {
+        Map<String, Object> spec = CertificateRequest.spec(cluster, tls);
         try {
-            new OptionalKind(client, CERTIFICATE).apply(cluster, Names.requested(name), Map.of(), spec);
+            return new OptionalKind(client, CERTIFICATE).apply(cluster, Names.requested(name), Map.of(), spec);
         } catch (KubernetesClientException e) {
             if (e.getCode() == NOT_FOUND) {
                 throw new UnusableException("this Kubernetes cluster has no cert-manager: install it, or set"

@@ -4,7 +4,23 @@ package dev.paxoskv.operator.tls;
 final class UnusableException extends Exception {
     private static final long serialVersionUID = 1;
 
+    private final boolean pending;
+
     UnusableException(String message) {
+        this(message, false);
+    }
+
+    /**
+     * Creates the exception.
+     *
+     * @param pending whether the certificate is being issued, so that the user need not act
+     */
+    UnusableException(String message, boolean pending) {
         super(message);
+        this.pending = pending;
+    }
+
+    boolean isPending() {
+        return pending;
     }
 }

@@ -12,6 +12,7 @@ import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Tests the pod template of the members. */
@@ -24,7 +25,8 @@ class MemberPodTest {
     }
 
     private static PodSpec pod(String more, PodDefaults defaults, TlsStage tls) {
-        return template(more, defaults, new MemberOptions(tls, true)).getSpec();
+        return template(more, defaults, new MemberOptions(tls, ClientChecks.NONE, true))
+                .getSpec();
     }
 
     private static PodTemplateSpec template(String more, PodDefaults defaults, MemberOptions options) {
@@ -143,9 +145,30 @@ class MemberPodTest {
 
     @Test
     void defaultLimitOfNewClustersHasRoomForCommands() {
-        MemberOptions roomy = new MemberOptions(TlsStage.OFF, true);
+        MemberOptions roomy = new MemberOptions(TlsStage.OFF, ClientChecks.NONE, true);
         assertThat(memory("", roomy)).isEqualTo("1536Mi -XX:MaxRAMPercentage=33.4");
         assertThat(memory("resources: {limits: {memory: 4Gi}}", roomy)).isEqualTo("4Gi -XX:MaxRAMPercentage=50");
-        assertThat(memory("", new MemberOptions(TlsStage.OFF, false))).isEqualTo("1Gi -XX:MaxRAMPercentage=50");
+        assertThat(memory("", new MemberOptions(TlsStage.OFF, ClientChecks.NONE, false)))
+                .isEqualTo("1Gi -XX:MaxRAMPercentage=50");
+    }
+
+    private static List<String> clientChecks(TlsStage tls, ClientChecks checks) {
+        MemberOptions options = new MemberOptions(tls, checks, true);
+        PodTemplateSpec template = template("", PLAIN, options);
+        assertThat(MemberOptions.of(template.getMetadata())).isEqualTo(options);
+        return Stream.of("CLIENT_CA_FILE", "CLIENT_CERT_AUTH", "CRL_FILE")
+                .flatMap(name -> variable(template.getSpec(), "PAXOSKV_TLS_" + name).stream())
+                .toList();
+    }
+
+    @Test
+    void checksClientsAsFarAsStageOfTlsPermits() {
+        ClientChecks all = new ClientChecks(true, true, true);
+        assertThat(clientChecks(TlsStage.REQUIRED, all))
+                .containsExactly("/etc/paxoskv/tls/client-ca.crt", "true", "/etc/paxoskv/tls/ca.crl");
+        assertThat(clientChecks(TlsStage.OPTIONAL, all))
+                .containsExactly("/etc/paxoskv/tls/client-ca.crt", "/etc/paxoskv/tls/ca.crl");
+        assertThat(clientChecks(TlsStage.OFF, all)).isEmpty();
+        assertThat(clientChecks(TlsStage.REQUIRED, ClientChecks.NONE)).isEmpty();
     }
 }

@@ -4,6 +4,7 @@ import dev.paxoskv.operator.act.Outcome;
 import dev.paxoskv.operator.api.v1alpha1.PaxosKVCluster;
 import dev.paxoskv.operator.api.v1alpha1.PaxosKVClusterStatus;
 import dev.paxoskv.operator.api.v1alpha1.TlsSpec;
+import dev.paxoskv.operator.dependent.ClientChecks;
 import dev.paxoskv.operator.dependent.Monitor;
 import dev.paxoskv.operator.observe.Observed;
 import dev.paxoskv.operator.observe.SpecReading;
@@ -95,7 +96,8 @@ final class Sample {
         Findings found = new Findings(
                 cluster,
                 spec,
-                new TlsState(TlsSpec.Mode.Disabled, null, TlsStage.OFF, null, null, null, null),
+                new TlsState(
+                        TlsSpec.Mode.Disabled, null, TlsStage.OFF, ClientChecks.NONE, null, null, null, null, false),
                 new Observed(seen, null, Map.of(), Map.of()),
                 action,
                 outcome,

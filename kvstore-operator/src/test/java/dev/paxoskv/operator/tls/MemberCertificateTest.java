@@ -19,7 +19,7 @@ class MemberCertificateTest {
     private static final List<String> WILDCARD = List.of("*." + DOMAIN);
     private static final List<String> MEMBERS = List.of("demo-0." + DOMAIN, "demo-1." + DOMAIN);
 
-    private final OtherIssuer issuer = new OtherIssuer();
+    private final OtherIssuer issuer = new OtherIssuer("company");
 
     private void check(List<String> hosts, int usages, KeyPurposeId... purposes) throws UnusableException {
         issuer.issue(hosts, usages, List.of(purposes)).check(DOMAIN, MEMBERS, issuer.now);

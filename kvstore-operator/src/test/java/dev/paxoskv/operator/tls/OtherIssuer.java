@@ -9,14 +9,19 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Date;
 import java.util.List;
+import java.util.Map;
 import javax.security.auth.x500.X500Principal;
+import org.bouncycastle.asn1.x509.CRLReason;
 import org.bouncycastle.asn1.x509.ExtendedKeyUsage;
 import org.bouncycastle.asn1.x509.Extension;
 import org.bouncycastle.asn1.x509.GeneralName;
 import org.bouncycastle.asn1.x509.GeneralNames;
 import org.bouncycastle.asn1.x509.KeyPurposeId;
 import org.bouncycastle.asn1.x509.KeyUsage;
+import org.bouncycastle.cert.X509v2CRLBuilder;
+import org.bouncycastle.cert.jcajce.JcaX509CRLConverter;
 import org.bouncycastle.cert.jcajce.JcaX509CertificateConverter;
+import org.bouncycastle.cert.jcajce.JcaX509v2CRLBuilder;
 import org.bouncycastle.cert.jcajce.JcaX509v3CertificateBuilder;
 import org.bouncycastle.operator.ContentSigner;
 import org.bouncycastle.operator.OperatorCreationException;
@@ -26,7 +31,12 @@ import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 public final class OtherIssuer {
 
     final Instant now = Instant.now();
-    final Authority authority = Authority.create("company", now);
+    final Authority authority;
+
+    /** Creates a CA with this common name. */
+    public OtherIssuer(String name) {
+        authority = Authority.create(name, now);
+    }
 
     /**
      * Issues a certificate that is valid from an hour ago until tomorrow.
@@ -62,6 +72,32 @@ public final class OtherIssuer {
                     Pem.of(keys.getPrivate()),
                     certificate());
         } catch (IOException | GeneralSecurityException | OperatorCreationException e) {
+            throw new IllegalStateException(e);
+        }
+    }
+
+    /** The data of a Secret for members with these hosts. */
+    public Map<String, String> secret(String hosts) {
+        return issue(List.of(hosts), 0, List.of()).data();
+    }
+
+    /** The data of a Secret with which a user logs in. */
+    public Map<String, String> login(String user) {
+        return authority.issue(user, List.of("client.example.org"), now).data();
+    }
+
+    /**
+     * Issues a revocation list that is valid until tomorrow, as PEM.
+     *
+     * @param serial the revoked certificate; those of {@link #issue} have the number 10
+     */
+    public String revocationList(int serial) {
+        try {
+            X509v2CRLBuilder builder = new JcaX509v2CRLBuilder(authority.certificate(), Date.from(now))
+                    .setNextUpdate(Date.from(now.plus(Duration.ofDays(1))))
+                    .addCRLEntry(BigInteger.valueOf(serial), Date.from(now), CRLReason.keyCompromise);
+            return Pem.of(new JcaX509CRLConverter().getCRL(builder.build(signer())));
+        } catch (GeneralSecurityException | OperatorCreationException e) {
             throw new IllegalStateException(e);
         }
     }

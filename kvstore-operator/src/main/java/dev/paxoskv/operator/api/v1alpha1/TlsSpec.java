@@ -16,6 +16,10 @@ import org.jspecify.annotations.Nullable;
 @ValidationRule(
         value = "!has(self.mode) || self.mode != 'CertManager' || has(self.issuerRef)",
         message = "tls.issuerRef is required when tls.mode is CertManager")
+@ValidationRule(
+        value = "!has(self.clientCertAuth) || !self.clientCertAuth || ((!has(self.allowPlaintext) ||"
+                + " !self.allowPlaintext) && (!has(self.mode) || self.mode != 'Disabled'))",
+        message = "tls.clientCertAuth needs TLS for all clients: set tls.allowPlaintext to false, and enable TLS")
 public record TlsSpec(
         @JsonPropertyDescription(
                 "Where certificates come from: SelfManaged (an authority that the operator creates for this cluster),"
@@ -41,7 +45,23 @@ public record TlsSpec(
                 value =
                         "self.all(h, h.matches('^([A-Za-z0-9*][A-Za-z0-9.-]*|[0-9A-Fa-f]+:[0-9A-Fa-f]*:[0-9A-Fa-f:.]*)$'))",
                 message = "tls.hosts are host names or IP addresses, without a scheme or port")
-        @Nullable List<@Size(max = 253) String> hosts) {
+        @Nullable List<@Size(max = 253) String> hosts,
+
+        @JsonPropertyDescription("The certificate to request when mode is CertManager.") @Nullable CertificateRequestSpec request,
+
+        @JsonPropertyDescription(
+                "Whether the issuer of the members' certificate also verifies clients. Then all its users can log in as"
+                        + " root. The default is false for new clusters and with clientCaSecret. Otherwise a cluster"
+                        + " keeps its setting.")
+        @Nullable Boolean trustIssuerForClients,
+
+        @JsonPropertyDescription("A Secret whose key ca.crt has more CA certificates that verify clients, as PEM.")
+        @Size(max = 253) @Pattern(BackupDestinationSpec.CLAIM) @Nullable String clientCaSecret,
+
+        @JsonPropertyDescription("Require a client certificate, even with a password or token.") @Nullable Boolean clientCertAuth,
+
+        @JsonPropertyDescription("A Secret whose key ca.crl has certificate revocation lists, as PEM.")
+        @Size(max = 253) @Pattern(BackupDestinationSpec.CLAIM) @Nullable String crlSecret) {
 
     /** No settings. */
     public static final TlsSpec NONE = Unset.of(TlsSpec.class);

@@ -189,6 +189,11 @@ class ResourceDefinitionTest {
                 issuerRef: {name: ca, kind: ClusterIssuer}
                 allowPlaintext: true
                 hosts: [kv.example.org, 10.1.2.3, "fd00::1"]
+                request: {commonName: kv.example.org, keyAlgorithm: RSA, shortNames: false}
+                trustIssuerForClients: false
+                clientCaSecret: apps
+                clientCertAuth: false
+                crlSecret: lists
               bootstrap: {restore: {s3: {bucket: backups, region: eu-central-1}, path: daily/one.snapshot}}
               podTemplate:
                 labels: {team: a}
@@ -238,6 +243,8 @@ class ResourceDefinitionTest {
                 Arguments.of("config: {tls.mode: optional}", "spec.tls"),
                 Arguments.of("service: {type: LoadBalancer}\n  tls: {mode: Disabled}", "needs TLS"),
                 Arguments.of("auth: {}\n  tls: {mode: Disabled}", "auth needs TLS"),
+                Arguments.of("tls: {clientCertAuth: true, allowPlaintext: true}", "needs TLS for all clients"),
+                Arguments.of("tls: {clientCertAuth: true, mode: Disabled}", "needs TLS for all clients"),
                 Arguments.of("tls: {mode: Secret}", "secretName is required"),
                 Arguments.of("tls: {mode: CertManager}", "issuerRef is required"),
                 Arguments.of("tls: {hosts: ['https://kv.example.org']}", "without a scheme"),
