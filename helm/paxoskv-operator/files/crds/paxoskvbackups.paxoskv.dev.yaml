@@ -78,6 +78,11 @@ spec:
                         maxLength: 63
                         pattern: "^[a-z0-9][a-z0-9.-]*[a-z0-9]$"
                         type: string
+                      caSecret:
+                        description: "A Secret whose key ca.crt has the CA certificates of the service, if it has a private CA."
+                        maxLength: 253
+                        pattern: "^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$"
+                        type: string
                       credentialsSecret:
                         description: "A Secret with the keys AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY, in the same namespace. Not needed with a workload identity."
                         maxLength: 253

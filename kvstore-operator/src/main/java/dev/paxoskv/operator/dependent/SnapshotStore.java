@@ -60,6 +60,6 @@ public final class SnapshotStore {
         if (s3.endpoint() != null) {
             environment.add(new EnvVar("AWS_ENDPOINT_URL_S3", s3.endpoint(), null));
         }
-        return new Access(null, environment, s3.credentialsSecret(), s3.serviceAccountName());
+        return new Access(null, environment, s3.credentialsSecret(), s3.serviceAccountName(), s3.caSecret());
     }
 }

@@ -11,15 +11,17 @@ import org.jspecify.annotations.Nullable;
  * @param environment the environment variables of the command
  * @param secret a Secret whose keys become variables; null for none
  * @param serviceAccount the service account of the pod; null for the default one of the namespace
+ * @param bucketCa a Secret whose key ca.crt verifies the service of the bucket; null to trust the public CAs
  */
 public record Access(
         @Nullable String login,
         List<EnvVar> environment,
         @Nullable String secret,
-        @Nullable String serviceAccount) {
+        @Nullable String serviceAccount,
+        @Nullable String bucketCa) {
 
     /** No access. */
-    public static final Access NONE = new Access(null, List.of(), null, null);
+    public static final Access NONE = new Access(null, List.of(), null, null, null);
 
     /** The directory in the container with the files of {@link #login}. */
     public static final String LOGIN_PATH = "/etc/paxoskv/tls";
@@ -30,6 +32,6 @@ public record Access(
 
     /** Adds a Secret with which the job logs in to the members. */
     public Access withLogin(String tlsSecret) {
-        return new Access(tlsSecret, environment, secret, serviceAccount);
+        return new Access(tlsSecret, environment, secret, serviceAccount, bucketCa);
     }
 }

@@ -9,6 +9,7 @@ import io.fabric8.kubernetes.api.model.EmptyDirVolumeSource;
 import io.fabric8.kubernetes.api.model.EnvFromSource;
 import io.fabric8.kubernetes.api.model.EnvFromSourceBuilder;
 import io.fabric8.kubernetes.api.model.EnvVar;
+import io.fabric8.kubernetes.api.model.KeyToPath;
 import io.fabric8.kubernetes.api.model.OwnerReference;
 import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.api.model.PodSpecBuilder;
@@ -63,6 +64,9 @@ public record CommandJob(
     public static final int KEPT_SECONDS = 600;
 
     private static final String LOGIN = "tls";
+    private static final String BUCKET_CA = "bucket-ca";
+    private static final String BUCKET_CA_PATH = "/etc/paxoskv/bucket-ca";
+    private static final String CA_FILE = "ca.crt";
     private static final int RETRIES = 3;
     private static final long MIN_HEAP_MIB = 64;
 
@@ -136,6 +140,9 @@ public record CommandJob(
         if (access.login() != null) {
             inside.add(Mounts.of(LOGIN, Access.LOGIN_PATH, true));
         }
+        if (access.bucketCa() != null) {
+            inside.add(Mounts.of(BUCKET_CA, BUCKET_CA_PATH, true));
+        }
         return new ContainerBuilder()
                 .withName(component)
                 .withImage(runner.image())
@@ -154,6 +161,9 @@ public record CommandJob(
     private List<EnvVar> environment() {
         List<EnvVar> environment = new ArrayList<>(heap());
         environment.addAll(access.environment());
+        if (access.bucketCa() != null) {
+            environment.add(new EnvVar("AWS_CA_BUNDLE", BUCKET_CA_PATH + "/" + CA_FILE, null));
+        }
         return environment;
     }
 
@@ -193,6 +203,16 @@ public record CommandJob(
                     .withName(LOGIN)
                     .withNewSecret()
                     .withSecretName(access.login())
+                    .endSecret()
+                    .build());
+        }
+        if (access.bucketCa() != null) {
+            // Only this key, because such Secrets often also have the private key of the service.
+            volumes.add(new VolumeBuilder()
+                    .withName(BUCKET_CA)
+                    .withNewSecret()
+                    .withSecretName(access.bucketCa())
+                    .withItems(new KeyToPath(CA_FILE, null, CA_FILE))
                     .endSecret()
                     .build());
         }

@@ -207,6 +207,7 @@ class BackupScenarioTest {
                 endpoint: https://s3.example.org
                 credentialsSecret: keys
                 serviceAccountName: writer
+                caSecret: minio
             """);
         world.until("the job", () -> has("Complete", "False", "Running"));
         PodSpec pod = world.client
@@ -221,11 +222,20 @@ class BackupScenarioTest {
                 .getSpec();
         Container container = pod.getContainers().getFirst();
         assertThat(pod.getServiceAccountName()).isEqualTo("writer");
+        assertThat(pod.getVolumes())
+                .filteredOn(volume -> volume.getName().equals("bucket-ca"))
+                .extracting(volume -> volume.getSecret().getSecretName() + "/"
+                        + volume.getSecret().getItems().getFirst().getKey())
+                .containsExactly("minio/ca.crt");
+        assertThat(container.getVolumeMounts())
+                .extracting(mount -> mount.getName() + ":" + mount.getMountPath())
+                .contains("bucket-ca:/etc/paxoskv/bucket-ca");
         assertThat(container.getEnvFrom())
                 .extracting(source -> source.getSecretRef().getName())
                 .containsExactly("keys");
         assertThat(container.getEnv())
                 .contains(
+                        new EnvVar("AWS_CA_BUNDLE", "/etc/paxoskv/bucket-ca/ca.crt", null),
                         new EnvVar("AWS_REGION", "eu-central-1", null),
                         new EnvVar("AWS_ENDPOINT_URL_S3", "https://s3.example.org", null));
         assertThat(container.getArgs()).contains("s3://backups/" + status().file());

@@ -29,4 +29,8 @@ public record S3Spec(
         @JsonPropertyDescription(
                 "The service account of the pod that accesses the bucket, for a workload identity such as IAM roles"
                         + " for service accounts.")
-        @Size(max = 253) @Pattern(BackupDestinationSpec.CLAIM) @Nullable String serviceAccountName) {}
+        @Size(max = 253) @Pattern(BackupDestinationSpec.CLAIM) @Nullable String serviceAccountName,
+
+        @JsonPropertyDescription(
+                "A Secret whose key ca.crt has the CA certificates of the service, if it has a private CA.")
+        @Size(max = 253) @Pattern(BackupDestinationSpec.CLAIM) @Nullable String caSecret) {}
