@@ -99,11 +99,14 @@ public final class CertificateKeeper {
         ClientChecks checks;
         boolean pending;
 
-        @Nullable Authority authority;
+        @Nullable
+        Authority authority;
 
-        @Nullable Rollover members;
+        @Nullable
+        Rollover members;
 
-        @Nullable ClientCertificate login;
+        @Nullable
+        ClientCertificate login;
 
         Progress(ClientChecks checks) {
             this.checks = checks;
