@@ -19,7 +19,7 @@ record EtcdReport(EtcdSummary snapshot) {
         output.print(console, table(), () -> json(snapshot));
     }
 
-    private TextTable table() {
+    TextTable table() {
         TextTable table = new TextTable(
                 "FORMAT", "REVISION", "COMPACTED", "VERSIONS", "LEASES", "USERS", "ROLES", "LOGIN", "SIZE", "SHA-256");
         String sha256 = snapshot.sha256();

@@ -8,7 +8,7 @@ import picocli.CommandLine.Command;
 /** {@code paxoskv snapshot}: the commands for snapshots of the whole store. */
 @Command(
         name = "snapshot",
-        description = "Save, check, restore and delete snapshots of the whole store.",
+        description = "Save, check, restore, export and delete snapshots of the whole store.",
         synopsisSubcommandLabel = "COMMAND",
         footer = {
             "",
@@ -25,6 +25,7 @@ public final class SnapshotCommand {
                 .addSubcommand(new SnapshotSaveCommand(console))
                 .addSubcommand(new SnapshotStatusCommand(console))
                 .addSubcommand(new SnapshotRestoreCommand(console))
+                .addSubcommand(new SnapshotExportCommand(console))
                 .addSubcommand(new SnapshotDeleteCommand(console));
     }
 }

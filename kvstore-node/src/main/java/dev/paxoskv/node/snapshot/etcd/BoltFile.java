@@ -17,8 +17,8 @@ import org.jspecify.annotations.Nullable;
  * <p>A damaged file leads to a {@link SnapshotException}, never to an endless loop or a large allocation.
  */
 final class BoltFile {
-    private static final int MAGIC = 0xED0CDAED;
-    private static final int FORMAT = 2;
+    static final int MAGIC = 0xED0CDAED;
+    static final int FORMAT = 2;
     private static final int LEAST_PAGE_BYTES = 1 << 10;
     private static final int MOST_PAGE_BYTES = 64 << 10;
 
@@ -31,11 +31,11 @@ final class BoltFile {
     private static final int ROOT_AT = MAGIC_AT + 16;
     private static final int TRANSACTION_AT = MAGIC_AT + 48;
     private static final int CHECKSUM_AT = MAGIC_AT + 56;
-    private static final int META_BYTES = CHECKSUM_AT + Long.BYTES;
+    static final int META_BYTES = CHECKSUM_AT + Long.BYTES;
     private static final int OVERFLOW_AT = 12;
 
     /** A bucket's value: the number of its first page and a counter. Behind them stands the page itself if that is 0. */
-    private static final int BUCKET_BYTES = 16;
+    static final int BUCKET_BYTES = 16;
 
     private final FileChannel channel;
     private final int pageBytes;
@@ -93,7 +93,7 @@ final class BoltFile {
     }
 
     /** FNV-1a over what stands before the checksum. */
-    private static long checksum(byte[] meta) {
+    static long checksum(byte[] meta) {
         long hash = 0xcbf29ce484222325L;
         for (int i = MAGIC_AT; i < CHECKSUM_AT; i++) {
             hash = (hash ^ (meta[i] & 0xff)) * 0x100000001b3L;

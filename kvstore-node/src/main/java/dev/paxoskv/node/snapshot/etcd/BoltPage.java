@@ -10,12 +10,12 @@ import java.nio.ByteOrder;
  */
 final class BoltPage {
     static final int HEADER_BYTES = 16;
+    static final int ELEMENT_BYTES = 16;
     static final int BRANCH = 1;
     static final int LEAF = 2;
 
     private static final int FLAGS_AT = 8;
     private static final int COUNT_AT = 10;
-    private static final int ELEMENT_BYTES = 16;
     private static final int UNSIGNED_SHORT = 0xffff;
 
     private final String name;

@@ -1,8 +1,11 @@
 package dev.paxoskv.node.snapshot.etcd;
 
 import com.google.protobuf.CodedInputStream;
+import com.google.protobuf.CodedOutputStream;
+import com.google.protobuf.UnsafeByteOperations;
 import com.google.protobuf.WireFormat;
 import dev.paxoskv.node.statemachine.Version;
+import io.etcd.jetcd.api.KeyValue;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 
@@ -28,6 +31,13 @@ final class EtcdRecords {
             throw BoltFile.damaged("it has an invalid revision of " + encoded.length + " bytes");
         }
         return ByteBuffer.wrap(encoded).getLong();
+    }
+
+    /** Returns the key of a change in the bucket of all changes. */
+    static byte[] revision(long main, long sub, boolean deletion) {
+        ByteBuffer encoded = ByteBuffer.allocate(REVISION_BYTES + (deletion ? 1 : 0));
+        encoded.putLong(main).put((byte) '_').putLong(sub);
+        return (deletion ? encoded.put((byte) 't') : encoded).array();
     }
 
     /**
@@ -67,6 +77,29 @@ final class EtcdRecords {
     static Lease lease(byte[] value) {
         Fields fields = Fields.read(value, 0);
         return new Lease(fields.numbers[1], fields.numbers[2]);
+    }
+
+    /** Returns the value of a change in the bucket of all changes. That of a deletion has only the key. */
+    static byte[] encode(byte[] key, Version version) {
+        KeyValue.Builder encoded = KeyValue.newBuilder().setKey(UnsafeByteOperations.unsafeWrap(key));
+        if (!version.isTombstone()) {
+            encoded.setCreateRevision(version.createRevision())
+                    .setModRevision(version.modRevision())
+                    .setVersion(version.version())
+                    .setValue(UnsafeByteOperations.unsafeWrap(version.value()))
+                    .setLease(version.lease());
+        }
+        return encoded.build().toByteArray();
+    }
+
+    /** Returns the value of a lease in the bucket of all leases. */
+    static byte[] encode(Lease lease) throws IOException {
+        int size = CodedOutputStream.computeInt64Size(1, lease.id()) + CodedOutputStream.computeInt64Size(2, lease.ttl());
+        byte[] encoded = new byte[size];
+        CodedOutputStream out = CodedOutputStream.newInstance(encoded);
+        out.writeInt64(1, lease.id());
+        out.writeInt64(2, lease.ttl());
+        return encoded;
     }
 
     /** The fields of a message of numbers and byte strings, by their numbers. Fields of later versions are skipped. */

@@ -1,4 +1,4 @@
-/** Reads snapshots of etcd: a bbolt file with the versions of all keys, the leases and some counters. */
+/** Reads and writes snapshots of etcd: a bbolt file with the versions of all keys, the leases and some counters. */
 @NullMarked
 package dev.paxoskv.node.snapshot.etcd;
 

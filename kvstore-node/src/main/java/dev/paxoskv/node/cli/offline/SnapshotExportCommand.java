@@ -1,0 +1,180 @@
+package dev.paxoskv.node.cli.offline;
+
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.paxoskv.node.cli.console.Causes;
+import dev.paxoskv.node.cli.console.CommandFailure;
+import dev.paxoskv.node.cli.console.Console;
+import dev.paxoskv.node.cli.console.ExitCode;
+import dev.paxoskv.node.cli.console.Output;
+import dev.paxoskv.node.cli.console.TextInput;
+import dev.paxoskv.node.cli.location.SnapshotLocation;
+import dev.paxoskv.node.cli.location.SnapshotOutput;
+import dev.paxoskv.node.cli.login.PasswordFile;
+import dev.paxoskv.node.snapshot.SnapshotException;
+import dev.paxoskv.node.snapshot.etcd.EtcdExport;
+import dev.paxoskv.node.statemachine.AuthState;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code paxoskv snapshot export FILE}: converts a snapshot into one of etcd. */
+@Command(
+        name = "export",
+        description = "Convert a snapshot into one that 'etcdutl snapshot restore' accepts.",
+        footer = {
+            "",
+            "Keys, revisions, history, leases, users and roles are kept. Passwords that were set in PaxosKV, and prefix",
+            "quotas, are not: the command lists them. It needs temporary space of the size of FILE beside OUT.",
+            "",
+            "Examples:",
+            "  paxoskv snapshot export backup.snapshot --format etcd --to etcd.db"
+        })
+@SuppressWarnings("unused") // picocli reads the fields of the options
+public final class SnapshotExportCommand implements Callable<Integer> {
+    /** The default of etcd's {@code --quota-backend-bytes}. */
+    private static final long ETCD_QUOTA_BYTES = 2L << 30;
+
+    private final Console console;
+
+    /** The formats that a snapshot can be converted into. */
+    enum Format {
+        ETCD
+    }
+
+    @Parameters(
+            paramLabel = "FILE",
+            converter = SnapshotLocation.Converter.class,
+            description = "The snapshot: a file, or s3://BUCKET/KEY.")
+    private @Nullable SnapshotLocation file;
+
+    @Option(names = "--format", paramLabel = "FORMAT", required = true, description = "The format of OUT: etcd.")
+    private @Nullable Format format;
+
+    @Option(
+            names = "--to",
+            paramLabel = "OUT",
+            required = true,
+            converter = SnapshotLocation.Converter.class,
+            description = "The new snapshot: a file, or s3://BUCKET/KEY.")
+    private @Nullable SnapshotLocation to;
+
+    @Option(names = "--force", description = "Replace OUT if it exists.")
+    private boolean force;
+
+    @Option(
+            names = "--root-password-file",
+            paramLabel = "FILE",
+            description = "Give the user root the password in this file; - for standard input.")
+    private @Nullable String rootPasswordFile;
+
+    @Mixin
+    private Output output = new Output();
+
+    SnapshotExportCommand(Console console) {
+        this.console = console;
+    }
+
+    @Override
+    public Integer call() {
+        SnapshotLocation source = Objects.requireNonNull(file, "picocli sets it");
+        SnapshotLocation target = Objects.requireNonNull(to, "picocli sets it");
+        if (SnapshotInput.etcd(source).isPresent()) {
+            throw new CommandFailure(ExitCode.ERROR, source + " is already a snapshot of etcd");
+        }
+        try {
+            report(export(source, target));
+            return ExitCode.OK;
+        } catch (SnapshotException rejected) {
+            throw new CommandFailure(ExitCode.ERROR, source + ": " + rejected.getMessage());
+        } catch (UncheckedIOException failed) {
+            throw cannotWrite("temporary files in " + scratchDirectory(target), Objects.requireNonNull(failed.getCause()));
+        } catch (IOException failed) {
+            throw cannotWrite(target.toString(), failed);
+        }
+    }
+
+    private EtcdExport.Result export(SnapshotLocation source, SnapshotLocation target) throws IOException {
+        if (isSame(source, target)) {
+            throw new CommandFailure(ExitCode.USAGE, "--to must not be the snapshot itself: " + target);
+        }
+        requireFree(target);
+        String rootPassword =
+                rootPasswordFile == null ? null : PasswordFile.read(new TextInput(console, rootPasswordFile));
+        try (EtcdExport export = new EtcdExport(scratchDirectory(target))) {
+            SnapshotInput.read(source, export, console);
+            try (SnapshotOutput out = target.write(false)) {
+                out.restart();
+                EtcdExport.Result result = export.writeTo(out, rootPassword);
+                requireFree(target);
+                out.complete(null);
+                return result;
+            }
+        }
+    }
+
+    private static boolean isSame(SnapshotLocation source, SnapshotLocation target) throws IOException {
+        Optional<Path> from = source.path().filter(Files::exists);
+        Optional<Path> into = target.path().filter(Files::exists);
+        return from.isPresent() && into.isPresent() ? Files.isSameFile(from.get(), into.get()) : source.equals(target);
+    }
+
+    private void requireFree(SnapshotLocation target) throws IOException {
+        if (!force) {
+            target.requireFree();
+        }
+    }
+
+    /** The temporary directory of the system is often small, or in memory. */
+    private static Path scratchDirectory(SnapshotLocation target) {
+        return target.path()
+                .map(path -> path.toAbsolutePath().getParent())
+                .orElseGet(() -> Path.of(System.getProperty("java.io.tmpdir")));
+    }
+
+    private static CommandFailure cannotWrite(String what, IOException failure) {
+        return new CommandFailure(ExitCode.ERROR, "cannot write " + what + ": " + Causes.of(failure));
+    }
+
+    private void report(EtcdExport.Result result) {
+        output.print(console, new EtcdReport(result.summary()).table(), () -> json(result));
+        warnings(result).forEach(warning -> console.err().println("warning: " + warning));
+    }
+
+    private static ObjectNode json(EtcdExport.Result result) {
+        ObjectNode json = EtcdReport.json(result.summary());
+        ArrayNode users = json.putArray("lost_passwords");
+        result.lostPasswords().forEach(users::add);
+        return json.put("lost_quotas", Integer.toString(result.lostQuotas()));
+    }
+
+    private static List<String> warnings(EtcdExport.Result result) {
+        List<String> warnings = new ArrayList<>();
+        if (!result.lostPasswords().isEmpty()) {
+            warnings.add("etcd cannot read the password hashes of these users: "
+                    + String.join(", ", result.lostPasswords()) + ". Set new passwords with 'etcdctl user passwd'");
+        }
+        if (result.summary().loginRequired() && result.lostPasswords().contains(AuthState.ROOT)) {
+            warnings.add("authentication is enabled, and root can log in to etcd only with a certificate."
+                    + " To give root a password, export again with --root-password-file");
+        }
+        if (result.lostQuotas() > 0) {
+            warnings.add("etcd has no prefix quotas; omitted quotas: " + result.lostQuotas());
+        }
+        if (result.summary().bytes() > ETCD_QUOTA_BYTES) {
+            warnings.add("the data exceeds etcd's default quota of 2 GiB. Start etcd with a higher --quota-backend-bytes");
+        }
+        return warnings;
+    }
+}
