@@ -1,5 +1,6 @@
 package dev.paxoskv.node.runtime;
 
+import dev.paxoskv.node.api.metrics.EtcdMetrics;
 import dev.paxoskv.node.paxos.Effect.Role;
 import dev.paxoskv.node.paxos.model.Ballot;
 import dev.paxoskv.node.paxos.model.MemberId;
@@ -39,6 +40,7 @@ final class NodeMetrics implements StorageListener, TransportListener, ReplicaLi
     private final AtomicLong lastRejectionLogged = new AtomicLong(System.nanoTime() - REJECTION_LOG_NANOS);
     private final AtomicLong scrubCompleted = new AtomicLong();
     private final MeterRegistry registry;
+    private final EtcdMetrics etcd;
     private final Timer journalSync;
     private final Counter journalBytes;
     private final DistributionSummary journalRecords;
@@ -56,7 +58,12 @@ final class NodeMetrics implements StorageListener, TransportListener, ReplicaLi
     private Ballot lastBallot = Ballot.ZERO;
 
     NodeMetrics(MeterRegistry registry) {
+        this(registry, new EtcdMetrics());
+    }
+
+    NodeMetrics(MeterRegistry registry, EtcdMetrics etcd) {
         this.registry = registry;
+        this.etcd = etcd;
         journalSync = Timer.builder("paxoskv.journal.sync")
                 .description("Time to write and sync a batch of the journal")
                 .publishPercentileHistogram()
@@ -194,6 +201,7 @@ final class NodeMetrics implements StorageListener, TransportListener, ReplicaLi
     @Override
     public void journaled(int records, long bytes, long syncNanos) {
         journalSync.record(syncNanos, TimeUnit.NANOSECONDS);
+        etcd.synced(syncNanos);
         journalBytes.increment((double) bytes);
         journalRecords.record(records);
         if (syncNanos > SLOW_WRITE_NANOS) {
@@ -272,6 +280,7 @@ final class NodeMetrics implements StorageListener, TransportListener, ReplicaLi
         lastBallot = leader;
         if (isNew) {
             leaderChanges.increment();
+            etcd.leaderChanged();
         }
     }
 
@@ -292,12 +301,14 @@ final class NodeMetrics implements StorageListener, TransportListener, ReplicaLi
         framesSent.increment();
         messagesSent.increment(messages);
         bytesSent.increment((double) bytes);
+        etcd.sent(to.value(), bytes);
     }
 
     @Override
     public void received(MemberId from, int messages, long bytes) {
         messagesReceived.increment(messages);
         bytesReceived.increment((double) bytes);
+        etcd.received(from.value(), bytes);
     }
 
     @Override
@@ -309,6 +320,9 @@ final class NodeMetrics implements StorageListener, TransportListener, ReplicaLi
                         "reason",
                         reason.name().toLowerCase(Locale.ROOT))
                 .increment(messages);
+        if (reason == Drop.NOT_CONNECTED || reason == Drop.QUEUE_FULL) {
+            etcd.sendFailed(to.value(), messages);
+        }
     }
 
     @Override
@@ -324,5 +338,6 @@ final class NodeMetrics implements StorageListener, TransportListener, ReplicaLi
     @Override
     public void roundTrip(MemberId to, long nanos) {
         registry.timer("paxoskv.peer.round.trip", "peer", to.toString()).record(nanos, TimeUnit.NANOSECONDS);
+        etcd.roundTrip(to.value(), nanos);
     }
 }

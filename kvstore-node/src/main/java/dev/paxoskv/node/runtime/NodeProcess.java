@@ -4,6 +4,7 @@ import dev.paxoskv.node.api.admin.Membership;
 import dev.paxoskv.node.api.audit.AuditLog;
 import dev.paxoskv.node.api.auth.Authenticator;
 import dev.paxoskv.node.api.etcd.EtcdServer;
+import dev.paxoskv.node.api.metrics.EtcdMetrics;
 import dev.paxoskv.node.api.metrics.RequestMetrics;
 import dev.paxoskv.node.api.sites.KnownHosts;
 import dev.paxoskv.node.config.Address;
@@ -59,7 +60,8 @@ public final class NodeProcess {
         PeerEndpoint endpoint = new PeerEndpoint();
         this.config = config;
         this.tls = tls;
-        NodeMetrics metrics = new NodeMetrics(registry);
+        EtcdMetrics etcdMetrics = new EtcdMetrics();
+        NodeMetrics metrics = new NodeMetrics(registry, etcdMetrics);
         CertificateMetrics.register(registry, tls);
         openAccess = new OpenAccessWarning(config, service);
         node = new Node(config, service, endpoint, watches, tls, metrics, this::fail);
@@ -76,6 +78,7 @@ public final class NodeProcess {
                 watches,
                 new Membership(service, service),
                 new RequestMetrics(registry),
+                etcdMetrics,
                 tls,
                 authenticator,
                 audit,

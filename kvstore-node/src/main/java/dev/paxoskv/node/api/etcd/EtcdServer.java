@@ -7,10 +7,14 @@ import dev.paxoskv.node.api.auth.ClientStore;
 import dev.paxoskv.node.api.etcd.http.HttpPort;
 import dev.paxoskv.node.api.etcd.http.WebPageGuard;
 import dev.paxoskv.node.api.lock.Queues;
+import dev.paxoskv.node.api.metrics.EtcdMetrics;
+import dev.paxoskv.node.api.metrics.GrpcMetrics;
 import dev.paxoskv.node.api.metrics.RequestMetrics;
 import dev.paxoskv.node.api.sites.KnownHosts;
 import dev.paxoskv.node.network.Sockets;
+import dev.paxoskv.node.paxos.model.Ballot;
 import dev.paxoskv.node.replica.KeyValueService;
+import dev.paxoskv.node.replica.NodeStatus;
 import dev.paxoskv.node.replica.SnapshotService;
 import dev.paxoskv.node.replica.lease.LeaseKeeper;
 import dev.paxoskv.node.statemachine.Limits;
@@ -27,6 +31,7 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -59,6 +64,7 @@ public final class EtcdServer {
     private final Watches watches;
     private final Membership membership;
     private final RequestMetrics metrics;
+    private final EtcdMetrics etcdMetrics;
     private final NodeTls tls;
     private final ClientLimits limits;
     private final Authenticator authenticator;
@@ -77,6 +83,7 @@ public final class EtcdServer {
      * @param watches the same store for watchers
      * @param membership the cluster's members
      * @param metrics counts the requests
+     * @param etcdMetrics counts the calls under etcd's names
      * @param tls secures the port; client certificates are optional
      * @param authenticator tells who clients are
      * @param audit records logins, rejected calls and administration
@@ -89,6 +96,7 @@ public final class EtcdServer {
             Watches watches,
             Membership membership,
             RequestMetrics metrics,
+            EtcdMetrics etcdMetrics,
             NodeTls tls,
             Authenticator authenticator,
             AuditLog audit,
@@ -100,6 +108,7 @@ public final class EtcdServer {
                 watches,
                 membership,
                 metrics,
+                etcdMetrics,
                 tls,
                 authenticator,
                 audit,
@@ -114,6 +123,7 @@ public final class EtcdServer {
             Watches watches,
             Membership membership,
             RequestMetrics metrics,
+            EtcdMetrics etcdMetrics,
             NodeTls tls,
             Authenticator authenticator,
             AuditLog audit,
@@ -126,6 +136,7 @@ public final class EtcdServer {
         this.watches = watches;
         this.membership = membership;
         this.metrics = metrics;
+        this.etcdMetrics = etcdMetrics;
         this.tls = tls;
         this.authenticator = authenticator;
         this.audit = audit;
@@ -225,6 +236,19 @@ public final class EtcdServer {
                 .toList();
     }
 
+    /** Returns the metrics of PaxosKV and those with etcd's names; empty while the node starts. */
+    private Optional<String> exposition() {
+        NodeStatus status = service.status();
+        boolean hasLeader = !status.leader().equals(Ballot.ZERO);
+        EtcdMetrics.State state = new EtcdMetrics.State(
+                hasLeader,
+                hasLeader && status.leader().member().equals(status.member()),
+                status.space().usedBytes(),
+                status.space().quotaBytes(),
+                metrics.failedWrites());
+        return metrics.exposition().map(own -> own + etcdMetrics.exposition(state));
+    }
+
     private static String reason(IOException failure) {
         Throwable cause = failure.getCause();
         return String.valueOf(cause == null ? failure.getMessage() : cause.getMessage());
@@ -252,11 +276,12 @@ public final class EtcdServer {
                             its.services(largeReads, hashes, workers).stream(), Stream.of(health.definition()))
                     .map(service -> ServerInterceptors.intercept(service, callLimits))
                     .toList();
+            GrpcMetrics calls = its.etcdMetrics.calls();
             http = new HttpPort(
                     new WebPageGuard(its.hosts, its.audit),
-                    services,
+                    services.stream().map(service -> CountedCalls.of(service, calls)).toList(),
                     its.service::status,
-                    its.metrics::exposition,
+                    its::exposition,
                     largeReads,
                     limits.callsOfConnection(),
                     limits.memory());
@@ -272,7 +297,7 @@ public final class EtcdServer {
                     .addStreamTracerFactory(callLimits)
                     .permitKeepAliveTime(KEEPALIVE_SECONDS, TimeUnit.SECONDS)
                     .permitKeepAliveWithoutCalls(true);
-            services.forEach(service -> builder.addService(MalformedRequests.rejectedBy(service)));
+            services.forEach(service -> builder.addService(CountedCalls.of(MalformedRequests.rejectedBy(service), calls)));
             server = builder.build();
         }
 

@@ -11,6 +11,7 @@ import java.util.EnumMap;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.stream.LongStream;
@@ -31,6 +32,9 @@ public final class RequestMetrics {
                     1, 2, 5, 10, 25, 50, 100, 250, 500, 1_000, 2_500, 5_000, 10_000)
             .mapToObj(Duration::ofMillis)
             .toArray(Duration[]::new);
+
+    private static final Set<String> WRITES = Set.of(
+            "put", "delete", "delete_range", "txn", "compact", "lease_grant", "lease_revoke", "write");
 
     private static final Logger LOG = Logger.getLogger(RequestMetrics.class);
 
@@ -62,6 +66,19 @@ public final class RequestMetrics {
                 .map(PrometheusMeterRegistry.class::cast)
                 .findFirst()
                 .map(PrometheusMeterRegistry::scrape);
+    }
+
+    /** Returns the number of writes and transactions of all interfaces that the cluster could not serve. */
+    public double failedWrites() {
+        return registry.find("paxoskv.requests").counters().stream()
+                .filter(counter -> WRITES.contains(tag(counter, "operation")))
+                .filter(counter -> Set.of("unavailable", "unknown").contains(tag(counter, "outcome")))
+                .mapToDouble(Counter::count)
+                .sum();
+    }
+
+    private static String tag(Counter counter, String name) {
+        return String.valueOf(counter.getId().getTag(name));
     }
 
     /** The outcome of a request. */

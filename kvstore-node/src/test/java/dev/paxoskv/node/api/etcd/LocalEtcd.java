@@ -5,6 +5,7 @@ import dev.paxoskv.node.api.LocalKeyValueService;
 import dev.paxoskv.node.api.admin.Membership;
 import dev.paxoskv.node.api.audit.AuditLog;
 import dev.paxoskv.node.api.auth.Authenticator;
+import dev.paxoskv.node.api.metrics.EtcdMetrics;
 import dev.paxoskv.node.api.metrics.RequestMetrics;
 import dev.paxoskv.node.api.sites.KnownHosts;
 import dev.paxoskv.node.replica.lease.LeaseKeeper;
@@ -72,6 +73,7 @@ public final class LocalEtcd implements AutoCloseable {
                 store.watches(),
                 new Membership(cluster, cluster),
                 new RequestMetrics(meters),
+                new EtcdMetrics(),
                 tls,
                 authenticator,
                 AuditLog.to(audited::add, InstantSource.system()),
