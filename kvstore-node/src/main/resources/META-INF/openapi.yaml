@@ -2863,6 +2863,9 @@ components:
         ready:
           type: boolean
           description: Whether the node serves linearizable requests
+        open_access:
+          type: boolean
+          description: Whether the node is ready, and serves other machines without authentication
         version:
           type: string
         state:

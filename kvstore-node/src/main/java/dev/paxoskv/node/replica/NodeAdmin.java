@@ -11,6 +11,9 @@ public interface NodeAdmin {
     /** Returns the identity of this node. Does not block. */
     NodeIdentity identity();
 
+    /** Whether other machines can send requests to a client port without a client certificate. */
+    boolean admitsRemoteClientsWithoutCertificate();
+
     /**
      * Asks another node for its identity before it is added.
      *

@@ -1,5 +1,6 @@
 package dev.paxoskv.node.runtime;
 
+import dev.paxoskv.node.config.NodeConfig;
 import dev.paxoskv.node.paxos.formation.BootstrapOutcome;
 import dev.paxoskv.node.paxos.formation.Introduction;
 import dev.paxoskv.node.paxos.formation.ListedPeer;
@@ -20,8 +21,10 @@ final class LocalAdmin implements NodeAdmin {
     private final FormationRunner formation;
     private final PeerIdentify peers;
     private final Runnable scrub;
+    private final NodeConfig config;
 
-    LocalAdmin(FormationRunner formation, PeerIdentify peers, Runnable scrub) {
+    LocalAdmin(FormationRunner formation, PeerIdentify peers, Runnable scrub, NodeConfig config) {
+        this.config = config;
         this.scrub = scrub;
         this.formation = formation;
         this.peers = peers;
@@ -30,6 +33,11 @@ final class LocalAdmin implements NodeAdmin {
     @Override
     public NodeIdentity identity() {
         return identity(formation.introduction(), "");
+    }
+
+    @Override
+    public boolean admitsRemoteClientsWithoutCertificate() {
+        return config.admitsRemoteClientsWithoutCertificate();
     }
 
     @Override

@@ -109,7 +109,7 @@ final class Node implements RenewalBackup {
         formation = runner;
         service.waiting(
                 () -> membership.isPresent() ? starting(opened.member()) : unformed(opened.member(), runner.status()));
-        service.administer(new LocalAdmin(runner, identify, scrubs::request));
+        service.administer(new LocalAdmin(runner, identify, scrubs::request, config));
         endpoint.serveIdentity(runner::introduce);
         starter.start();
     }

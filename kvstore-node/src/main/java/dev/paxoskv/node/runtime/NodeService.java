@@ -139,6 +139,12 @@ public final class NodeService implements KeyValueService, ClusterAdmin, NodeAdm
     }
 
     @Override
+    public boolean admitsRemoteClientsWithoutCertificate() {
+        NodeAdmin local = admin;
+        return local != null && local.admitsRemoteClientsWithoutCertificate();
+    }
+
+    @Override
     public CompletableFuture<NodeIdentity> identify(String peerAddress) {
         NodeAdmin local = admin;
         return local == null ? rejected() : local.identify(peerAddress);

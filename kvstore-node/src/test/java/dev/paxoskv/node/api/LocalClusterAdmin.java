@@ -37,6 +37,7 @@ public final class LocalClusterAdmin implements ClusterAdmin, NodeAdmin {
     private MemberId leader = LocalKeyValueService.MEMBER;
     private boolean caughtUp = true;
     private boolean formed = true;
+    private boolean exposed;
     private RequestException.@Nullable Kind failure;
 
     /** Creates a cluster whose only member is the node of this store. */
@@ -55,10 +56,21 @@ public final class LocalClusterAdmin implements ClusterAdmin, NodeAdmin {
         leader = LocalKeyValueService.MEMBER;
         caughtUp = true;
         formed = true;
+        exposed = false;
         failure = null;
         scripted.clear();
         nodes.clear();
         requests.clear();
+    }
+
+    /** Lets the node listen for other machines, without requiring client certificates. */
+    public synchronized void expose() {
+        exposed = true;
+    }
+
+    @Override
+    public synchronized boolean admitsRemoteClientsWithoutCertificate() {
+        return exposed;
     }
 
     /** Makes a node reachable at its peer address. */

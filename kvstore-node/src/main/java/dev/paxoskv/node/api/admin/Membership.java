@@ -12,6 +12,7 @@ import dev.paxoskv.node.replica.ClusterView;
 import dev.paxoskv.node.replica.NodeAdmin;
 import dev.paxoskv.node.replica.NodeAdmin.NodeIdentity;
 import dev.paxoskv.node.replica.RequestException;
+import dev.paxoskv.node.statemachine.AuthState;
 import jakarta.inject.Singleton;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -42,6 +43,16 @@ public final class Membership {
     /** Returns the cluster as this node currently knows it. */
     public ClusterView view() {
         return admin.view();
+    }
+
+    /**
+     * Whether this node serves other machines without authentication. Only a ready node knows whether authentication is
+     * enabled.
+     */
+    public boolean isOpenToAnyone(AuthState auth) {
+        return node.admitsRemoteClientsWithoutCertificate()
+                && !auth.isEnabled()
+                && view().node().isReady();
     }
 
     /** Returns the cluster, no older than the call: see {@link ClusterAdmin#confirmed()}. */

@@ -49,7 +49,9 @@ public class ClusterResource {
     public CompletionStage<JsonObject> cluster(@QueryParam("confirmed") @Nullable String confirmed) {
         return Recorded.by(views, () -> {
             clients.rights().requireLogin();
-            return ClusterAnswers.view(membership, confirmed).thenApply(view -> ClusterJson.cluster(view, version));
+            return ClusterAnswers.view(membership, confirmed)
+                    .thenApply(view -> ClusterJson.cluster(view, version)
+                            .put("open_access", membership.isOpenToAnyone(clients.auth())));
         });
     }
 

@@ -59,7 +59,23 @@ public final class StatusCommand implements Callable<Integer> {
         }
         List<EndpointStatus> shown = all;
         output.print(console, table(shown), () -> array(shown));
+        if (output.isText()) {
+            warnOfOpenAccess(shown);
+        }
         return all.stream().allMatch(EndpointStatus::isReady) ? ExitCode.OK : ExitCode.UNAVAILABLE;
+    }
+
+    private void warnOfOpenAccess(List<EndpointStatus> all) {
+        List<String> open = all.stream()
+                .filter(status -> status.cluster().path("open_access").asBoolean())
+                .map(EndpointStatus::name)
+                .distinct()
+                .toList();
+        if (!open.isEmpty()) {
+            console.err()
+                    .println("warning: other machines can read and change all data without authentication at "
+                            + String.join(", ", open) + ": enable authentication, or use TLS with --client-cert-auth");
+        }
     }
 
     private List<EndpointStatus> ask(List<URI> addresses) {

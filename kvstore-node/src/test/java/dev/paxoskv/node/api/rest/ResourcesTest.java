@@ -228,6 +228,7 @@ class ResourcesTest extends HttpTestBase {
                                         .put("reserve_bytes", "0")
                                         .put("full_members", new JsonArray()))
                         .put("ready", true)
+                        .put("open_access", false)
                         .put("state", "serving")
                         .put("detail", ""));
         assertThat(json(http().get("/api/v1/cluster/members")))

@@ -127,6 +127,19 @@ class StatusCommandTest {
     }
 
     @Test
+    void warnsOfNodesThatServeOtherMachinesWithoutAuthentication() {
+        leader.saysOfItsCluster(status("1", "leader", true));
+        follower.saysOfItsCluster(status("2", "follower", true).replaceFirst("\\{", "{\"open_access\": true, "));
+
+        CommandLineRun run = CommandLineRun.of("status", "--endpoints", leader.url() + "," + follower.url());
+
+        assertThat(run.exitCode()).isEqualTo(ExitCode.OK);
+        assertThat(run.errors()).contains("without authentication at 2: ", "--client-cert-auth");
+        assertThat(CommandLineRun.of("status", "--endpoints", leader.url()).errors())
+                .isEmpty();
+    }
+
+    @Test
     void failsIfANodeIsNotReady() {
         leader.saysOfItsCluster("{\"role\": \"unformed\", \"ready\": false}");
 

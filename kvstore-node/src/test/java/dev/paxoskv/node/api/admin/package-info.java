@@ -1,0 +1,4 @@
+@NullMarked
+package dev.paxoskv.node.api.admin;
+
+import org.jspecify.annotations.NullMarked;
