@@ -1,8 +1,11 @@
 package dev.paxoskv.node.api.admin;
 
+import dev.paxoskv.node.paxos.model.Member;
 import dev.paxoskv.node.replica.NodeStatus;
 import dev.paxoskv.node.replica.NodeStatus.State;
+import dev.paxoskv.node.replica.space.SpaceStatus;
 import io.vertx.core.json.JsonObject;
+import java.util.Collection;
 import java.util.Locale;
 import java.util.Optional;
 
@@ -21,15 +24,29 @@ public record EtcdProbe(boolean good, boolean json, String body) {
      * Returns the response to {@code GET path}; empty if the path does not exist.
      *
      * @param local whether to ignore a missing leader
+     * @param excluded the names of the alarms and checks to ignore
      */
-    public static Optional<EtcdProbe> of(String path, boolean local, NodeStatus status) {
+    public static Optional<EtcdProbe> of(String path, boolean local, Collection<String> excluded, NodeStatus status) {
+        boolean serving = status.state() == State.SERVING;
         return switch (path) {
             case "/version" -> Optional.of(version());
-            case "/health" -> Optional.of(health(local ? status.state() == State.SERVING : status.isReady(), status));
-            case "/livez" -> Optional.of(text(isLive(status), status));
-            case "/readyz" -> Optional.of(text(status.isReady(), status));
+            case "/health" -> Optional.of(health(local ? serving : status.isReady(), excluded, status));
+            case "/livez", "/livez/serializable_read" -> Optional.of(text(isLive(status), status));
+            case "/readyz" ->
+                Optional.of(text(excluded.contains("linearizable_read") ? serving : status.isReady(), status));
+            case "/readyz/linearizable_read" -> Optional.of(text(status.isReady(), status));
+            case "/readyz/serializable_read" -> Optional.of(text(serving, status));
+            case "/readyz/data_corruption" -> Optional.of(text(status.state() != State.REPAIRING, status));
+            case "/readyz/non_learner" ->
+                Optional.of(isLearner(status) ? new EtcdProbe(false, false, "the node is a learner\n") : text(true, status));
             default -> Optional.empty();
         };
+    }
+
+    /** Whether the node is a member that does not vote. */
+    public static boolean isLearner(NodeStatus status) {
+        return status.members().stream()
+                .anyMatch(member -> member.id().equals(status.member()) && member.role() == Member.Role.LEARNER);
     }
 
     private static EtcdProbe version() {
@@ -41,9 +58,16 @@ public record EtcdProbe(boolean good, boolean json, String body) {
                         .put("storage", API_VERSION));
     }
 
-    private static EtcdProbe health(boolean good, NodeStatus status) {
-        return json(
-                good, new JsonObject().put("health", Boolean.toString(good)).put("reason", good ? "" : reason(status)));
+    /** Unlike in etcd, only the node's own alarm counts, because the cluster accepts writes while a quorum has space. */
+    private static EtcdProbe health(boolean serves, Collection<String> excluded, NodeStatus status) {
+        if (status.space().state() != SpaceStatus.State.OK && !excluded.contains("NOSPACE")) {
+            return health(false, "ALARM NOSPACE");
+        }
+        return health(serves, serves ? "" : reason(status));
+    }
+
+    private static EtcdProbe health(boolean good, String reason) {
+        return json(good, new JsonObject().put("health", Boolean.toString(good)).put("reason", reason));
     }
 
     private static EtcdProbe json(boolean good, JsonObject body) {

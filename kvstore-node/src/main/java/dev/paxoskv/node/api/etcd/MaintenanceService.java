@@ -11,7 +11,6 @@ import dev.paxoskv.node.api.metrics.RequestMetrics;
 import dev.paxoskv.node.api.metrics.RequestMetrics.Recorder;
 import dev.paxoskv.node.paxos.model.ChangeOutcome;
 import dev.paxoskv.node.paxos.model.ChangeOutcome.Reason;
-import dev.paxoskv.node.paxos.model.Member;
 import dev.paxoskv.node.paxos.model.MemberId;
 import dev.paxoskv.node.replica.NodeStatus;
 import dev.paxoskv.node.replica.RequestException;
@@ -199,7 +198,7 @@ final class MaintenanceService extends MaintenanceGrpc.MaintenanceImplBase {
         Newer.StatusResponse.Builder fields = Newer.StatusResponse.newBuilder()
                 .setRaftAppliedIndex(status.appliedIndex())
                 .setDbSizeInUse(usedBytes(status))
-                .setIsLearner(isLearner(status))
+                .setIsLearner(EtcdProbe.isLearner(status))
                 .setStorageVersion(EtcdProbe.API_VERSION)
                 .setDbSizeQuota(status.space().quotaBytes())
                 .setDowngradeInfo(Newer.DowngradeInfo.getDefaultInstance());
@@ -207,11 +206,6 @@ final class MaintenanceService extends MaintenanceGrpc.MaintenanceImplBase {
             fields.addErrors(status.detail().isEmpty() ? "etcdserver: no leader" : status.detail());
         }
         return NewerFields.of(fields.addAllErrors(Alarms.texts(status.space())).build());
-    }
-
-    private static boolean isLearner(NodeStatus status) {
-        return status.members().stream()
-                .anyMatch(member -> member.id().equals(status.member()) && member.role() == Member.Role.LEARNER);
     }
 
     /** The size of the data, or of the directory until the data was measured. */

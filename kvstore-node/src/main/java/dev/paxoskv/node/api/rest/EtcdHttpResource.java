@@ -9,6 +9,7 @@ import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
+import java.util.List;
 
 /** The HTTP endpoints of etcd for probes and monitoring tools. The gRPC port serves them too. */
 @Singleton
@@ -22,8 +23,8 @@ public class EtcdHttpResource {
 
     /** Returns the version of the API, or the state of this node. */
     @GET
-    public Response probe(@PathParam("probe") String name, @QueryParam("serializable") boolean local) {
-        EtcdProbe probe = EtcdProbe.of("/" + name, local, service.status()).orElseThrow();
+    public Response probe(@PathParam("probe") String name, @QueryParam("serializable") boolean local, @QueryParam("exclude") List<String> excluded) {
+        EtcdProbe probe = EtcdProbe.of("/" + name, local, excluded, service.status()).orElseThrow();
         return Response.status(probe.good() ? Response.Status.OK : Response.Status.SERVICE_UNAVAILABLE)
                 .type(probe.json() ? MediaType.APPLICATION_JSON : MediaType.TEXT_PLAIN)
                 .entity(probe.body())

@@ -5,7 +5,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.paxoskv.node.api.LocalKeyValueService;
+import dev.paxoskv.node.replica.NodeStatus;
 import dev.paxoskv.node.replica.RequestException.Kind;
+import dev.paxoskv.node.replica.space.SpaceStatus;
 import io.etcd.jetcd.api.RangeRequest;
 import io.micrometer.prometheus.PrometheusConfig;
 import io.micrometer.prometheus.PrometheusMeterRegistry;
@@ -290,6 +292,30 @@ class HttpOnGrpcPortTest {
         assertThat(get("/health?serializable=true").statusCode()).isEqualTo(200);
         assertThat(get("/readyz").statusCode()).isEqualTo(503);
         assertThat(get("/livez").statusCode()).isEqualTo(200);
+    }
+
+    @Test
+    void readinessHasSingleChecks() {
+        List<String> checks = List.of("linearizable_read", "serializable_read", "data_corruption", "non_learner");
+        assertThat(checks).map(check -> get("/readyz/" + check).body()).containsOnly("ok\n");
+        assertThat(get("/readyz/nothing").statusCode()).isEqualTo(404);
+        etcd.store.lead(false);
+        assertThat(checks).map(check -> get("/readyz/" + check).statusCode()).containsExactly(503, 200, 200, 200);
+        assertThat(get("/readyz?exclude=linearizable_read").statusCode()).isEqualTo(200);
+        etcd.store.state(NodeStatus.State.REPAIRING);
+        assertThat(checks).map(check -> get("/readyz/" + check).statusCode()).containsExactly(503, 503, 503, 200);
+        assertThat(get("/livez/serializable_read").statusCode()).isEqualTo(200);
+    }
+
+    @Test
+    void healthReportsANodeWithoutSpace() {
+        etcd.store.space(new SpaceStatus(SpaceStatus.State.NO_SPACE, 0, 9, 8, 1, List.of(LocalKeyValueService.MEMBER)));
+        HttpResponse<String> health = get("/health");
+        assertThat(health.statusCode()).isEqualTo(503);
+        assertThat(health.body()).isEqualTo("{\"health\":\"false\",\"reason\":\"ALARM NOSPACE\"}");
+        assertThat(get("/health?exclude=NOSPACE&serializable=true").statusCode())
+                .isEqualTo(200);
+        assertThat(get("/readyz").statusCode()).isEqualTo(200);
     }
 
     @Test

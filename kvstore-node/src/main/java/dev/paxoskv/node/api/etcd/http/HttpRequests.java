@@ -8,10 +8,12 @@ import io.grpc.Status;
 import io.netty.channel.Channel;
 import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http.HttpRequest;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** Routes requests to the gateway under {@code /v3/} and {@code /v3beta/}, and to probes and metrics. */
 final class HttpRequests {
@@ -59,8 +61,9 @@ final class HttpRequests {
         } else if (path.equals(METRICS)) {
             sendMetrics(answer);
         } else {
-            boolean local = query >= 0 && uri.indexOf("serializable=true", query) >= 0;
-            EtcdProbe.of(path, local, status.get())
+            String parameters = query < 0 ? "" : uri.substring(query + 1);
+            boolean local = values("serializable", parameters).contains("true");
+            EtcdProbe.of(path, local, values("exclude", parameters), status.get())
                     .ifPresentOrElse(
                             probe -> answer.send(
                                     probe.good() ? 200 : 503,
@@ -68,6 +71,14 @@ final class HttpRequests {
                                     probe.body().getBytes(UTF_8)),
                             () -> answer.sendText(404, "404 page not found\n"));
         }
+    }
+
+    /** The values that probes know need no escapes. */
+    private static List<String> values(String name, String query) {
+        return Stream.of(query.split("&", -1))
+                .filter(parameter -> parameter.startsWith(name + "="))
+                .map(parameter -> parameter.substring(name.length() + 1))
+                .toList();
     }
 
     private void sendMetrics(HttpAnswer answer) {
