@@ -38,7 +38,7 @@ class JoiningTest {
         assertThat(learnsOf(configuration(2, List.of(FIRST)))).isEmpty();
         assertThat(node.status().phase()).isEqualTo(Phase.JOINING);
         assertThat(node.status().text())
-                .contains("as member " + SELF, "paxoskv member add http://host:4004", "does not vote");
+                .contains("as member " + SELF, "paxoskv member add host:4004", "does not vote");
     }
 
     @Test
