@@ -79,6 +79,7 @@ public final class Authenticator implements AutoCloseable {
         passwords = new Passwords(iterations);
         tokens = new Tokens(millis);
         issued = new IssuedTokens(issuers, millis);
+        issued.start(TokenIssuer.PAUSE);
     }
 
     private static SecretKeySpec newMacKey() {
@@ -253,5 +254,6 @@ public final class Authenticator implements AutoCloseable {
     public void close() {
         passwords.close();
         signer.close();
+        issued.close();
     }
 }

@@ -10,13 +10,20 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** Logins with the JSON Web Tokens of other issuers. Any thread may call; no call blocks. */
-final class IssuedTokens {
-    private static final int MAX_TOKEN = 8192;
-    private static final int MAX_VERIFIED = 10_000;
+final class IssuedTokens implements AutoCloseable {
+    /** Enough for the 200 groups that Microsoft Entra puts into a token. */
+    private static final int MAX_TOKEN = 16 << 10;
+
+    /** The limit for the total length of the verified tokens. */
+    private static final long MAX_VERIFIED_BYTES = 16 << 20;
 
     /** The cache lifetime of a verified token. It stays valid for this time even if its issuer removes the key. */
     private static final Duration REMEMBERED = Duration.ofMinutes(1);
@@ -27,12 +34,29 @@ final class IssuedTokens {
     /** Tokens that were verified, since that takes longer than most requests. */
     private final Map<String, Verified> verified = new ConcurrentHashMap<>();
 
+    private final AtomicLong verifiedBytes = new AtomicLong();
+    private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor(
+            Thread.ofVirtual().name("issuer-timer").factory());
+
     IssuedTokens(List<IssuerOptions> issuers, LongSupplier millis) {
         this.issuers = issuers.stream()
                 .map(options -> new TokenIssuer(options, millis))
                 .toList();
         this.millis = millis;
         this.issuers.forEach(TokenIssuer::refresh);
+    }
+
+    /** Looks for old keys at this interval, so that a key that its issuer withdraws is dropped even while no token arrives. */
+    void start(Duration interval) {
+        for (TokenIssuer issuer : issuers) {
+            var _ = timer.scheduleWithFixedDelay(
+                    issuer::refreshIfOld, interval.toMillis(), interval.toMillis(), TimeUnit.MILLISECONDS);
+        }
+    }
+
+    @Override
+    public void close() {
+        timer.shutdownNow();
     }
 
     private record Verified(List<String> users, long until) {}
@@ -54,7 +78,8 @@ final class IssuedTokens {
             if (known == null) {
                 return Principal.INVALID;
             }
-            if (verified.size() >= MAX_VERIFIED) {
+            if (verifiedBytes.addAndGet(token.length()) > MAX_VERIFIED_BYTES) {
+                verifiedBytes.set(token.length());
                 verified.clear();
             }
             verified.put(token, known);

@@ -3,9 +3,8 @@ package dev.paxoskv.node.api.auth;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
-import java.util.HashMap;
-import java.util.Map;
-import java.util.Objects;
+import java.util.ArrayList;
+import java.util.List;
 import org.jose4j.jwa.AlgorithmConstraints;
 import org.jose4j.jwa.AlgorithmConstraints.ConstraintType;
 import org.jose4j.jwk.PublicJsonWebKey;
@@ -14,9 +13,9 @@ import org.jose4j.jws.AlgorithmIdentifiers;
 import org.jose4j.jws.JsonWebSignature;
 import org.jose4j.lang.JoseException;
 
-/** The public keys of an issuer by their ids. Immutable; any thread may use it. */
+/** The public keys of an issuer. Immutable; any thread may use it. */
 final class KeySet {
-    static final KeySet EMPTY = new KeySet(Map.of());
+    static final KeySet EMPTY = new KeySet(List.of());
 
     private static final int MAX_KEYS = 100;
 
@@ -34,9 +33,9 @@ final class KeySet {
             AlgorithmIdentifiers.ECDSA_USING_P521_CURVE_AND_SHA512,
             AlgorithmIdentifiers.EDDSA);
 
-    private final Map<String, PublicJsonWebKey> keys;
+    private final List<PublicJsonWebKey> keys;
 
-    private KeySet(Map<String, PublicJsonWebKey> keys) {
+    private KeySet(List<PublicJsonWebKey> keys) {
         this.keys = keys;
     }
 
@@ -49,7 +48,7 @@ final class KeySet {
         if (!(json.getValue("keys") instanceof JsonArray all) || all.size() > MAX_KEYS) {
             throw new IOException("the key set must have a list \"keys\" with at most " + MAX_KEYS + " keys");
         }
-        Map<String, PublicJsonWebKey> keys = new HashMap<>();
+        List<PublicJsonWebKey> keys = new ArrayList<>();
         for (Object each : all) {
             if (each instanceof JsonObject key) {
                 add(key, keys);
@@ -58,15 +57,15 @@ final class KeySet {
         if (keys.isEmpty()) {
             throw new IOException("the key set has no RSA, EC or Ed25519 key that can be used");
         }
-        return new KeySet(Map.copyOf(keys));
+        return new KeySet(List.copyOf(keys));
     }
 
-    private static void add(JsonObject json, Map<String, PublicJsonWebKey> keys) {
+    private static void add(JsonObject json, List<PublicJsonWebKey> keys) {
         json.remove("x5c"); // certificates expire earlier than keys
         try {
             PublicJsonWebKey key = PublicJsonWebKey.Factory.newPublicJwk(json.getMap());
             if (key.getUse() == null || key.getUse().equals(Use.SIGNATURE)) {
-                keys.put(Objects.requireNonNullElse(key.getKeyId(), ""), key);
+                keys.add(key);
             }
         } catch (JoseException | RuntimeException unsupported) {
             // the issuer may have other keys
@@ -74,15 +73,20 @@ final class KeySet {
     }
 
     boolean has(String id) {
-        return keys.containsKey(id);
+        return keys.stream().anyMatch(key -> id.equals(key.getKeyId()));
     }
 
-    /** Whether the signature of a token is valid. The type of the key decides which algorithms the token may name. */
+    /**
+     * Whether the signature of a token is valid.
+     *
+     * @param id the id of the key; empty to try all keys
+     */
     boolean verifies(String id, String token) {
-        PublicJsonWebKey key = keys.get(id);
-        if (key == null) {
-            return false;
-        }
+        return keys.stream().anyMatch(key -> (id.isEmpty() || id.equals(key.getKeyId())) && verifies(key, token));
+    }
+
+    /** The type of the key decides which algorithms the token may name. */
+    private static boolean verifies(PublicJsonWebKey key, String token) {
         try {
             JsonWebSignature signature = new JsonWebSignature();
             signature.setAlgorithmConstraints(ALGORITHMS);

@@ -41,7 +41,7 @@ final class TokenIssuer {
     TokenIssuer(IssuerOptions options, LongSupplier millis) {
         this.options = options;
         this.millis = millis;
-        source = new KeySource(options);
+        source = new KeySource(options, System.getenv());
         if (options.groupsClaim() != null && options.userPrefix().equals(options.groupsPrefix())) {
             LOG.warnf(
                     "users and groups of the token issuer %s have the same prefix, so a group can log in as the user of its"
@@ -66,10 +66,18 @@ final class TokenIssuer {
     @Nullable Login verify(JsonObject header, JsonObject claims, String token) {
         long now = millis.getAsLong();
         String key = header.getValue("kid") instanceof String id ? id : "";
-        if (now - lastRead > REFRESH.toMillis() || !keys.has(key)) {
+        boolean signed = keys.verifies(key, token);
+        if (!signed && !keys.has(key)) {
             refresh();
         }
-        return keys.verifies(key, token) && isForUs(claims.getValue("aud")) ? login(claims, now) : null;
+        refreshIfOld();
+        return signed && isForUs(claims.getValue("aud")) ? login(claims, now) : null;
+    }
+
+    void refreshIfOld() {
+        if (millis.getAsLong() - lastRead > REFRESH.toMillis()) {
+            refresh();
+        }
     }
 
     private boolean isForUs(@Nullable Object audience) {

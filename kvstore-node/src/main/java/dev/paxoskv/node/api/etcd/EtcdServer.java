@@ -292,6 +292,7 @@ public final class EtcdServer {
                     .workerEventLoopGroup(workers)
                     .directExecutor()
                     .maxInboundMessageSize(MAX_MESSAGE_BYTES)
+                    .maxInboundMetadataSize(HttpPort.MAX_HEADER_BYTES)
                     .maxConcurrentCallsPerConnection(limits.callsOfConnection())
                     .maxRstFramesPerWindow(RESETS_PER_CALL * limits.callsOfConnection(), RESETS_SECONDS)
                     .addStreamTracerFactory(callLimits)

@@ -13,7 +13,9 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
+import java.time.Duration;
 import java.util.List;
+import java.util.UUID;
 import java.util.concurrent.atomic.AtomicLong;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
@@ -186,6 +188,50 @@ class IssuedTokensTest {
         awaitLogin(token);
         millis.addAndGet(60 * 1000);
         assertInvalid(old);
+    }
+
+    @Test
+    void aTokenCanHaveTwoHundredGroups() {
+        JsonArray groups = new JsonArray();
+        for (int i = 0; i < 200; i++) {
+            groups.add(new UUID(i, i).toString());
+        }
+        String token = issuer.sign(claims().put("groups", groups));
+        assertThat(token).hasSizeGreaterThan(10_000);
+        assertThat(node.ofToken(token)).isEqualTo(ALICE);
+        assertInvalid(issuer.sign(claims().put("groups", groups.copy().addAll(groups))));
+    }
+
+    @Test
+    void aTokenWithoutKeyIdIsCheckedWithAllKeys() {
+        for (String algorithm : List.of("RS256", "ES256")) {
+            String header = TestIssuer.encode(("{\"alg\":\"" + algorithm + "\"}").getBytes(UTF_8));
+            String token = issuer.sign(
+                    algorithm,
+                    header + '.' + TestIssuer.encode(claims().encode().getBytes(UTF_8)));
+            assertThat(node.ofToken(token)).isEqualTo(ALICE);
+            String other = TestIssuer.encode(claims().put("sub", "root").encode().getBytes(UTF_8));
+            assertInvalid(header + '.' + other + token.substring(token.lastIndexOf('.')));
+        }
+    }
+
+    @Test
+    void aWithdrawnKeyIsDroppedWhileNoTokenArrives() {
+        String old = issuer.sign(claims().put("exp", 2 * NOW_SECONDS));
+        try (IssuedTokens idle = new IssuedTokens(List.of(issuer.options()), millis::get)) {
+            while (idle.verify(old, store.auth()).equals(Principal.INVALID)) {
+                Await.nextCheck();
+            }
+            node.close();
+            idle.start(Duration.ofMillis(1));
+            issuer.rotate();
+            int before = issuer.reads();
+            while (issuer.reads() < before + 2) { // the second read begins when the first one has ended
+                millis.addAndGet(TokenIssuer.REFRESH.toMillis() + 1);
+                Await.nextCheck();
+            }
+            assertThat(idle.verify(old, store.auth())).isEqualTo(Principal.INVALID);
+        }
     }
 
     @Test

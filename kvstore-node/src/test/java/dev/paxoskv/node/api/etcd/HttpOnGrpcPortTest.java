@@ -4,11 +4,14 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.protobuf.ByteString;
 import dev.paxoskv.node.api.LocalKeyValueService;
 import dev.paxoskv.node.replica.NodeStatus;
 import dev.paxoskv.node.replica.RequestException.Kind;
 import dev.paxoskv.node.replica.space.SpaceStatus;
 import io.etcd.jetcd.api.RangeRequest;
+import io.grpc.Metadata;
+import io.grpc.stub.MetadataUtils;
 import io.micrometer.prometheus.PrometheusConfig;
 import io.micrometer.prometheus.PrometheusMeterRegistry;
 import java.io.ByteArrayOutputStream;
@@ -292,6 +295,24 @@ class HttpOnGrpcPortTest {
         assertThat(get("/health?serializable=true").statusCode()).isEqualTo(200);
         assertThat(get("/readyz").statusCode()).isEqualTo(503);
         assertThat(get("/livez").statusCode()).isEqualTo(200);
+    }
+
+    @Test
+    void bothProtocolsHaveRoomForALongToken() {
+        String token = "a".repeat(16 << 10);
+        assertThat(send(request("/version").header("Authorization", token)).statusCode())
+                .isEqualTo(200);
+        Metadata headers = new Metadata();
+        headers.put(Metadata.Key.of("token", Metadata.ASCII_STRING_MARSHALLER), token);
+        try (EtcdConnection grpc = new EtcdConnection(etcd.port)) {
+            RangeRequest range =
+                    RangeRequest.newBuilder().setKey(ByteString.copyFromUtf8("a")).build();
+            assertThat(grpc.kv()
+                            .withInterceptors(MetadataUtils.newAttachHeadersInterceptor(headers))
+                            .range(range)
+                            .getCount())
+                    .isZero();
+        }
     }
 
     @Test

@@ -43,6 +43,9 @@ public final class HttpPort {
             ApplicationProtocolNames.HTTP_1_1,
             ApplicationProtocolNames.HTTP_2);
 
+    /** The limit for the headers of a request, also of gRPC and, by Quarkus' default, of REST. A token can have 16 KiB. */
+    public static final int MAX_HEADER_BYTES = 20 << 10;
+
     private static final int IDLE_SECONDS = 120;
 
     private final ChannelGroup connections = new DefaultChannelGroup(GlobalEventExecutor.INSTANCE, true);
@@ -98,7 +101,7 @@ public final class HttpPort {
         channel.pipeline()
                 .addLast(headLimit)
                 .addLast(new HttpServerCodec(
-                        new HttpDecoderConfig().setMaxInitialLineLength(8192).setMaxHeaderSize(16_384)))
+                        new HttpDecoderConfig().setMaxInitialLineLength(8192).setMaxHeaderSize(MAX_HEADER_BYTES)))
                 .addLast(new IdleStateHandler(0, 0, IDLE_SECONDS))
                 .addLast(new HttpConnection(requests, headLimit, limits.requests(), limits.arrival()));
     }
