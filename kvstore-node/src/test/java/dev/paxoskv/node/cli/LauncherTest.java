@@ -144,6 +144,11 @@ class LauncherTest {
     }
 
     @Test
+    void aNodeIgnoresTheServerNameOfTlsClients() throws Exception {
+        assertThat(inTheImage("", "node")).contains("-Djdk.tls.server.disableExtensions=server_name");
+    }
+
+    @Test
     void findsTheCommandAfterGlobalOptions() throws Exception {
         file("opt/aot/client.options", "");
 
