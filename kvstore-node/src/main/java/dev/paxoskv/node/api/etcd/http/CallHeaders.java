@@ -20,6 +20,10 @@ record CallHeaders(Metadata metadata, Attributes attributes) {
     private static Metadata metadata(HttpRequest request) {
         Metadata metadata = new Metadata();
         String authorization = request.headers().get(HttpHeaderNames.AUTHORIZATION);
+        String protocols = request.headers().get(HttpHeaderNames.SEC_WEBSOCKET_PROTOCOL, "");
+        if (authorization == null && protocols.startsWith(GatewaySocket.BEARER + ",")) {
+            authorization = protocols.substring(protocols.indexOf(',') + 1).strip(); // etcd takes the token from here
+        }
         if (authorization != null) {
             metadata.put(AUTHORIZATION, authorization);
         }

@@ -106,22 +106,32 @@ final class Gateway {
     }
 
     /** Calls the method of a path. */
-    void answer(String path, byte[] body, CallHeaders headers, HttpAnswer answer) {
+    void answer(String path, byte[] body, CallHeaders headers, GatewayAnswer answer) {
+        GatewayCall call = call(path, headers, answer);
+        if (call != null) {
+            call.start(body, null);
+        }
+    }
+
+    /** Returns a call that has not started. If the path has no method, sends an error and returns null. */
+    @Nullable GatewayCall call(String path, CallHeaders headers, GatewayAnswer answer) {
         Route route = routes.computeIfAbsent(path, this::route);
         if (route != null) {
-            new GatewayCall(route.method(), route.messages(), headers, answer).start(body);
-        } else if (METHODS.containsKey(path)) {
+            return new GatewayCall(route.method(), route.messages(), headers, answer);
+        }
+        if (METHODS.containsKey(path)) {
             reject(answer, Status.UNIMPLEMENTED.withDescription("unknown method " + METHODS.get(path)));
         } else {
             reject(answer, Status.NOT_FOUND.withDescription("Not Found"));
         }
+        return null;
     }
 
-    static void reject(HttpAnswer answer, Status status) {
+    static void reject(GatewayAnswer answer, Status status) {
         answer.send(httpStatus(status), HttpAnswer.JSON, json(status).toString().getBytes(UTF_8));
     }
 
-    static void rejectStream(HttpAnswer answer, Status status) {
+    static void rejectStream(GatewayAnswer answer, Status status) {
         JsonObject error = new JsonObject();
         error.add("error", json(status));
         answer.send(httpStatus(status), HttpAnswer.JSON, error.toString().getBytes(UTF_8));

@@ -18,8 +18,8 @@ import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A call of a service with JSON messages. All messages of the client are in the body. A streaming method sends one line per
- * message, until the client closes the connection.
+ * A call of a service with JSON messages. The messages of the client are in a body, or arrive over a WebSocket. A
+ * streaming method sends one line per message, until the client closes the connection.
  *
  * <p>The service is called on the event loop of the connection, as by gRPC. Its responses may come from any thread.
  */
@@ -29,11 +29,13 @@ final class GatewayCall extends ServerCall<Object, Object> {
     private final ServerMethodDefinition<Object, Object> method;
     private final JsonMessages messages;
     private final CallHeaders headers;
-    private final HttpAnswer answer;
+    private final GatewayAnswer answer;
     private final boolean streams;
 
     private final AtomicBoolean closed = new AtomicBoolean();
     private Iterator<Object> requests = Collections.emptyIterator();
+    private @Nullable Bodies later;
+    private long demand;
     private boolean delivering;
     private ServerCall.@Nullable Listener<Object> service;
     private byte[] only = {};
@@ -44,7 +46,7 @@ final class GatewayCall extends ServerCall<Object, Object> {
             ServerMethodDefinition<Object, Object> method,
             JsonMessages messages,
             CallHeaders headers,
-            HttpAnswer answer) {
+            GatewayAnswer answer) {
         this.method = method;
         this.messages = messages;
         this.headers = headers;
@@ -52,7 +54,15 @@ final class GatewayCall extends ServerCall<Object, Object> {
         streams = !method.getMethodDescriptor().getType().serverSendsOneMessage();
     }
 
-    void start(byte[] body) {
+    /** The bodies that follow the first one. */
+    interface Bodies {
+        /** Returns the next one; null if none has arrived. */
+        byte @Nullable [] next();
+    }
+
+    /** Starts the call. {@code more} is null if the body has all messages. */
+    void start(byte[] body, @Nullable Bodies more) {
+        later = method.getMethodDescriptor().getType().clientSendsOneMessage() ? null : more;
         try {
             requests = messages.requests(body).iterator();
             service = method.getServerCallHandler().startCall(this, headers.metadata());
@@ -64,21 +74,44 @@ final class GatewayCall extends ServerCall<Object, Object> {
 
     @Override
     public void request(int count) {
-        answer.execute(() -> tell(listener -> deliver(listener, count)));
+        answer.execute(() -> {
+            demand += count;
+            tell(this::deliver);
+        });
+    }
+
+    /** Another body has arrived. On the event loop. */
+    void moreArrived() {
+        if (demand > 0) {
+            tell(this::deliver);
+        }
     }
 
     /** A service may reject a call before it has received the messages. */
-    private void deliver(Listener<Object> listener, int count) {
+    private void deliver(Listener<Object> listener) {
         if (!delivering) {
             delivering = true;
             ready(listener);
         }
-        for (int i = 0; i < count && requests.hasNext() && !closed.get(); i++) {
+        while (demand > 0 && !closed.get() && hasRequest()) {
+            demand--;
             listener.onMessage(requests.next());
-            if (!requests.hasNext()) {
+            if (later == null && !requests.hasNext()) {
                 listener.onHalfClose();
             }
         }
+    }
+
+    private boolean hasRequest() {
+        byte[] body = requests.hasNext() || later == null ? null : later.next();
+        if (body != null) {
+            try {
+                requests = messages.requests(body).iterator();
+            } catch (StatusRuntimeException invalid) {
+                end(invalid.getStatus(), Listener::onCancel); // the service did not end the call itself
+            }
+        }
+        return requests.hasNext();
     }
 
     private void ready(Listener<Object> listener) {

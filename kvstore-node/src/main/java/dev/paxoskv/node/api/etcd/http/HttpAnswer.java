@@ -21,7 +21,7 @@ import java.util.function.BooleanSupplier;
  * The response to a request, complete or in any number of parts. One thread at a time may send; the event loop of the
  * connection writes.
  */
-final class HttpAnswer {
+final class HttpAnswer implements GatewayAnswer {
     static final String JSON = "application/json";
     static final String TEXT = "text/plain; charset=utf-8";
 
@@ -49,8 +49,8 @@ final class HttpAnswer {
         send(status, TEXT, text.getBytes(UTF_8));
     }
 
-    /** Sends a complete response. */
-    void send(int status, String contentType, byte[] body) {
+    @Override
+    public void send(int status, String contentType, byte[] body) {
         context.executor().execute(() -> {
             HttpResponse response = new DefaultFullHttpResponse(
                     HttpVersion.HTTP_1_1, HttpResponseStatus.valueOf(status), Unpooled.wrappedBuffer(body));
@@ -60,8 +60,8 @@ final class HttpAnswer {
         });
     }
 
-    /** Sends a part of a response with status 200. */
-    void sendPart(byte[] part) {
+    @Override
+    public void sendPart(byte[] part) {
         unwritten.incrementAndGet();
         context.executor().execute(() -> {
             begin();
@@ -71,8 +71,8 @@ final class HttpAnswer {
         });
     }
 
-    /** Ends a response that was sent in parts. */
-    void end() {
+    @Override
+    public void end() {
         context.executor().execute(() -> {
             begin();
             var _ = context.writeAndFlush(LastHttpContent.EMPTY_LAST_CONTENT);
@@ -95,19 +95,19 @@ final class HttpAnswer {
         return response;
     }
 
-    /** Returns whether the client reads as fast as parts are sent. */
-    boolean isReady() {
+    @Override
+    public boolean isReady() {
         return unwritten.get() == 0 && context.channel().isWritable();
     }
 
-    /** Sets callbacks on the event loop: for when the client can receive more, and for when it disconnects. */
-    void onChange(Runnable ready, Runnable gone) {
+    @Override
+    public void onChange(Runnable ready, Runnable gone) {
         whenReady = ready;
         whenGone = gone;
     }
 
-    /** Runs a task on the event loop, after everything that was sent before. */
-    void execute(Runnable task) {
+    @Override
+    public void execute(Runnable task) {
         context.executor().execute(task);
     }
 

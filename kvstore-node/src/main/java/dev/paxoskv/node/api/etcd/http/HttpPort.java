@@ -74,7 +74,7 @@ public final class HttpPort {
             MemoryLimits limits) {
         this.calls = calls;
         this.limits = limits;
-        requests = new HttpRequests(guard, new Gateway(services, limits.json()), status, metrics, worker);
+        requests = new HttpRequests(guard, new Gateway(services, limits.json()), status, metrics, worker, limits.requests());
     }
 
     /**

@@ -3,6 +3,7 @@ package dev.paxoskv.node.api.etcd.http;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.paxoskv.node.api.admin.EtcdProbe;
+import dev.paxoskv.node.api.limits.MemoryBudget;
 import dev.paxoskv.node.replica.NodeStatus;
 import io.grpc.Status;
 import io.netty.channel.Channel;
@@ -27,18 +28,21 @@ final class HttpRequests {
     private final Supplier<NodeStatus> status;
     private final Supplier<Optional<String>> metrics;
     private final Executor worker;
+    private final MemoryBudget budget;
 
     HttpRequests(
             WebPageGuard guard,
             Gateway gateway,
             Supplier<NodeStatus> status,
             Supplier<Optional<String>> metrics,
-            Executor worker) {
+            Executor worker,
+            MemoryBudget budget) {
         this.guard = guard;
         this.gateway = gateway;
         this.status = status;
         this.metrics = metrics;
         this.worker = worker;
+        this.budget = budget;
     }
 
     void answer(HttpRequest request, byte[] body, Channel channel, HttpAnswer answer) {
@@ -52,10 +56,8 @@ final class HttpRequests {
         int query = uri.indexOf('?');
         String path = query < 0 ? uri : uri.substring(0, query);
         boolean call = path.startsWith(GATEWAY) || path.startsWith(BETA_GATEWAY);
-        if (call && !request.method().equals(HttpMethod.POST)) {
-            Gateway.reject(answer, Status.UNIMPLEMENTED.withDescription("Method Not Allowed"));
-        } else if (call) {
-            gateway.answer(path.substring(path.indexOf('/', 1) + 1), body, new CallHeaders(request, channel), answer);
+        if (call) {
+            call(request, path.substring(path.indexOf('/', 1) + 1), body, channel, answer);
         } else if (!request.method().equals(HttpMethod.GET)) {
             answer.sendText(405, "Method Not Allowed\n");
         } else if (path.equals(METRICS)) {
@@ -70,6 +72,17 @@ final class HttpRequests {
                                     probe.json() ? HttpAnswer.JSON : HttpAnswer.TEXT,
                                     probe.body().getBytes(UTF_8)),
                             () -> answer.sendText(404, "404 page not found\n"));
+        }
+    }
+
+    private void call(HttpRequest request, String path, byte[] body, Channel channel, HttpAnswer answer) {
+        CallHeaders headers = new CallHeaders(request, channel);
+        if (GatewaySocket.isRequested(request)) {
+            new GatewaySocket(gateway, path, headers, channel, budget).open(request, answer);
+        } else if (request.method().equals(HttpMethod.POST)) {
+            gateway.answer(path, body, headers, answer);
+        } else {
+            Gateway.reject(answer, Status.UNIMPLEMENTED.withDescription("Method Not Allowed"));
         }
     }
 

@@ -33,8 +33,17 @@ public record WebPageGuard(KnownHosts hosts, AuditLog audit) {
 
     /** Browsers send one of these headers with every request of a page to another site; programs do not. */
     private static boolean isFromWebPage(HttpRequest request) {
-        return request.headers().contains(HttpHeaderNames.ORIGIN)
+        return (request.headers().contains(HttpHeaderNames.ORIGIN) && !isSocketFromThisPort(request))
                 || !request.headers().get("Sec-Fetch-Site", "none").equals("none");
+    }
+
+    /** Some libraries for WebSocket send the server as the origin. No page has that origin, because this port serves none. */
+    private static boolean isSocketFromThisPort(HttpRequest request) {
+        String origin = request.headers().get(HttpHeaderNames.ORIGIN, "");
+        String host = request.headers().get(HttpHeaderNames.HOST, "");
+        return GatewaySocket.isRequested(request)
+                && host.matches(".+:\\d+")
+                && (origin.equals("http://" + host) || origin.equals("https://" + host));
     }
 
     private void reject(HttpRequest request, SocketAddress client, HttpAnswer answer, int status, String text) {
