@@ -144,6 +144,15 @@ class LauncherTest {
     }
 
     @Test
+    void otherCommandsStartWithASmallHeapUnlessTheUserSizesIt() throws Exception {
+        for (String subcommand : List.of("save", "export")) {
+            assertThat(inTheImage("", "snapshot", subcommand, "f")).contains("-Xms32m", "-XX:MaxNewSize=8m");
+        }
+        assertThat(inTheImage("-Xmx24m", "status")).doesNotContain("-Xms32m", "-XX:MaxNewSize=8m");
+        assertThat(inTheImage("", "snapshot", "restore", "f")).doesNotContain("-XX:MaxNewSize=8m");
+    }
+
+    @Test
     void aNodeIgnoresTheServerNameOfTlsClients() throws Exception {
         assertThat(inTheImage("", "node")).contains("-Djdk.tls.server.disableExtensions=server_name");
     }
