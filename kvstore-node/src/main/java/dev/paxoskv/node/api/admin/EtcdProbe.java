@@ -38,7 +38,10 @@ public record EtcdProbe(boolean good, boolean json, String body) {
             case "/readyz/serializable_read" -> Optional.of(text(serving, status));
             case "/readyz/data_corruption" -> Optional.of(text(status.state() != State.REPAIRING, status));
             case "/readyz/non_learner" ->
-                Optional.of(isLearner(status) ? new EtcdProbe(false, false, "the node is a learner\n") : text(true, status));
+                Optional.of(
+                        isLearner(status)
+                                ? new EtcdProbe(false, false, "the node is a learner\n")
+                                : text(true, status));
             default -> Optional.empty();
         };
     }

@@ -63,7 +63,8 @@ final class TokenIssuer {
     }
 
     /** Verifies a token. Returns null if it is not valid, or not for this cluster. */
-    @Nullable Login verify(JsonObject header, JsonObject claims, String token) {
+    @Nullable
+    Login verify(JsonObject header, JsonObject claims, String token) {
         long now = millis.getAsLong();
         String key = header.getValue("kid") instanceof String id ? id : "";
         boolean signed = keys.verifies(key, token);
@@ -71,7 +72,7 @@ final class TokenIssuer {
             refresh();
         }
         refreshIfOld();
-        return signed && isForUs(claims.getValue("aud")) ? login(claims, now) : null;
+        return (signed && isForUs(claims.getValue("aud"))) ? login(claims, now) : null;
     }
 
     void refreshIfOld() {

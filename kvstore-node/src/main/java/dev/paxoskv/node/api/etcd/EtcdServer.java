@@ -279,7 +279,9 @@ public final class EtcdServer {
             GrpcMetrics calls = its.etcdMetrics.calls();
             http = new HttpPort(
                     new WebPageGuard(its.hosts, its.audit),
-                    services.stream().map(service -> CountedCalls.of(service, calls)).toList(),
+                    services.stream()
+                            .map(service -> CountedCalls.of(service, calls))
+                            .toList(),
                     its.service::status,
                     its::exposition,
                     largeReads,
@@ -298,7 +300,8 @@ public final class EtcdServer {
                     .addStreamTracerFactory(callLimits)
                     .permitKeepAliveTime(KEEPALIVE_SECONDS, TimeUnit.SECONDS)
                     .permitKeepAliveWithoutCalls(true);
-            services.forEach(service -> builder.addService(CountedCalls.of(MalformedRequests.rejectedBy(service), calls)));
+            services.forEach(
+                    service -> builder.addService(CountedCalls.of(MalformedRequests.rejectedBy(service), calls)));
             server = builder.build();
         }
 

@@ -61,7 +61,8 @@ public final class EtcdMetrics {
             .exponentialBuckets(0.0001, 2, 16)
             .register(registry);
 
-    private record Peer(Counter.Child sent, Counter.Child received, Counter.Child failures, Histogram.Child roundTrips) {}
+    private record Peer(
+            Counter.Child sent, Counter.Child received, Counter.Child failures, Histogram.Child roundTrips) {}
 
     /**
      * What a scrape reads from the node.

@@ -33,8 +33,8 @@ public final class RequestMetrics {
             .mapToObj(Duration::ofMillis)
             .toArray(Duration[]::new);
 
-    private static final Set<String> WRITES = Set.of(
-            "put", "delete", "delete_range", "txn", "compact", "lease_grant", "lease_revoke", "write");
+    private static final Set<String> WRITES =
+            Set.of("put", "delete", "delete_range", "txn", "compact", "lease_grant", "lease_revoke", "write");
 
     private static final Logger LOG = Logger.getLogger(RequestMetrics.class);
 

@@ -23,8 +23,12 @@ public class EtcdHttpResource {
 
     /** Returns the version of the API, or the state of this node. */
     @GET
-    public Response probe(@PathParam("probe") String name, @QueryParam("serializable") boolean local, @QueryParam("exclude") List<String> excluded) {
-        EtcdProbe probe = EtcdProbe.of("/" + name, local, excluded, service.status()).orElseThrow();
+    public Response probe(
+            @PathParam("probe") String name,
+            @QueryParam("serializable") boolean local,
+            @QueryParam("exclude") List<String> excluded) {
+        EtcdProbe probe =
+                EtcdProbe.of("/" + name, local, excluded, service.status()).orElseThrow();
         return Response.status(probe.good() ? Response.Status.OK : Response.Status.SERVICE_UNAVAILABLE)
                 .type(probe.json() ? MediaType.APPLICATION_JSON : MediaType.TEXT_PLAIN)
                 .entity(probe.body())

@@ -99,7 +99,8 @@ public final class SnapshotExportCommand implements Callable<Integer> {
         } catch (SnapshotException rejected) {
             throw new CommandFailure(ExitCode.ERROR, source + ": " + rejected.getMessage());
         } catch (UncheckedIOException failed) {
-            throw cannotWrite("temporary files in " + scratchDirectory(target), Objects.requireNonNull(failed.getCause()));
+            throw cannotWrite(
+                    "temporary files in " + scratchDirectory(target), Objects.requireNonNull(failed.getCause()));
         } catch (IOException failed) {
             throw cannotWrite(target.toString(), failed);
         }
@@ -127,7 +128,10 @@ public final class SnapshotExportCommand implements Callable<Integer> {
     private static boolean isSame(SnapshotLocation source, SnapshotLocation target) throws IOException {
         Optional<Path> from = source.path().filter(Files::exists);
         Optional<Path> into = target.path().filter(Files::exists);
-        return from.isPresent() && into.isPresent() ? Files.isSameFile(from.get(), into.get()) : source.equals(target);
+        if (from.isEmpty() || into.isEmpty()) {
+            return source.equals(target);
+        }
+        return Files.isSameFile(from.get(), into.get());
     }
 
     private void requireFree(SnapshotLocation target) throws IOException {
@@ -173,7 +177,8 @@ public final class SnapshotExportCommand implements Callable<Integer> {
             warnings.add("etcd has no prefix quotas; omitted quotas: " + result.lostQuotas());
         }
         if (result.summary().bytes() > ETCD_QUOTA_BYTES) {
-            warnings.add("the data exceeds etcd's default quota of 2 GiB. Start etcd with a higher --quota-backend-bytes");
+            warnings.add(
+                    "the data exceeds etcd's default quota of 2 GiB. Start etcd with a higher --quota-backend-bytes");
         }
         return warnings;
     }

@@ -113,7 +113,8 @@ final class Joining {
                 .findFirst()
                 .orElse("");
         return plan.name() + " has a new data directory and is not a member of cluster " + cluster
-                + ". It does not vote, and waits until it is added as member " + self + ". Unless the Kubernetes operator adds it, run: paxoskv member add "
+                + ". It does not vote, and waits until it is added as member " + self
+                + ". Unless the Kubernetes operator adds it, run: paxoskv member add "
                 + (ListedPeer.host(http).isEmpty() ? "HOST" + http : http) + old;
     }
 

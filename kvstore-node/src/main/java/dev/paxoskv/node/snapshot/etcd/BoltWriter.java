@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
+import java.util.Arrays;
 import java.util.Map;
 import java.util.SortedMap;
 
@@ -69,13 +70,12 @@ final class BoltWriter {
     }
 
     private static byte[] meta(long root, long pages, long transaction) {
-        ByteBuffer page = buffer(BoltFile.META_BYTES).position(BoltPage.HEADER_BYTES);
+        byte[] bytes = new byte[BoltFile.META_BYTES];
+        ByteBuffer page = ByteBuffer.wrap(bytes).order(ByteOrder.LITTLE_ENDIAN).position(BoltPage.HEADER_BYTES);
         page.putInt(BoltFile.MAGIC).putInt(BoltFile.FORMAT).putInt(PAGE_BYTES).putInt(0);
         page.putLong(root).putLong(0).putLong(NO_FREE_LIST).putLong(pages).putLong(transaction);
-        page.putLong(BoltFile.checksum(page.array()));
-        byte[] content = new byte[BoltFile.META_BYTES - BoltPage.HEADER_BYTES];
-        page.get(BoltPage.HEADER_BYTES, content);
-        return content;
+        page.putLong(BoltFile.checksum(bytes));
+        return Arrays.copyOfRange(bytes, BoltPage.HEADER_BYTES, bytes.length);
     }
 
     /** Writes a page, which continues on further pages if the content needs them. Returns its number. */

@@ -94,7 +94,8 @@ final class EtcdRecords {
 
     /** Returns the value of a lease in the bucket of all leases. */
     static byte[] encode(Lease lease) throws IOException {
-        int size = CodedOutputStream.computeInt64Size(1, lease.id()) + CodedOutputStream.computeInt64Size(2, lease.ttl());
+        int size =
+                CodedOutputStream.computeInt64Size(1, lease.id()) + CodedOutputStream.computeInt64Size(2, lease.ttl());
         byte[] encoded = new byte[size];
         CodedOutputStream out = CodedOutputStream.newInstance(encoded);
         out.writeInt64(1, lease.id());

@@ -49,7 +49,7 @@ final class ReadableChanges {
 
     /** Receives the versions of each key from the newest to the oldest. */
     void history(byte[] key, Version version, long compactRevision) throws IOException {
-        Newer newer = previous != null && Arrays.equals(previous.key(), key) ? previous : currentOf(key);
+        Newer newer = (previous != null && Arrays.equals(previous.key(), key)) ? previous : currentOf(key);
         previous = new Newer(key, version.modRevision(), version.subRevision(), version.version() == 1);
         boolean superseded = newer != null && newer.revision() <= compactRevision;
         if (superseded || (version.isTombstone() && version.modRevision() < compactRevision)) {
@@ -71,6 +71,6 @@ final class ReadableChanges {
             current = new Newer(ScratchFile.readBytes(keys), keys.readLong(), keys.readInt(), keys.readBoolean());
             unread--;
         }
-        return current != null && Arrays.equals(current.key(), key) ? current : null;
+        return (current != null && Arrays.equals(current.key(), key)) ? current : null;
     }
 }

@@ -210,7 +210,8 @@ class IssuedTokensTest {
                     algorithm,
                     header + '.' + TestIssuer.encode(claims().encode().getBytes(UTF_8)));
             assertThat(node.ofToken(token)).isEqualTo(ALICE);
-            String other = TestIssuer.encode(claims().put("sub", "root").encode().getBytes(UTF_8));
+            String other =
+                    TestIssuer.encode(claims().put("sub", "root").encode().getBytes(UTF_8));
             assertInvalid(header + '.' + other + token.substring(token.lastIndexOf('.')));
         }
     }

@@ -90,7 +90,8 @@ class KeySourceTest {
     private static String rejectAll(ServerSocket server) throws IOException {
         String line;
         try (Socket first = server.accept()) {
-            line = String.valueOf(new BufferedReader(new InputStreamReader(first.getInputStream(), US_ASCII)).readLine());
+            line = String.valueOf(
+                    new BufferedReader(new InputStreamReader(first.getInputStream(), US_ASCII)).readLine());
         }
         try {
             while (true) {
@@ -106,7 +107,9 @@ class KeySourceTest {
         Map<String, String> environment =
                 Map.of("HTTPS_PROXY", "http://127.0.0.1:3128", "NO_PROXY", "example.org, .svc");
         for (String direct : List.of("https://example.org", "https://a.example.org", "https://a.svc", "http://b")) {
-            assertThat(HttpsProxy.of(URI.create(direct), environment)).as(direct).isEmpty();
+            assertThat(HttpsProxy.of(URI.create(direct), environment))
+                    .as(direct)
+                    .isEmpty();
         }
         assertThat(HttpsProxy.of(URI.create("https://otherexample.org"), environment))
                 .map(InetSocketAddress::getPort)

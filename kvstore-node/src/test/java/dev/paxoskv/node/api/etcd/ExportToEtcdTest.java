@@ -235,7 +235,11 @@ class ExportToEtcdTest {
         Path file = directory.resolve("export.db");
         Exports.export(snapshot, file, rootPassword);
         etcdutl("status", file.toString());
-        etcdutl("restore", file.toString(), "--data-dir", directory.resolve("etcd").toString());
+        etcdutl(
+                "restore",
+                file.toString(),
+                "--data-dir",
+                directory.resolve("etcd").toString());
         return new EtcdProcess(EtcdProcess.binary().orElseThrow(), directory);
     }
 

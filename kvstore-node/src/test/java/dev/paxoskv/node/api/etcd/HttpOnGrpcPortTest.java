@@ -305,8 +305,9 @@ class HttpOnGrpcPortTest {
         Metadata headers = new Metadata();
         headers.put(Metadata.Key.of("token", Metadata.ASCII_STRING_MARSHALLER), token);
         try (EtcdConnection grpc = new EtcdConnection(etcd.port)) {
-            RangeRequest range =
-                    RangeRequest.newBuilder().setKey(ByteString.copyFromUtf8("a")).build();
+            RangeRequest range = RangeRequest.newBuilder()
+                    .setKey(ByteString.copyFromUtf8("a"))
+                    .build();
             assertThat(grpc.kv()
                             .withInterceptors(MetadataUtils.newAttachHeadersInterceptor(headers))
                             .range(range)

@@ -58,7 +58,8 @@ class SnapshotExportCommandTest {
         assertThat(run.exitCode()).as(run.errors()).isEqualTo(ExitCode.OK);
         JsonNode json = new ObjectMapper().readTree(run.text());
         assertThat(json.path("revision").asText()).isEqualTo("2");
-        assertThat(json.path("sha256").asText()).isEqualTo(EtcdSnapshot.check(out()).sha256());
+        assertThat(json.path("sha256").asText())
+                .isEqualTo(EtcdSnapshot.check(out()).sha256());
         assertThat(json.path("lost_passwords").toString()).isEqualTo("[\"root\"]");
         assertThat(run.errors()).contains("these users: root.", "--root-password-file", "omitted quotas: 1");
         assertThat(directory.toFile().list()).containsExactlyInAnyOrder("backup", "out");

@@ -37,8 +37,7 @@ class JoiningTest {
     void waitsToBeAddedAndReportsTheCommand() {
         assertThat(learnsOf(configuration(2, List.of(FIRST)))).isEmpty();
         assertThat(node.status().phase()).isEqualTo(Phase.JOINING);
-        assertThat(node.status().text())
-                .contains("as member " + SELF, "paxoskv member add host:4004", "does not vote");
+        assertThat(node.status().text()).contains("as member " + SELF, "paxoskv member add host:4004", "does not vote");
     }
 
     @Test

@@ -53,7 +53,8 @@ class EtcdExportTest {
         EtcdExport.Result result = export();
 
         assertThat(result.summary()).isEqualTo(EtcdSnapshot.check(file()));
-        assertSame(store.read(Consistency.STALE).join(), Exports.imported(file()).view());
+        assertSame(
+                store.read(Consistency.STALE).join(), Exports.imported(file()).view());
         assertThat(directory.toFile().list()).containsExactly("export.db");
     }
 
@@ -148,7 +149,9 @@ class EtcdExportTest {
         assertThat(result.lostQuotas()).isEqualTo(1);
         AuthState auth = Exports.imported(file()).view().auth();
         assertThat(user(auth, "alice").password()).isEmpty();
-        assertThat(BCrypt.verifyer().verify("new".getBytes(UTF_8), user(auth, "root").password()).verified)
+        assertThat(BCrypt.verifyer()
+                        .verify("new".getBytes(UTF_8), user(auth, "root").password())
+                        .verified)
                 .isTrue();
     }
 

@@ -103,7 +103,7 @@ final class GatewayCall extends ServerCall<Object, Object> {
     }
 
     private boolean hasRequest() {
-        byte[] body = requests.hasNext() || later == null ? null : later.next();
+        byte[] body = (requests.hasNext() || later == null) ? null : later.next();
         if (body != null) {
             try {
                 requests = messages.requests(body).iterator();

@@ -74,7 +74,8 @@ public final class HttpPort {
             MemoryLimits limits) {
         this.calls = calls;
         this.limits = limits;
-        requests = new HttpRequests(guard, new Gateway(services, limits.json()), status, metrics, worker, limits.requests());
+        requests = new HttpRequests(
+                guard, new Gateway(services, limits.json()), status, metrics, worker, limits.requests());
     }
 
     /**
