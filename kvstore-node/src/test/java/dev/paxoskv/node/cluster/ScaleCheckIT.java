@@ -60,11 +60,13 @@ class ScaleCheckIT {
 
     @Test
     void checksFailForWrongResults() throws Exception {
-        assertThat(run(List.of("python3", "-B", "-m", "unittest", "scale.test_checks"))).containsPattern("Ran [1-9]\\d* tests");
+        assertThat(run(List.of("python3", "-B", "-m", "unittest", "scale.test_checks")))
+                .containsPattern("Ran [1-9]\\d* tests");
     }
 
     private String scaleCheck(String options) throws IOException, InterruptedException {
-        List<String> arguments = new ArrayList<>(List.of(BENCH.resolve("scale-check").toString(), "--heap", "512m"));
+        List<String> arguments =
+                new ArrayList<>(List.of(BENCH.resolve("scale-check").toString(), "--heap", "512m"));
         arguments.addAll(List.of("--paxoskv", PackagedProgram.LAUNCHER.toString(), "--work", directory.toString()));
         arguments.addAll(List.of(options.split(" ")));
         return run(arguments);

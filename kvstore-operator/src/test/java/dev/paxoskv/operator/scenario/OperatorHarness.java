@@ -75,8 +75,7 @@ final class OperatorHarness<N extends NodeRuntime> implements AutoCloseable {
     final SimulatedKubelet kubelet;
 
     /** Null if the controllers of Kubernetes run, or if the test needs none. */
-    @Nullable
-    SimulatedControllers controllers;
+    @Nullable SimulatedControllers controllers;
 
     final SimulatedJobs jobs;
 

@@ -63,8 +63,7 @@ final class TokenIssuer {
     }
 
     /** Verifies a token. Returns null if it is not valid, or not for this cluster. */
-    @Nullable
-    Login verify(JsonObject header, JsonObject claims, String token) {
+    @Nullable Login verify(JsonObject header, JsonObject claims, String token) {
         long now = millis.getAsLong();
         String key = header.getValue("kid") instanceof String id ? id : "";
         boolean signed = keys.verifies(key, token);

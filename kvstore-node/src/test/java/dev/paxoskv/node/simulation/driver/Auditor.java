@@ -104,8 +104,7 @@ final class Auditor {
      *
      * @return what is not yet as it must be in the end; null if nothing
      */
-    @Nullable
-    Violation unsettled(List<Host> members, Replacements replacements) {
+    @Nullable Violation unsettled(List<Host> members, Replacements replacements) {
         List<Stored> all = new ArrayList<>();
         for (Host member : members) {
             Stored stored = caller.ask(member, this::stored);

@@ -86,8 +86,7 @@ final class Caller {
     }
 
     /** Sends a write once, through any running node. Returns null if it failed, or if its outcome is unknown. */
-    @Nullable
-    Reply write(Operation operation) {
+    @Nullable Reply write(Operation operation) {
         Host host = anyHost();
         while (!host.isUp()) {
             pause(RETRY_NANOS);

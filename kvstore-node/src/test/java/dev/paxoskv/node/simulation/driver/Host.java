@@ -87,8 +87,7 @@ final class Host {
         return appliedSlot;
     }
 
-    @Nullable
-    Replica replica() {
+    @Nullable Replica replica() {
         return replica;
     }
 

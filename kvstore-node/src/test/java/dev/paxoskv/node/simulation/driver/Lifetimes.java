@@ -27,8 +27,7 @@ final class Lifetimes {
         final String value;
 
         /** The lease that the key has from {@link #written} on. */
-        @Nullable
-        Grant lease;
+        @Nullable Grant lease;
 
         /** The revision of the acknowledged put. */
         long written = NEVER;

@@ -8,16 +8,13 @@ import org.jspecify.annotations.Nullable;
 /** Settings of the requested certificate that some issuers of cert-manager need. */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record CertificateRequestSpec(
-        @JsonPropertyDescription("The common name. By default, there is none.") @Size(max = 64) @Nullable
-        String commonName,
+        @JsonPropertyDescription("The common name. By default, there is none.") @Size(max = 64) @Nullable String commonName,
 
-        @JsonPropertyDescription("ECDSA (P-256, the default) or RSA (2048 bits).") @Nullable
-        KeyAlgorithm keyAlgorithm,
+        @JsonPropertyDescription("ECDSA (P-256, the default) or RSA (2048 bits).") @Nullable KeyAlgorithm keyAlgorithm,
 
         @JsonPropertyDescription(
                 "Whether to request localhost, 127.0.0.1, NAME and NAME.NAMESPACE. The default is true.")
-        @Nullable
-        Boolean shortNames) {
+        @Nullable Boolean shortNames) {
 
     /** No settings. */
     public static final CertificateRequestSpec NONE = Unset.of(CertificateRequestSpec.class);

@@ -114,8 +114,7 @@ final class Gateway {
     }
 
     /** Returns a call that has not started. If the path has no method, sends an error and returns null. */
-    @Nullable
-    GatewayCall call(String path, CallHeaders headers, GatewayAnswer answer) {
+    @Nullable GatewayCall call(String path, CallHeaders headers, GatewayAnswer answer) {
         Route route = routes.computeIfAbsent(path, this::route);
         if (route != null) {
             return new GatewayCall(route.method(), route.messages(), headers, answer);
