@@ -58,7 +58,7 @@ final class InboundStreams {
         Optional<String> addressOf(MemberId member);
 
         /** A member or a guest has connected, so it can be reached. */
-        void connected(MemberId member);
+        void connected(MemberId member, Caller caller);
 
         /** A guest's stream was accepted. */
         void came(Peer guest);
@@ -170,7 +170,7 @@ final class InboundStreams {
             guests.came(new Peer(from, name(hello), hello.getPeerAddress()));
         }
         if (admission instanceof Admission.Admitted) {
-            guests.connected(from);
+            guests.connected(from, stream.caller());
         }
         return admission;
     }

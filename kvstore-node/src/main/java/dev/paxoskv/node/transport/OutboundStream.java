@@ -59,11 +59,11 @@ final class OutboundStream implements ClientResponseObserver<ConnectRequest, Con
     private boolean probeAnswered = true;
     private boolean reportedFull;
 
-    OutboundStream(Owner owner, PeerChannels channels, String address, TransportOptions options) {
+    OutboundStream(Owner owner, PeerChannels channels, ManagedChannel channel, TransportOptions options) {
         this.owner = owner;
         this.channels = channels;
         this.options = options;
-        this.channel = channels.open(address);
+        this.channel = channel;
     }
 
     /** Connects and sends the handshake. */

@@ -2,12 +2,16 @@ package dev.paxoskv.node.transport;
 
 import dev.paxoskv.node.network.FastRetransmission;
 import dev.paxoskv.node.network.Sockets;
+import dev.paxoskv.node.paxos.formation.ListedPeer;
 import dev.paxoskv.node.tls.NodeTls;
 import io.grpc.ManagedChannel;
 import io.grpc.netty.NettyChannelBuilder;
 import io.netty.channel.EventLoop;
 import io.netty.channel.EventLoopGroup;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /** Creates the connections to peers. All of them and their callbacks run on one thread, {@link #loop()}. */
 public final class PeerChannels implements AutoCloseable {
@@ -37,13 +41,29 @@ public final class PeerChannels implements AutoCloseable {
     }
 
     /**
+     * Returns a connection like {@link #open(String)}. The certificate of the peer must be valid for the host in any case.
+     *
+     * @param detour the IP address to use instead of resolving the host; null to resolve it
+     */
+    ManagedChannel open(String address, @Nullable InetAddress detour) {
+        if (detour == null) {
+            return open(address);
+        }
+        InetSocketAddress target = new InetSocketAddress(detour, Integer.parseInt(ListedPeer.port(address)));
+        return open(NettyChannelBuilder.forAddress(target).overrideAuthority(address), address, MAX_REPLY_BYTES);
+    }
+
+    /**
      * Returns a connection that accepts larger responses.
      *
      * @param maxReplyBytes the maximum size of a message
      */
     ManagedChannel open(String address, int maxReplyBytes) {
-        NettyChannelBuilder channel = NettyChannelBuilder.forTarget("dns:///" + address)
-                .eventLoopGroup(group)
+        return open(NettyChannelBuilder.forTarget("dns:///" + address), address, maxReplyBytes);
+    }
+
+    private ManagedChannel open(NettyChannelBuilder target, String address, int maxReplyBytes) {
+        NettyChannelBuilder channel = target.eventLoopGroup(group)
                 .channelType(Sockets.connection())
                 .executor(loop)
                 .proxyDetector(_ -> null)

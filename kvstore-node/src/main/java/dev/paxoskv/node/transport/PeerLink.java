@@ -6,6 +6,8 @@ import dev.paxoskv.node.paxos.model.MemberId;
 import dev.paxoskv.node.transport.TransportListener.Drop;
 import dev.paxoskv.peer.v1.ConnectRequest;
 import dev.paxoskv.peer.v1.Frame;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -33,6 +35,7 @@ final class PeerLink implements OutboundStream.Owner {
     private final TransportListener listener;
     private final OutboundQueue queue;
     private final Backoff backoff;
+    private final PeerRoute route = new PeerRoute();
     private final AtomicBoolean drainScheduled = new AtomicBoolean();
     private final CompletableFuture<Void> closed = new CompletableFuture<>();
 
@@ -44,6 +47,9 @@ final class PeerLink implements OutboundStream.Owner {
     private volatile Peer peer;
     private @Nullable OutboundStream stream;
     private @Nullable String lastReason;
+
+    /** The IP address of the latest attempt; null if it used the configured address. */
+    private @Nullable InetAddress detour;
 
     /** The functions of the transport that a link needs. */
     interface Home {
@@ -136,6 +142,9 @@ final class PeerLink implements OutboundStream.Owner {
         channels.loop().execute(() -> {
             boolean moved = !newPeer.address().equals(peer.address());
             peer = newPeer;
+            if (moved) {
+                route.forget();
+            }
             if (moved && stream != null) {
                 backoff.reset();
                 stream.end("the peer's address changed to " + newPeer.address());
@@ -144,8 +153,12 @@ final class PeerLink implements OutboundStream.Owner {
     }
 
     /** The peer runs, because it has connected to this node: ends the wait before the next attempt. */
-    void retryNow() {
+    void calledBy(Caller caller) {
         channels.loop().execute(() -> {
+            boolean moved = caller.address() instanceof InetSocketAddress from && route.calledFrom(from.getAddress());
+            if (moved && version == 0 && stream != null) {
+                stream.end("the peer has another IP address");
+            }
             if (stream == null) {
                 backoff.reset();
                 connect();
@@ -177,8 +190,9 @@ final class PeerLink implements OutboundStream.Owner {
         if (closing || stream != null) {
             return;
         }
+        detour = route.next();
         try {
-            stream = new OutboundStream(this, channels, peer.address(), options);
+            stream = new OutboundStream(this, channels, channels.open(peer.address(), detour), options);
             stream.start(self, home.ownAddress(), peer);
         } catch (IllegalArgumentException unusable) {
             lost("invalid address: " + unusable.getMessage());
@@ -192,9 +206,10 @@ final class PeerLink implements OutboundStream.Owner {
         }
         if (version == 0) {
             version = ready.version();
+            route.connected();
             LOG.infof(
                     "connected to peer %s (member %s) at %s, protocol version %d",
-                    peer.name(), peer.member(), peer.address(), version);
+                    peer.name(), peer.member(), target(), version);
             listener.connected(peer.member());
         }
         drain();
@@ -221,7 +236,7 @@ final class PeerLink implements OutboundStream.Owner {
 
     @Override
     public void connectionRefused(OutboundStream refused) {
-        if (refused == stream) {
+        if (refused == stream && detour == null) { // behind NAT, the peer's origin is not where it listens
             home.connectionRefused(peer.member());
         }
     }
@@ -233,7 +248,12 @@ final class PeerLink implements OutboundStream.Owner {
         }
     }
 
+    private String target() {
+        return detour == null ? peer.address() : peer.address() + " (through " + detour.getHostAddress() + ")";
+    }
+
     private void lost(String reason) {
+        boolean failedDetour = detour != null && version == 0;
         version = 0;
         stream = null;
         int lost = queue.clear();
@@ -245,11 +265,11 @@ final class PeerLink implements OutboundStream.Owner {
             closed.complete(null);
             return;
         }
-        if (!reason.equals(lastReason)) {
+        if (!failedDetour && !reason.equals(lastReason)) {
             lastReason = reason;
             LOG.warnf(
                     "no connection to peer %s (member %s) at %s: %s; retrying",
-                    peer.name(), peer.member(), peer.address(), reason);
+                    peer.name(), peer.member(), target(), reason);
         }
         later(this::connect, backoff.nextNanos());
     }

@@ -298,10 +298,10 @@ public final class PeerTransport implements PeerNetwork, RenewalBackup {
 
         /** After a failure of all nodes, the first ones would otherwise answer the last one late. */
         @Override
-        public void connected(MemberId member) {
+        public void connected(MemberId member, Caller caller) {
             PeerLink link = links.get(member);
             if (link != null) {
-                link.retryNow();
+                link.calledBy(caller);
             }
         }
 

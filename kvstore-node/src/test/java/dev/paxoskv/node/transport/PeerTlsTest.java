@@ -111,7 +111,7 @@ class PeerTlsTest {
         }
     }
 
-    private static Status.Code answerTo(ManagedChannel channel) throws InterruptedException {
+    static Status.Code answerTo(ManagedChannel channel) throws InterruptedException {
         try {
             Replies replies = new Replies();
             PeerGrpc.newStub(channel).connect(replies).onNext(ConnectRequest.getDefaultInstance());
