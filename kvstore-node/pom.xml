@@ -150,10 +150,18 @@
       <groupId>software.amazon.awssdk</groupId>
       <artifactId>s3</artifactId>
     </dependency>
-    <!-- Finds this at run time, for web identity tokens. -->
+    <!-- The SDK finds these three at run time, for web identity tokens and SSO profiles. -->
     <dependency>
       <groupId>software.amazon.awssdk</groupId>
       <artifactId>sts</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>software.amazon.awssdk</groupId>
+      <artifactId>sso</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>software.amazon.awssdk</groupId>
+      <artifactId>ssooidc</artifactId>
     </dependency>
     <dependency>
       <groupId>software.amazon.awssdk</groupId>

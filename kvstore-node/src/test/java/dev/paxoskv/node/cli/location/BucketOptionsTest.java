@@ -10,6 +10,7 @@ import java.util.Properties;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import software.amazon.awssdk.auth.credentials.ProfileCredentialsProvider;
 import software.amazon.awssdk.profiles.ProfileFile;
 import software.amazon.awssdk.regions.Region;
 
@@ -43,6 +44,28 @@ class BucketOptionsTest {
                 .content(CONFIG)
                 .build();
         return BucketOptions.of(properties, environment, profiles);
+    }
+
+    /** Without a cached login, the SDK fails before it connects. */
+    @Test
+    void ssoProfilesAreSupported() {
+        ProfileFile profiles = ProfileFile.builder()
+                .type(ProfileFile.Type.CONFIGURATION)
+                .content("""
+                    [default]
+                    sso_session = test-without-login
+                    sso_account_id = 111122223333
+                    sso_role_name = backups
+
+                    [sso-session test-without-login]
+                    sso_region = eu-west-3
+                    sso_start_url = https://sso.example.org/start
+                    """)
+                .build();
+        try (ProfileCredentialsProvider provider =
+                ProfileCredentialsProvider.builder().profileFile(profiles).profileName("default").build()) {
+            assertThatThrownBy(provider::resolveCredentials).hasMessageContaining("token").hasMessageNotContaining("class path");
+        }
     }
 
     @Test
