@@ -105,7 +105,9 @@ final class GatewaySocket extends SimpleChannelInboundHandler<WebSocketFrame> im
         if (frame instanceof CloseWebSocketFrame) {
             close(WebSocketCloseStatus.NORMAL_CLOSURE);
         } else if (frame instanceof PingWebSocketFrame) {
-            var _ = channel.writeAndFlush(new PongWebSocketFrame(frame.content().retain()));
+            if (channel.isWritable()) { // answers to a client that does not read would pile up
+                var _ = channel.writeAndFlush(new PongWebSocketFrame(frame.content().retain()));
+            }
         } else if (!(frame instanceof PongWebSocketFrame)) {
             receive(frame);
         }
