@@ -102,7 +102,8 @@ final class RestoreChanges {
                         "--cluster-id",
                         change.clusterId()),
                 mounts,
-                store.access(),
+                // not an option, which older images would reject
+                store.access().withVariable("PAXOSKV_RESULT_FILE", CommandJob.RESULT_FILE),
                 null,
                 CommandJob.KEPT_SECONDS,
                 true);

@@ -1,6 +1,7 @@
 package dev.paxoskv.operator.job;
 
 import io.fabric8.kubernetes.api.model.EnvVar;
+import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -28,6 +29,13 @@ public record Access(
 
     public Access {
         environment = List.copyOf(environment);
+    }
+
+    /** Adds a variable to the environment of the job. */
+    public Access withVariable(String name, String value) {
+        List<EnvVar> more = new ArrayList<>(environment);
+        more.add(new EnvVar(name, value, null));
+        return new Access(login, more, secret, serviceAccount, bucketCa);
     }
 
     /** Adds a Secret with which the job logs in to the members. */

@@ -4,7 +4,7 @@ package dev.paxoskv.operator.plan;
  * The job that writes a backup to the first member's volume.
  *
  * @param version the resource version; the job only starts if it is still the current one
- * @param text what delays the job, or why it failed; empty if nothing is known
+ * @param text what delays the job, why it failed, or what it restored; empty if nothing is known
  */
 public record RestoreJob(Stage stage, String version, String text) {
 

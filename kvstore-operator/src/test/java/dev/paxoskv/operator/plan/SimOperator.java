@@ -269,7 +269,7 @@ final class SimOperator {
             }
             case PrepareRestore(String clusterId) -> world.restore.prepare(clusterId);
             case StartRestore(String version) -> world.restore.start(version);
-            case FinishRestore(int ordinal, String uid, String version, String _, boolean owned) -> {
+            case FinishRestore(int ordinal, String uid, String version, String _, boolean owned, String _) -> {
                 Claim claim = fenced(ordinal, uid, version);
                 if (claim != null) {
                     claim.restoration = Restoration.RESTORED;

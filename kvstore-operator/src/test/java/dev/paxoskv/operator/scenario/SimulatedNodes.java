@@ -161,7 +161,10 @@ final class SimulatedNodes implements NodeAdmin, NodeRuntime {
         List<String> args = arguments(job);
         if (args.contains("restore")) {
             restored(Objects.requireNonNull(claims.get("data")), args.get(args.indexOf("--cluster-id") + 1));
-            return Optional.of(new JobEnd(true, ""));
+            boolean reports = job.getSpec().getTemplate().getSpec().getContainers().getFirst().getEnv().stream()
+                    .anyMatch(variable -> variable.getName().equals("PAXOSKV_RESULT_FILE"));
+            String result = "{\"keys\":\"12\",\"revision\":\"34\",\"from_cluster_id\":\"00000000000000c1\"}";
+            return Optional.of(new JobEnd(true, reports ? result : ""));
         }
         if (!args.contains("recover")) {
             return Optional.empty();

@@ -1,5 +1,7 @@
 package dev.paxoskv.node.cli.offline;
 
+import dev.paxoskv.node.cli.client.Json;
+import dev.paxoskv.node.cli.console.Causes;
 import dev.paxoskv.node.cli.console.CommandFailure;
 import dev.paxoskv.node.cli.console.Console;
 import dev.paxoskv.node.cli.console.ExitCode;
@@ -8,6 +10,8 @@ import dev.paxoskv.node.recovery.Founder;
 import dev.paxoskv.node.recovery.Founding;
 import dev.paxoskv.node.recovery.Restore;
 import dev.paxoskv.node.storage.StorageException;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Objects;
 import java.util.Optional;
@@ -49,6 +53,13 @@ public final class SnapshotRestoreCommand implements Callable<Integer> {
             description = "The data directory of the new node: missing, empty, or from an interrupted restore.")
     private Path directory = Path.of("");
 
+    @Option(
+            names = "--result-file",
+            paramLabel = "FILE",
+            defaultValue = "${env:PAXOSKV_RESULT_FILE}",
+            description = "Also write the JSON result to this file. Default: $PAXOSKV_RESULT_FILE.")
+    private @Nullable Path resultFile;
+
     @Mixin
     private FoundingOptions founding = new FoundingOptions();
 
@@ -61,10 +72,23 @@ public final class SnapshotRestoreCommand implements Callable<Integer> {
         SnapshotLocation source = Objects.requireNonNull(file, "picocli sets it");
         Founder only = founding.founder(Optional.empty());
         try {
-            FoundedReport.print(console, founding.output(), restore(source, only));
+            Founding restored = restore(source, only);
+            FoundedReport.print(console, founding.output(), restored);
+            writeResult(restored);
             return ExitCode.OK;
         } catch (StorageException rejected) {
             throw new CommandFailure(ExitCode.ERROR, String.valueOf(rejected.getMessage()));
+        }
+    }
+
+    /** The data is restored, so a failure is only a warning. */
+    private void writeResult(Founding restored) {
+        if (resultFile != null) {
+            try {
+                Files.writeString(resultFile, Json.print(FoundedReport.json(restored)) + "\n");
+            } catch (IOException e) {
+                console.err().println("cannot write the result to " + resultFile + ": " + Causes.of(e));
+            }
         }
     }
 

@@ -197,7 +197,9 @@ class SnapshotCommandsTest {
     void restoreCreatesAClusterWithEveryKey() throws IOException {
         Path file = Files.write(directory.resolve("backup"), snapshot);
         Path data = directory.resolve("data");
-        CommandLineRun run = restore(file, data, "-o", "json");
+        Path result = directory.resolve("result");
+        CommandLineRun run = restore(file, data, "-o", "json", "--result-file", result.toString());
+        assertThat(result).content().isEqualToIgnoringWhitespace(run.text());
         assertThat(run.errors()).as("progress without a terminal").isEmpty();
         JsonNode json = json(run);
         assertThat(json.path("from_cluster_id").asText()).isEqualTo(CLUSTER);
