@@ -75,7 +75,10 @@ final class ObjectViews {
             case FAILED -> RestoreJob.Stage.FAILED;
             case NOT_YET -> suspended ? RestoreJob.Stage.PREPARED : RestoreJob.Stage.RUNNING;
         };
-        return new RestoreJob(stage, version, stage == RestoreJob.Stage.DONE ? RestoreResult.describe(progress.text()) : progress.text());
+        return new RestoreJob(
+                stage,
+                version,
+                stage == RestoreJob.Stage.DONE ? RestoreResult.describe(progress.text()) : progress.text());
     }
 
     static Memory memory(String cluster, PaxosKVClusterStatus status, ClusterObjects objects) {

@@ -17,8 +17,11 @@ final class RestoreResult {
             if (!json.has("keys")) {
                 return "";
             }
-            String source = json.has("from_cluster_id") ? "cluster " + json.path("from_cluster_id").asText() : "etcd";
-            return json.path("keys").asText() + " keys of " + source + ", at revision " + json.path("revision").asText();
+            String source = json.has("from_cluster_id")
+                    ? "cluster " + json.path("from_cluster_id").asText()
+                    : "etcd";
+            return json.path("keys").asText() + " keys of " + source + ", at revision "
+                    + json.path("revision").asText();
         } catch (IOException e) {
             return "";
         }

@@ -55,7 +55,8 @@ public sealed interface Action {
     record StartRestore(String version) implements Change {}
 
     /** Marks the claim as restored, and sets its owner. The result is what the job reported, or empty. */
-    record FinishRestore(int ordinal, String uid, String version, String clusterId, boolean owned, String result) implements Change {}
+    record FinishRestore(int ordinal, String uid, String version, String clusterId, boolean owned, String result)
+            implements Change {}
 
     /** Records in a claim which member uses it, and in which pod. */
     record MarkClaim(int ordinal, String uid, String version, String memberId, String podUid) implements Change {}

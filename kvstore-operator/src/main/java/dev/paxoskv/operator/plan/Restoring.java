@@ -115,7 +115,9 @@ final class Restoring {
                         "cannot restore the backup: " + job.text()
                                 + "; delete the job of the restore to try again;"
                                 + " if the location of the backup is wrong, delete this resource and create it again");
-            case DONE -> new FinishRestore(claim.ordinal(), claim.uid(), claim.version(), recorded.clusterId(), owned, job.text());
+            case DONE ->
+                new FinishRestore(
+                        claim.ordinal(), claim.uid(), claim.version(), recorded.clusterId(), owned, job.text());
         };
     }
 }

@@ -108,7 +108,12 @@ final class Sentences {
             case Action.StartRestore _ ->
                 new Phrase("Restoring", "start", "started", "the job that restores the backup");
             case Action.FinishRestore restore ->
-                new Phrase("Restoring", "finish", "finished", "the restore to " + claim(restore.ordinal()) + (restore.result().isEmpty() ? "" : ": " + restore.result()));
+                new Phrase(
+                        "Restoring",
+                        "finish",
+                        "finished",
+                        "the restore to " + claim(restore.ordinal())
+                                + (restore.result().isEmpty() ? "" : ": " + restore.result()));
             case Action.MarkClaim mark ->
                 new Phrase("ScalingUp", "record", "recorded", "which member uses " + claim(mark.ordinal()));
             case Action.AddLearner learner ->

@@ -62,9 +62,13 @@ class BucketOptionsTest {
                     sso_start_url = https://sso.example.org/start
                     """)
                 .build();
-        try (ProfileCredentialsProvider provider =
-                ProfileCredentialsProvider.builder().profileFile(profiles).profileName("default").build()) {
-            assertThatThrownBy(provider::resolveCredentials).hasMessageContaining("token").hasMessageNotContaining("class path");
+        try (ProfileCredentialsProvider provider = ProfileCredentialsProvider.builder()
+                .profileFile(profiles)
+                .profileName("default")
+                .build()) {
+            assertThatThrownBy(provider::resolveCredentials)
+                    .hasMessageContaining("token")
+                    .hasMessageNotContaining("class path");
         }
     }
 

@@ -106,7 +106,8 @@ final class GatewaySocket extends SimpleChannelInboundHandler<WebSocketFrame> im
             close(WebSocketCloseStatus.NORMAL_CLOSURE);
         } else if (frame instanceof PingWebSocketFrame) {
             if (channel.isWritable()) { // answers to a client that does not read would pile up
-                var _ = channel.writeAndFlush(new PongWebSocketFrame(frame.content().retain()));
+                var _ = channel.writeAndFlush(
+                        new PongWebSocketFrame(frame.content().retain()));
             }
         } else if (!(frame instanceof PongWebSocketFrame)) {
             receive(frame);
