@@ -79,7 +79,7 @@ class RestoreScenarioTest {
         assertThat(world.resource().getStatus().clusterId())
                 .isEqualTo(record.getData().get("clusterId"));
         assertThat(world.nodes.formed).isOne();
-        assertThat(world.events("Restoring"))
+        assertThat(world.events("FinishRestore"))
                 .anyMatch(event -> event.getMessage().contains("12 keys of cluster 00000000000000c1, at revision 34"));
         assertThat(world.jobs.commands)
                 .singleElement()

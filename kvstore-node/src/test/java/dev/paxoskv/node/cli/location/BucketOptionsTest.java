@@ -66,9 +66,7 @@ class BucketOptionsTest {
                 .profileFile(profiles)
                 .profileName("default")
                 .build()) {
-            assertThatThrownBy(provider::resolveCredentials)
-                    .hasMessageContaining("token")
-                    .hasMessageNotContaining("class path");
+            assertThatThrownBy(provider::resolveCredentials).hasMessageContaining("run aws sso login");
         }
     }
 
