@@ -89,7 +89,7 @@ final class InboundStream implements StreamObserver<ConnectRequest> {
             case Admission.Denied denied -> reject(denied, streams.epoch());
             case Admission.Admitted admitted ->
                 reply(ConnectReply.newBuilder()
-                        .setAccepted(ConnectReply.Accepted.newBuilder().setVersion(admitted.version()))
+                        .setAccepted(ConnectReply.Accepted.newBuilder().setVersion(admitted.version()).putAllOrigins(streams.origins(from)))
                         .build());
         }
     }

@@ -1,5 +1,6 @@
 package dev.paxoskv.node.transport;
 
+import com.google.protobuf.ByteString;
 import dev.paxoskv.node.codec.MalformedException;
 import dev.paxoskv.node.paxos.model.MemberId;
 import dev.paxoskv.peer.v1.ConnectReply;
@@ -7,6 +8,7 @@ import dev.paxoskv.peer.v1.ConnectRequest;
 import dev.paxoskv.peer.v1.Handshake;
 import io.grpc.Status;
 import io.grpc.stub.StreamObserver;
+import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -106,6 +108,17 @@ final class InboundStreams {
     /** Returns the epoch of the newest known configuration. */
     synchronized long epoch() {
         return book.epoch();
+    }
+
+    /** The IP addresses from which all members but one are connected, by member id. */
+    synchronized Map<Long, ByteString> origins(MemberId except) {
+        Map<Long, ByteString> origins = new HashMap<>();
+        byMember.forEach((member, stream) -> {
+            if (!member.equals(except) && stream.caller().address() instanceof InetSocketAddress from) {
+                origins.put(member.value(), ByteString.copyFrom(from.getAddress().getAddress()));
+            }
+        });
+        return origins;
     }
 
     /** Creates the stream for a new call. */

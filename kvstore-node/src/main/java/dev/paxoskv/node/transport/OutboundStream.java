@@ -1,6 +1,8 @@
 package dev.paxoskv.node.transport;
 
+import com.google.protobuf.ByteString;
 import dev.paxoskv.node.paxos.message.Envelope;
+import dev.paxoskv.node.paxos.model.MemberId;
 import dev.paxoskv.peer.v1.ConnectReply;
 import dev.paxoskv.peer.v1.ConnectRequest;
 import dev.paxoskv.peer.v1.Handshake;
@@ -12,6 +14,8 @@ import io.grpc.stub.ClientCallStreamObserver;
 import io.grpc.stub.ClientResponseObserver;
 import io.netty.util.concurrent.ScheduledFuture;
 import java.net.ConnectException;
+import java.net.InetAddress;
+import java.net.UnknownHostException;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -29,6 +33,9 @@ final class OutboundStream implements ClientResponseObserver<ConnectRequest, Con
 
         /** The peer accepted the handshake, or can receive more data again. */
         void ready(OutboundStream stream);
+
+        /** The peer reports the IP address from which another member is connected to it. */
+        void origin(MemberId member, InetAddress address);
 
         /** A response to a probe arrived. */
         void alive(OutboundStream stream, long roundTripNanos);
@@ -108,7 +115,10 @@ final class OutboundStream implements ClientResponseObserver<ConnectRequest, Con
             return;
         }
         switch (reply.getKindCase()) {
-            case ACCEPTED -> accepted(reply.getAccepted().getVersion());
+            case ACCEPTED -> {
+                accepted(reply.getAccepted().getVersion());
+                reply.getAccepted().getOriginsMap().forEach(this::origin);
+            }
             case REJECTED -> rejected(reply.getRejected());
             case PROBE -> answered(reply.getProbe().getNumber());
             case KIND_NOT_SET -> end("unknown kind of response from the peer");
@@ -132,6 +142,14 @@ final class OutboundStream implements ClientResponseObserver<ConnectRequest, Con
         timer = after(options.probeInterval(), this::probe);
         report(owner.ownSpace()); // without a report, the peer assumes that this member has no space
         owner.ready(this);
+    }
+
+    private void origin(long member, ByteString address) {
+        try {
+            owner.origin(new MemberId(member), InetAddress.getByAddress(address.toByteArray()));
+        } catch (UnknownHostException wrongLength) {
+            end("the peer reported an invalid IP address");
+        }
     }
 
     private void probe() {

@@ -63,6 +63,9 @@ final class PeerLink implements OutboundStream.Owner {
         /** A peer reports that this node was removed from the cluster by the configuration of this epoch. */
         void removed(MemberId by, long epoch);
 
+        /** A peer reports the IP address from which another member is connected to it. */
+        void origin(MemberId member, InetAddress address);
+
         /** The host of a peer refuses connections. */
         void connectionRefused(MemberId peer);
     }
@@ -166,6 +169,24 @@ final class PeerLink implements OutboundStream.Owner {
         });
     }
 
+    /**
+     * Another member is connected to the peer. After a rolling restart, two members can both have outdated addresses of each
+     * other, so that neither is called. Runs on the network thread.
+     */
+    void seenAt(InetAddress address) {
+        OutboundStream attempt = stream;
+        route.heardOf(address);
+        if (version == 0 && attempt != null && detour == null) {
+            later(
+                    () -> {
+                        if (stream == attempt && version == 0) {
+                            attempt.end("no response, but another member is connected to it");
+                        }
+                    },
+                    options.connectTimeout().toNanos() / 3);
+        }
+    }
+
     /** Continues for this long, and then closes permanently. */
     CompletableFuture<Void> retire(Duration farewell) {
         later(
@@ -213,6 +234,11 @@ final class PeerLink implements OutboundStream.Owner {
             listener.connected(peer.member());
         }
         drain();
+    }
+
+    @Override
+    public void origin(MemberId member, InetAddress address) {
+        home.origin(member, address);
     }
 
     @Override

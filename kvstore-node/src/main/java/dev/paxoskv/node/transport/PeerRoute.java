@@ -5,7 +5,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Chooses where each attempt to reach a peer goes. DNS caches keep the old IP address of a restarted pod for half a minute. So
- * while the configured address fails, every other attempt goes to the IP address from which the peer last connected.
+ * while the configured address fails, every other attempt goes to the IP address from which the peer last connected
+ * to this or another member.
  *
  * <p>Not thread-safe.
  */
@@ -19,6 +20,11 @@ final class PeerRoute {
         origin = address;
         originIsNext = moved;
         return moved;
+    }
+
+    /** Notes the IP address that another member knows for the peer. */
+    void heardOf(InetAddress address) {
+        origin = address;
     }
 
     /** Returns the IP address for an attempt, or null for the configured address. */

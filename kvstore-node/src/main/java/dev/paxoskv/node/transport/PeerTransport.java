@@ -8,6 +8,7 @@ import dev.paxoskv.node.paxos.model.MemberId;
 import dev.paxoskv.node.snapshot.FramePosition;
 import dev.paxoskv.node.transport.TransportListener.Drop;
 import dev.paxoskv.peer.v1.SnapshotRequest;
+import java.net.InetAddress;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -302,6 +303,14 @@ public final class PeerTransport implements PeerNetwork, RenewalBackup {
             PeerLink link = links.get(member);
             if (link != null) {
                 link.calledBy(caller);
+            }
+        }
+
+        @Override
+        public void origin(MemberId member, InetAddress address) {
+            PeerLink link = links.get(member);
+            if (link != null) {
+                link.seenAt(address);
             }
         }
 

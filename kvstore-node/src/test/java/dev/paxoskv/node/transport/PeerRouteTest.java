@@ -67,6 +67,21 @@ class PeerRouteTest {
     }
 
     @Test
+    void membersThatCannotCallEachOtherLearnTheirAddressesFromAThird() throws InterruptedException {
+        try (TestNode third = new TestNode(3, PeerTransportTest.OPTIONS);
+                TestNode a = new TestNode(1, PeerTransportTest.OPTIONS);
+                TestNode b = new TestNode(2, PeerTransportTest.OPTIONS)) {
+            third.start(a.peer(), b.peer());
+            a.start(third.peer(), elsewhere(b));
+            a.events.awaitConnected();
+            b.start(third.peer(), elsewhere(a));
+            a.events.awaitConnected();
+            a.send(b, new Message.ElectionRequest(7));
+            assertThat(b.batch()).extracting(each -> each.message()).containsExactly(new Message.ElectionRequest(7));
+        }
+    }
+
+    @Test
     void checksTheCertificateForTheConfiguredHost() throws InterruptedException {
         NodeTls tls = TestCertificates.NODE.node();
         try (TestNode b = new TestNode(TestNode.CLUSTER, 2, PeerTransportTest.OPTIONS, tls)) {
