@@ -1,6 +1,7 @@
 package dev.paxoskv.node.runtime;
 
 import dev.paxoskv.node.api.rest.HttpDrain;
+import dev.paxoskv.node.api.rest.KubeletProbes;
 import io.quarkus.arc.Arc;
 import io.quarkus.runtime.Application;
 import io.quarkus.runtime.ApplicationLifecycleManager;
@@ -86,6 +87,9 @@ public final class NodeApplication extends Application {
     @Override
     protected void doStop() {
         try {
+            if (!node.hasFailed()) {
+                Arc.container().select(KubeletProbes.class).get().awaitNext();
+            }
             node.leave();
             Arc.container().select(HttpDrain.class).get().drain(DRAIN);
         } catch (RuntimeException failure) {

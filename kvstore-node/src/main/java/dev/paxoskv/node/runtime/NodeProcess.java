@@ -53,6 +53,8 @@ public final class NodeProcess {
     private final Node node;
     private final PeriodicGc gc = new PeriodicGc();
     private final OpenAccessWarning openAccess;
+    private final ReadyFile readyFile = new ReadyFile(
+            System.getenv().getOrDefault(ReadyFile.VARIABLE, ""), () -> service.status().isReady());
     private volatile boolean failed;
 
     private NodeProcess(NodeConfig config, NodeTls tls, AuditLog audit) {
@@ -114,6 +116,7 @@ public final class NodeProcess {
             started.etcd.start(clients.host(), clients.port());
             started.gc.start(GC_INTERVAL);
             started.openAccess.start();
+            started.readyFile.start();
         } catch (IOException | RuntimeException e) {
             started.stop();
             throw e;
@@ -201,6 +204,7 @@ public final class NodeProcess {
         current = null;
         gc.close();
         openAccess.close();
+        readyFile.close();
         watches.close();
         etcd.stop(PATIENCE);
         leases.close();

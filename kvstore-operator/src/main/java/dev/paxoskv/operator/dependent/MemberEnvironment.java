@@ -56,6 +56,7 @@ final class MemberEnvironment {
         variables.add(variable("PAXOSKV_PEER_ADDR", address(Names.PEER_PORT)));
         variables.add(variable("PAXOSKV_HTTP_ADDR", address(Names.HTTP_PORT)));
         variables.add(variable("PAXOSKV_GRPC_ADDR", address(Names.GRPC_PORT)));
+        variables.add(variable("PAXOSKV_READY_FILE", StartupProbe.READY_FILE));
         if (tls == TlsStage.OFF) {
             variables.add(variable("PAXOSKV_INSECURE", "true"));
         } else {

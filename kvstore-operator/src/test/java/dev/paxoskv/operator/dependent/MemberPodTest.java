@@ -96,6 +96,14 @@ class MemberPodTest {
         assertThat(member.getLivenessProbe().getFailureThreshold()).isEqualTo(9);
     }
 
+    @Test
+    void givenTimesSelectTheHttpProbeAtTheStart() {
+        assertThat(pod("", PLAIN).getContainers().getFirst().getStartupProbe()).isEqualTo(StartupProbe.build());
+        Container member = pod("podTemplate: {probes: {startup: {failureThreshold: 500}}}", PLAIN).getContainers().getFirst();
+        assertThat(member.getStartupProbe().getHttpGet().getPath()).isEqualTo("/q/health/live");
+        assertThat(member.getStartupProbe().getPeriodSeconds()).isEqualTo(5);
+    }
+
     /** Zones are only a preference, so that a cluster can start in a single zone. */
     @Test
     void membersPreferDifferentZones() {

@@ -56,6 +56,7 @@ final class RealProgram {
             Container container, String pod, Map<String, Path> mounted, Map<String, String> more, Path log) {
         Map<String, String> environment = environment(container, pod);
         environment.replaceAll((_, value) -> toHostPath(value, mounted));
+        environment.remove("PAXOSKV_READY_FILE"); // all processes of this machine would share it
         more.forEach((name, value) -> environment.merge(name, value, (given, added) -> given + " " + added));
         List<String> command = new ArrayList<>(List.of(launcher().toString()));
         container.getArgs().forEach(argument -> command.add(toHostPath(argument, mounted)));
