@@ -14,6 +14,7 @@ import dev.paxoskv.node.replica.lease.LeaseKeeper;
 import dev.paxoskv.node.tls.NodeTls;
 import dev.paxoskv.node.transport.PeerEndpoint;
 import dev.paxoskv.node.transport.PeerServer;
+import dev.paxoskv.node.transport.TokenUses;
 import dev.paxoskv.node.watch.Watches;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Metrics;
@@ -71,6 +72,7 @@ public final class NodeProcess {
         metrics.leases(leases);
         endpoint.serveRenewals(leases);
         authenticator = new Authenticator(service, config.issuers());
+        endpoint.shareTokenUses(new TokenUses(authenticator::recentTokens, authenticator::tokensUsedElsewhere));
         this.audit = audit;
         knownHosts = new KnownHosts(config.hostNames(), tls::isCertifiedFor);
         etcd = new EtcdServer(

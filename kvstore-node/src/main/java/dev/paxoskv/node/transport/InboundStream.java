@@ -77,8 +77,9 @@ final class InboundStream implements StreamObserver<ConnectRequest> {
     private void probe(Probe probe) {
         if (!from.equals(MemberId.NONE)) {
             streams.guests().hasSpace(from, new MemberSpace(probe.getNoSpace(), Math.max(0, probe.getUsedBytes())));
+            streams.guests().tokenUses().heard().accept(probe.getUsedTokensList());
         }
-        reply(ConnectReply.newBuilder().setProbe(probe).build());
+        reply(ConnectReply.newBuilder().setProbe(probe.toBuilder().clearUsedTokens()).build());
     }
 
     private void hello(Handshake hello) {

@@ -70,6 +70,9 @@ final class InboundStreams {
 
         /** A member or a guest reported the space on its volume. */
         void hasSpace(MemberId member, MemberSpace heard);
+
+        /** Returns the receiver of reports about login tokens. */
+        TokenUses tokenUses();
     }
 
     InboundStreams(

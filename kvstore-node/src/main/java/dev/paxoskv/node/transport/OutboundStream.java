@@ -27,6 +27,8 @@ import org.jspecify.annotations.Nullable;
  * {@link PeerChannels}.
  */
 final class OutboundStream implements ClientResponseObserver<ConnectRequest, ConnectReply> {
+    /** The first probe reports the login tokens in use, and then each one after this many. */
+    private static final int PROBES_PER_TOKEN_REPORT = 20;
 
     /** Receives the events of the stream. */
     interface Owner {
@@ -42,6 +44,9 @@ final class OutboundStream implements ClientResponseObserver<ConnectRequest, Con
 
         /** Returns the state of this node's volume, as reported to peers. */
         MemberSpace ownSpace();
+
+        /** Returns the digests of the login tokens that were just used at this node. */
+        List<Long> usedTokens();
 
         /** The peer rejects this member, because it was removed from the cluster. The end of the stream follows. */
         void removed(OutboundStream stream, long epoch);
@@ -140,7 +145,7 @@ final class OutboundStream implements ClientResponseObserver<ConnectRequest, Con
         version = agreed;
         cancelTimer();
         timer = after(options.probeInterval(), this::probe);
-        report(owner.ownSpace()); // without a report, the peer assumes that this member has no space
+        report(owner.ownSpace(), owner.usedTokens()); // without a report, the peer assumes that this member has no space
         owner.ready(this);
     }
 
@@ -161,7 +166,7 @@ final class OutboundStream implements ClientResponseObserver<ConnectRequest, Con
             probeAnswered = false;
             probedNanos = now;
             probe++;
-            report(owner.ownSpace());
+            report(owner.ownSpace(), probe % PROBES_PER_TOKEN_REPORT == 0 ? owner.usedTokens() : List.of());
         } else if (now - probedNanos > options.probeTimeout().toNanos()) {
             end("connected, but no response for " + seconds(options.probeTimeout()));
             return;
@@ -173,15 +178,15 @@ final class OutboundStream implements ClientResponseObserver<ConnectRequest, Con
     void reportChangeOfSpace() {
         MemberSpace space = owner.ownSpace();
         if (space.isFull() != reportedFull) {
-            report(space);
+            report(space, List.of());
         }
     }
 
-    private void report(MemberSpace space) {
+    private void report(MemberSpace space, List<Long> usedTokens) {
         reportedFull = space.isFull();
         send(ConnectRequest.newBuilder()
                 .setProbe(Probe.newBuilder()
-                        .setNumber(probe)
+                        .setNumber(probe).addAllUsedTokens(usedTokens)
                         .setNoSpace(space.isFull())
                         .setUsedBytes(space.usedBytes()))
                 .build());

@@ -28,6 +28,7 @@ public final class PeerEndpoint extends PeerGrpc.PeerImplBase {
     private volatile @Nullable InboundStreams streams;
     private volatile @Nullable SnapshotStreams snapshots;
     private volatile @Nullable RenewalBackup renewals;
+    private volatile TokenUses tokenUses = TokenUses.NONE;
 
     /**
      * Sets the function that responds to peers which ask for this node's identity.
@@ -41,6 +42,15 @@ public final class PeerEndpoint extends PeerGrpc.PeerImplBase {
     /** Sets the function that remembers renewals of leases for other members; called on network threads, must not block. */
     public void serveRenewals(RenewalBackup backup) {
         renewals = backup;
+    }
+
+    /** Sets what this node reports to its peers about login tokens, and who receives their reports. */
+    public void shareTokenUses(TokenUses uses) {
+        tokenUses = uses;
+    }
+
+    TokenUses tokenUses() {
+        return tokenUses;
     }
 
     /** Whether a member has its stream on the connection from this address. */

@@ -60,6 +60,9 @@ final class PeerLink implements OutboundStream.Owner {
         /** The state of this node's volume, as reported to peers. */
         MemberSpace ownSpace();
 
+        /** Returns the source of reports about login tokens. */
+        TokenUses tokenUses();
+
         /** A peer reports that this node was removed from the cluster by the configuration of this epoch. */
         void removed(MemberId by, long epoch);
 
@@ -251,6 +254,11 @@ final class PeerLink implements OutboundStream.Owner {
     @Override
     public MemberSpace ownSpace() {
         return home.ownSpace();
+    }
+
+    @Override
+    public List<Long> usedTokens() {
+        return home.tokenUses().own().get();
     }
 
     @Override

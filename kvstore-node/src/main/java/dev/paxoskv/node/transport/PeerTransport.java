@@ -285,6 +285,11 @@ public final class PeerTransport implements PeerNetwork, RenewalBackup {
         }
 
         @Override
+        public TokenUses tokenUses() {
+            return endpoint.tokenUses();
+        }
+
+        @Override
         public void hasSpace(MemberId member, MemberSpace heard) {
             space.heard(member, heard);
         }

@@ -21,15 +21,17 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
 /** Finds out who a client is, from a password or a token. Any thread may call; no call blocks. */
 public final class Authenticator implements AutoCloseable {
-    /** How long a token is valid after it was issued, or used at this node. */
+    /** How long a token is valid after it was issued, or used. */
     public static final Duration TOKEN_LIFE = Tokens.LIFE;
 
+    private static final Duration KEY_CHECKS = Duration.ofSeconds(10);
     private static final String MAC = "HmacSHA256";
     private static final int MAC_KEY_BYTES = 32;
 
@@ -45,6 +47,7 @@ public final class Authenticator implements AutoCloseable {
     private final LongSupplier millis;
     private final Passwords passwords;
     private final Tokens tokens;
+    private final AtomicLong nextKeyCheck = new AtomicLong();
 
     /** Passwords have another thread, so that wrong ones do not delay clients whose password is remembered. */
     private final LoginThread signer = new LoginThread("login-tokens");
@@ -105,7 +108,33 @@ public final class Authenticator implements AutoCloseable {
 
     /** Returns the principal of a token, or {@link Principal#INVALID} if the token is not valid. */
     public Principal ofToken(String token) {
-        return IssuedTokens.isOne(token) ? issued.verify(token, node.auth()) : tokens.verify(token, node.auth());
+        if (IssuedTokens.isOne(token)) {
+            return issued.verify(token, node.auth());
+        }
+        Principal principal = tokens.verify(token, node.auth());
+        keepKeysInUse();
+        return principal;
+    }
+
+    /** The state keeps only the newest keys, so a key is added again while its tokens are in use. */
+    private void keepKeysInUse() {
+        long now = millis.getAsLong();
+        long due = nextKeyCheck.get();
+        if (now >= due && nextKeyCheck.compareAndSet(due, now + KEY_CHECKS.toMillis())) {
+            tokens.agingKey(node.auth()).ifPresent(key -> {
+                var _ = node.write(new AddTokenKey(key)); // the next check repeats a failed write
+            });
+        }
+    }
+
+    /** The digests of the tokens that clients used at this node in the last minute, for the other members. */
+    public List<Long> recentTokens() {
+        return tokens.recentlyUsed();
+    }
+
+    /** Extends the tokens that another member reports. */
+    public void tokensUsedElsewhere(List<Long> digests) {
+        tokens.usedElsewhere(digests);
     }
 
     /**

@@ -9,25 +9,33 @@ import java.security.GeneralSecurityException;
 import java.security.KeyFactory;
 import java.security.KeyPair;
 import java.security.KeyPairGenerator;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
 import java.security.PublicKey;
 import java.security.Signature;
 import java.security.spec.X509EncodedKeySpec;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Base64;
+import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Login tokens. A node signs them with a key pair that it never stores. All members know the public key from the log, so each node
  * accepts the tokens of all nodes. Any thread may call.
  *
- * <p>A token is the user, the credential, the expiry and the signature, in base64. Each use extends its life at the node that
- * sees it, because some client libraries log in only once. A node forgets these uses when it stops, so its start counts as a use
- * of every token.
+ * <p>A token is the user, the credential, the expiry and the signature, in base64. Each use extends its life, because some
+ * client libraries log in only once. Members report these uses to each other. A node forgets them when it stops, so its start
+ * counts as a use of every token.
  */
 final class Tokens {
     static final Duration LIFE = Duration.ofMinutes(5);
@@ -38,9 +46,16 @@ final class Tokens {
     private static final int MAX_TOKEN = 8192;
     private static final int MAX_VERIFIED = 10_000;
 
+    /** Each member reports its uses more often than this. */
+    private static final Duration RECENT = Duration.ofMinutes(1);
+
+    /** Half of the keys that the state keeps. */
+    private static final int SAFE_KEYS = 16;
+
     private final LongSupplier millis;
     private final long started;
     private final int capacity;
+    private final RemoteUses elsewhere;
 
     /** Null until a client logs in: creating keys would delay the start of each node. */
     private volatile @Nullable KeyPair keys;
@@ -57,10 +72,12 @@ final class Tokens {
     Tokens(LongSupplier millis, int capacity) {
         this.capacity = capacity;
         this.millis = millis;
+        elsewhere = new RemoteUses(5 * capacity);
         started = millis.getAsLong();
     }
 
-    private record Verified(Principal principal, AtomicLong expiry) {}
+    /** {@code used} is the time of the last accepted use at this node. */
+    private record Verified(Principal principal, long key, long digest, AtomicLong expiry, AtomicLong used) {}
 
     private synchronized KeyPair keys() {
         KeyPair created = keys;
@@ -135,13 +152,40 @@ final class Tokens {
         }
         long now = millis.getAsLong();
         long expiry = known.expiry().get();
-        if (expiry < now) {
+        if (expiry < now && !elsewhere.isValid(known.digest(), now)) {
             return Principal.INVALID;
         }
-        if (expiry < now + LIFE.toMillis()) {
-            known.expiry().set(now + LIFE.toMillis());
+        if (known.used().get() != now) {
+            known.used().set(now);
+            known.expiry().set(Math.max(expiry, now + LIFE.toMillis()));
         }
         return known.principal();
+    }
+
+    private Stream<Verified> recent() {
+        long since = millis.getAsLong() - RECENT.toMillis();
+        return verified.values().stream().filter(known -> known.used().get() >= since);
+    }
+
+    /** The digests of the tokens that were just used at this node. */
+    List<Long> recentlyUsed() {
+        return recent().map(Verified::digest).toList();
+    }
+
+    /** Extends the tokens with these digests. */
+    void usedElsewhere(List<Long> digests) {
+        elsewhere.extend(digests, millis.getAsLong() + LIFE.toMillis());
+    }
+
+    /** Returns a key of a token in use that the state will soon drop for the keys of restarted nodes. */
+    Optional<byte[]> agingKey(AuthState auth) {
+        List<byte[]> keys = auth.tokenKeys();
+        if (keys.size() <= SAFE_KEYS) {
+            return Optional.empty();
+        }
+        Set<Long> needed = recent().map(Verified::key).collect(Collectors.toCollection(HashSet::new));
+        keys.subList(keys.size() - SAFE_KEYS, keys.size()).forEach(key -> needed.remove(idOf(key)));
+        return keys.stream().filter(key -> needed.contains(idOf(key))).findFirst();
     }
 
     /** Keeps the tokens that were used last, because their own expiry may have passed. */
@@ -172,9 +216,19 @@ final class Tokens {
         long expiry = content.getLong();
         Principal principal =
                 new Principal(new String(token, FIXED_BYTES, length - FIXED_BYTES, UTF_8), content.getLong());
-        return auth.tokenKeys().stream().anyMatch(known -> idOf(known) == key && isSignedWith(known, token, length))
-                ? new Verified(principal, new AtomicLong(Math.max(expiry, started + LIFE.toMillis())))
-                : null;
+        if (auth.tokenKeys().stream().noneMatch(known -> idOf(known) == key && isSignedWith(known, token, length))) {
+            return null;
+        }
+        long until = Math.max(expiry, started + LIFE.toMillis());
+        return new Verified(principal, key, digestOf(token), new AtomicLong(until), new AtomicLong(Long.MIN_VALUE));
+    }
+
+    private static long digestOf(byte[] token) {
+        try {
+            return ByteBuffer.wrap(MessageDigest.getInstance("SHA-256").digest(token)).getLong();
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException("every Java supports SHA-256", e);
+        }
     }
 
     /** The last bytes of a public key: enough to find it among a few. */

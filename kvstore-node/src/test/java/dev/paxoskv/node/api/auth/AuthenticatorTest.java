@@ -92,6 +92,49 @@ class AuthenticatorTest {
     }
 
     @Test
+    void aTokenInUseIsValidAtAnotherMember() {
+        String token = node.login("alice", "päss:word").join();
+        String idle = node.login("root", "").join();
+        Principal alice = node.ofToken(token);
+        assertThat(node.ofToken(idle).user()).isEqualTo("root");
+        for (int minute = 0; minute < 10; minute++) {
+            millis.addAndGet(60_000);
+            node.ofToken(token);
+            otherNode.tokensUsedElsewhere(node.recentTokens());
+        }
+        assertThat(otherNode.ofToken(token)).isEqualTo(alice);
+        assertThat(otherNode.ofToken(idle)).isEqualTo(Principal.INVALID);
+    }
+
+    @Test
+    void reportsDoNotKeepAnIdleTokenValid() {
+        String token = node.login("alice", "päss:word").join();
+        node.ofToken(token);
+        otherNode.ofToken(token);
+        for (int minute = 0; minute < 7; minute++) {
+            millis.addAndGet(60_000);
+            otherNode.tokensUsedElsewhere(node.recentTokens());
+            node.tokensUsedElsewhere(otherNode.recentTokens());
+        }
+        assertThat(node.ofToken(token)).isEqualTo(Principal.INVALID);
+        assertThat(node.recentTokens()).as("a rejected use").isEmpty();
+    }
+
+    @Test
+    void aTokenInUseOutlastsTheKeysOfManyRestarts() {
+        String token = node.login("alice", "päss:word").join();
+        Principal alice = node.ofToken(token);
+        for (int restart = 0; restart < 100; restart++) {
+            write(new Operation.AddTokenKey(new byte[] {1, 2, 3, 4, 5, 6, 7, (byte) restart}));
+            millis.addAndGet(60_000);
+            node.ofToken(token);
+        }
+        try (Authenticator restarted = new Authenticator(store, 10, millis::get, List.of())) {
+            assertThat(restarted.ofToken(token)).isEqualTo(alice);
+        }
+    }
+
+    @Test
     void aTokenInUseOutlastsManyOthers() {
         Tokens tokens = new Tokens(millis::get, 4);
         write(new Operation.AddTokenKey(tokens.publicKey()));

@@ -1,0 +1,27 @@
+package dev.paxoskv.node.transport;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+@Timeout(300)
+class TokenUsesTest {
+
+    @Test
+    void membersReportTheirTokensAgainAndAgain() throws InterruptedException {
+        AtomicLong reports = new AtomicLong();
+        BlockingQueue<Long> heard = new LinkedBlockingQueue<>();
+        try (TestNode a = new TestNode(1, PeerTransportTest.OPTIONS);
+                TestNode b = new TestNode(2, PeerTransportTest.OPTIONS)) {
+            a.endpoint.shareTokenUses(new TokenUses(() -> List.of(reports.incrementAndGet()), _ -> {}));
+            b.endpoint.shareTokenUses(new TokenUses(List::of, heard::addAll));
+            PeerTransportTest.connect(a, b);
+            assertThat(heard.take()).isLessThan(heard.take());
+        }
+    }
+}
