@@ -55,7 +55,8 @@ public final class NodeProcess {
     private final PeriodicGc gc = new PeriodicGc();
     private final OpenAccessWarning openAccess;
     private final ReadyFile readyFile = new ReadyFile(
-            System.getenv().getOrDefault(ReadyFile.VARIABLE, ""), () -> service.status().isReady());
+            System.getenv().getOrDefault(ReadyFile.VARIABLE, ""),
+            () -> service.status().isReady());
     private volatile boolean failed;
 
     private NodeProcess(NodeConfig config, NodeTls tls, AuditLog audit) {

@@ -79,7 +79,9 @@ final class InboundStream implements StreamObserver<ConnectRequest> {
             streams.guests().hasSpace(from, new MemberSpace(probe.getNoSpace(), Math.max(0, probe.getUsedBytes())));
             streams.guests().tokenUses().heard().accept(probe.getUsedTokensList());
         }
-        reply(ConnectReply.newBuilder().setProbe(probe.toBuilder().clearUsedTokens()).build());
+        reply(ConnectReply.newBuilder()
+                .setProbe(probe.toBuilder().clearUsedTokens())
+                .build());
     }
 
     private void hello(Handshake hello) {
@@ -90,7 +92,9 @@ final class InboundStream implements StreamObserver<ConnectRequest> {
             case Admission.Denied denied -> reject(denied, streams.epoch());
             case Admission.Admitted admitted ->
                 reply(ConnectReply.newBuilder()
-                        .setAccepted(ConnectReply.Accepted.newBuilder().setVersion(admitted.version()).putAllOrigins(streams.origins(from)))
+                        .setAccepted(ConnectReply.Accepted.newBuilder()
+                                .setVersion(admitted.version())
+                                .putAllOrigins(streams.origins(from)))
                         .build());
         }
     }

@@ -118,7 +118,8 @@ final class InboundStreams {
         Map<Long, ByteString> origins = new HashMap<>();
         byMember.forEach((member, stream) -> {
             if (!member.equals(except) && stream.caller().address() instanceof InetSocketAddress from) {
-                origins.put(member.value(), ByteString.copyFrom(from.getAddress().getAddress()));
+                origins.put(
+                        member.value(), ByteString.copyFrom(from.getAddress().getAddress()));
             }
         });
         return origins;

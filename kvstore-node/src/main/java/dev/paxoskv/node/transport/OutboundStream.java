@@ -145,7 +145,9 @@ final class OutboundStream implements ClientResponseObserver<ConnectRequest, Con
         version = agreed;
         cancelTimer();
         timer = after(options.probeInterval(), this::probe);
-        report(owner.ownSpace(), owner.usedTokens()); // without a report, the peer assumes that this member has no space
+        report(
+                owner.ownSpace(),
+                owner.usedTokens()); // without a report, the peer assumes that this member has no space
         owner.ready(this);
     }
 
@@ -186,7 +188,8 @@ final class OutboundStream implements ClientResponseObserver<ConnectRequest, Con
         reportedFull = space.isFull();
         send(ConnectRequest.newBuilder()
                 .setProbe(Probe.newBuilder()
-                        .setNumber(probe).addAllUsedTokens(usedTokens)
+                        .setNumber(probe)
+                        .addAllUsedTokens(usedTokens)
                         .setNoSpace(space.isFull())
                         .setUsedBytes(space.usedBytes()))
                 .build());

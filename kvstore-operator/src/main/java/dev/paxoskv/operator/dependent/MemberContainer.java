@@ -64,7 +64,10 @@ final class MemberContainer {
                 .withEnv(environment.variables())
                 .withResources(resources)
                 .withSecurityContext(PodRestrictions.ofContainer(extra.containerSecurityContext()))
-                .withStartupProbe(probes.startup() == null ? StartupProbe.build() : probe("/q/health/live", probes.startup(), STARTUP))
+                .withStartupProbe(
+                        probes.startup() == null
+                                ? StartupProbe.build()
+                                : probe("/q/health/live", probes.startup(), STARTUP))
                 .withLivenessProbe(probe("/q/health/live", probes.liveness(), LIVENESS))
                 .withReadinessProbe(probe("/q/health/ready", probes.readiness(), READINESS))
                 .withLifecycle(shutdownDelay())

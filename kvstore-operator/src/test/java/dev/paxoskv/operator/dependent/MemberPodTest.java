@@ -99,7 +99,9 @@ class MemberPodTest {
     @Test
     void givenTimesSelectTheHttpProbeAtTheStart() {
         assertThat(pod("", PLAIN).getContainers().getFirst().getStartupProbe()).isEqualTo(StartupProbe.build());
-        Container member = pod("podTemplate: {probes: {startup: {failureThreshold: 500}}}", PLAIN).getContainers().getFirst();
+        Container member = pod("podTemplate: {probes: {startup: {failureThreshold: 500}}}", PLAIN)
+                .getContainers()
+                .getFirst();
         assertThat(member.getStartupProbe().getHttpGet().getPath()).isEqualTo("/q/health/live");
         assertThat(member.getStartupProbe().getPeriodSeconds()).isEqualTo(5);
     }

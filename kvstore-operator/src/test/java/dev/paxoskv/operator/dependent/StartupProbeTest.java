@@ -40,7 +40,8 @@ class StartupProbeTest {
         List<String> command = new ArrayList<>(StartupProbe.build().getExec().getCommand());
         command.set(2, "sleep() { echo pause; }\n" + command.get(2));
         command.set(command.indexOf(StartupProbe.READY_FILE), file.toString());
-        command.set(command.indexOf("/proc/net/tcp"), directory.resolve("missing").toString());
+        command.set(
+                command.indexOf("/proc/net/tcp"), directory.resolve("missing").toString());
         command.set(command.indexOf("/proc/net/tcp6"), table.toString());
 
         Process probe = new ProcessBuilder(command).redirectErrorStream(true).start();

@@ -225,7 +225,8 @@ final class Tokens {
 
     private static long digestOf(byte[] token) {
         try {
-            return ByteBuffer.wrap(MessageDigest.getInstance("SHA-256").digest(token)).getLong();
+            return ByteBuffer.wrap(MessageDigest.getInstance("SHA-256").digest(token))
+                    .getLong();
         } catch (NoSuchAlgorithmException e) {
             throw new IllegalStateException("every Java supports SHA-256", e);
         }
