@@ -9,11 +9,15 @@ import dev.paxoskv.operator.api.v1alpha1.PaxosKVCluster;
 import dev.paxoskv.operator.observe.Observed;
 import dev.paxoskv.operator.plan.Action;
 import dev.paxoskv.operator.plan.Membership;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 
 /** Changes the members of a cluster with requests to the leader. */
 final class MemberChanges {
+
+    /** The codes of rejections which mean that the leader knows more than the observation. They are no reason to warn. */
+    private static final List<String> PASSING = List.of("not_caught_up:", "change_in_progress:", "epoch_mismatch:");
 
     private final NodeAdmin admin;
     private final PaxosKVCluster cluster;
@@ -64,7 +68,12 @@ final class MemberChanges {
         return leader.map(request).map(MemberChanges::outcome).orElseGet(Outcome::outdated);
     }
 
-    private static Outcome outcome(Reply reply) {
-        return reply.done() ? Outcome.done() : Outcome.rejected(reply.text());
+    static Outcome outcome(Reply reply) {
+        if (reply.done()) {
+            return Outcome.done();
+        }
+        return PASSING.stream().anyMatch(reply.text()::startsWith)
+                ? new Outcome(Outcome.Result.OUTDATED, reply.text() + "; retrying", null)
+                : Outcome.rejected(reply.text());
     }
 }

@@ -1,17 +1,25 @@
 package dev.paxoskv.node.api.rest;
 
+import dev.paxoskv.node.replica.KeyValueService;
+import dev.paxoskv.node.replica.NodeStatus;
 import io.netty.handler.codec.http.HttpHeaderNames;
+import io.vertx.core.Vertx;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
 import jakarta.enterprise.event.Observes;
+import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 
 /**
- * Lets a node stop between two readiness probes. A kubelet also probes a pod that it is stopping, and reports each failure as
- * a warning. A usual stop takes less time than the two seconds between the probes of the operator's pods.
+ * Keeps the readiness probes of a kubelet from failing in normal operation, because it reports each failure as a warning.
+ *
+ * <p>A probe waits for a moment while a serving node has no leader, as the requests of clients do. And a node stops right after
+ * a probe, because a kubelet also probes a pod that it is stopping. A usual stop takes less time than the two seconds between
+ * the probes of the operator's pods.
  *
  * <p>Thread-safe.
  */
@@ -20,16 +28,26 @@ public final class KubeletProbes {
     /** A stop does not wait for probes that are further apart. */
     private static final Duration LONGEST_PERIOD = Duration.ofSeconds(3);
 
+    private static final int WAIT_STEP_MILLIS = 100;
+    private static final int WAIT_STEPS = 15;
+
+    private final BooleanSupplier isRecovering;
     private final LongSupplier nanoTime;
     private long answered;
     private long lastNanos;
 
-    KubeletProbes() {
-        this(System::nanoTime);
+    @Inject
+    KubeletProbes(KeyValueService service) {
+        this(() -> isRecovering(service.status()), System::nanoTime);
     }
 
-    KubeletProbes(LongSupplier nanoTime) {
+    KubeletProbes(BooleanSupplier isRecovering, LongSupplier nanoTime) {
+        this.isRecovering = isRecovering;
         this.nanoTime = nanoTime;
+    }
+
+    private static boolean isRecovering(NodeStatus status) {
+        return status.state() == NodeStatus.State.SERVING && !status.isReady();
     }
 
     void register(@Observes Router router) {
@@ -40,8 +58,19 @@ public final class KubeletProbes {
         String agent = routing.request().getHeader(HttpHeaderNames.USER_AGENT);
         if (agent != null && agent.startsWith("kube-probe/")) {
             routing.addEndHandler(_ -> answered());
+            whenSettled(routing.vertx(), WAIT_STEPS, routing::next);
+        } else {
+            routing.next();
         }
-        routing.next();
+    }
+
+    /** Runs the answer when the node is not recovering, or after this many steps. */
+    void whenSettled(Vertx vertx, int steps, Runnable answer) {
+        if (steps > 0 && isRecovering.getAsBoolean()) {
+            vertx.setTimer(WAIT_STEP_MILLIS, _ -> whenSettled(vertx, steps - 1, answer));
+        } else {
+            answer.run();
+        }
     }
 
     synchronized void answered() {
