@@ -50,7 +50,7 @@ class KubeletProbesTest {
         CompletableFuture<Boolean> next = CompletableFuture.supplyAsync(probes::awaitNext);
         while (!next.isDone()) {
             probes.answered();
-            Thread.yield();
+            Thread.onSpinWait();
         }
         assertThat(next).isCompletedWithValue(true);
     }
