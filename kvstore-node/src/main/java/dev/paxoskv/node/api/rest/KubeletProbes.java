@@ -4,6 +4,7 @@ import dev.paxoskv.node.replica.KeyValueService;
 import dev.paxoskv.node.replica.NodeStatus;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.vertx.core.Vertx;
+import io.vertx.core.http.HttpServerRequest;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
 import jakarta.enterprise.event.Observes;
@@ -51,17 +52,25 @@ public final class KubeletProbes {
     }
 
     void register(@Observes Router router) {
-        router.get("/q/health/ready").order(CrossSiteGuard.ORDER - 1).handler(this::track);
+        // A route with a path would reject invalid escapes before the routes that explain them.
+        router.route().order(CrossSiteGuard.ORDER - 1).handler(this::track);
     }
 
     private void track(RoutingContext routing) {
-        String agent = routing.request().getHeader(HttpHeaderNames.USER_AGENT);
-        if (agent != null && agent.startsWith("kube-probe/")) {
+        if (isProbe(routing.request())) {
             routing.addEndHandler(_ -> answered());
             whenSettled(routing.vertx(), WAIT_STEPS, routing::next);
         } else {
             routing.next();
         }
+    }
+
+    private static boolean isProbe(HttpServerRequest request) {
+        if (!"/q/health/ready".equals(request.path())) {
+            return false;
+        }
+        String agent = request.getHeader(HttpHeaderNames.USER_AGENT);
+        return agent != null && agent.startsWith("kube-probe/");
     }
 
     /** Runs the answer when the node is not recovering, or after this many steps. */
