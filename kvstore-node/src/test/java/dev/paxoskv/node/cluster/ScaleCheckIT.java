@@ -23,7 +23,7 @@ class ScaleCheckIT {
     private static final Path BENCH = Path.of("src", "bench").toAbsolutePath();
     private static final long MINUTES = 20;
 
-    /** With this log, a follower needs a snapshot after it has missed 300 entries. */
+    /** With this log, a follower needs a snapshot after it has missed a few hundred slots. */
     private static final String SHORT_LOG =
             "-Dpaxoskv.storage.tail-bytes=256KiB -Dpaxoskv.storage.checkpoint-bytes=256KiB";
 
@@ -39,7 +39,7 @@ class ScaleCheckIT {
 
     @Test
     void allStepsSucceed() throws Exception {
-        String output = scaleCheck("--keys 12000 --missed 300 --delete-batch 1000 --verify-all");
+        String output = scaleCheck("--keys 12000 --missed 3000 --delete-batch 1000 --verify-all");
 
         assertThat(output.lines().filter(line -> line.startsWith("|") && line.contains("| ok: ")))
                 .map(row -> row.substring(2, row.indexOf(" | ")))
