@@ -50,7 +50,9 @@ public final class PeerChannels implements AutoCloseable {
             return open(address);
         }
         InetSocketAddress target = new InetSocketAddress(detour, Integer.parseInt(ListedPeer.port(address)));
-        return open(NettyChannelBuilder.forAddress(target).overrideAuthority(address), address, MAX_REPLY_BYTES);
+        // A detour that fails says nothing about whether the peer uses TLS at its address.
+        String route = address + target;
+        return open(NettyChannelBuilder.forAddress(target).overrideAuthority(address), route, MAX_REPLY_BYTES);
     }
 
     /**
@@ -62,7 +64,7 @@ public final class PeerChannels implements AutoCloseable {
         return open(NettyChannelBuilder.forTarget("dns:///" + address), address, maxReplyBytes);
     }
 
-    private ManagedChannel open(NettyChannelBuilder target, String address, int maxReplyBytes) {
+    private ManagedChannel open(NettyChannelBuilder target, String route, int maxReplyBytes) {
         NettyChannelBuilder channel = target.eventLoopGroup(group)
                 .channelType(Sockets.connection())
                 .executor(loop)
@@ -71,7 +73,7 @@ public final class PeerChannels implements AutoCloseable {
                 .disableServiceConfigLookUp()
                 .maxInboundMessageSize(maxReplyBytes);
         FastRetransmission.forOutgoing().forEach(channel::withOption);
-        return tls.connect(channel, address);
+        return tls.connect(channel, route);
     }
 
     /** Ends the thread; closes open connections. */

@@ -8,6 +8,7 @@ import dev.paxoskv.node.tls.TestCertificates;
 import io.grpc.Status;
 import java.net.InetAddress;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 /** Tests how a node reaches a peer whose configured address leads elsewhere. */
 class PeerRouteTest {
@@ -91,6 +92,21 @@ class PeerRouteTest {
             assertThat(PeerTlsTest.answerTo(
                             b.channels.open(elsewhere(b).address(), InetAddress.ofLiteral("127.0.0.1"))))
                     .isEqualTo(Status.Code.UNAVAILABLE);
+        }
+    }
+
+    /** While TLS is optional, attempts alternate between TLS and plain text, and also between the routes. */
+    @Test
+    @Timeout(300)
+    void aFailingDetourDoesNotHideAPeerWithoutTls() throws InterruptedException {
+        NodeTls optional = new NodeTls(TestCertificates.identity(TestCertificates.NODE.options()), true);
+        try (TestNode a = new TestNode(TestNode.CLUSTER, 1, PeerTransportTest.OPTIONS, optional);
+                TestNode b = new TestNode(2, PeerTransportTest.OPTIONS)) {
+            b.start();
+            while (PeerTlsTest.answerTo(a.channels.open(b.address())) == Status.Code.UNAVAILABLE) {
+                assertThat(PeerTlsTest.answerTo(a.channels.open(b.address(), InetAddress.ofLiteral("127.0.0.99"))))
+                        .isEqualTo(Status.Code.UNAVAILABLE);
+            }
         }
     }
 
