@@ -23,7 +23,10 @@ import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Timer;
 import java.time.Duration;
+import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
@@ -39,6 +42,7 @@ final class NodeMetrics implements StorageListener, TransportListener, ReplicaLi
 
     private final AtomicLong lastRejectionLogged = new AtomicLong(System.nanoTime() - REJECTION_LOG_NANOS);
     private final AtomicLong scrubCompleted = new AtomicLong();
+    private final Map<String, AtomicLong> events = new ConcurrentHashMap<>();
     private final MeterRegistry registry;
     private final EtcdMetrics etcd;
     private final Timer journalSync;
@@ -90,6 +94,13 @@ final class NodeMetrics implements StorageListener, TransportListener, ReplicaLi
 
     private Counter counter(String name, String description) {
         return Counter.builder(name).description(description).register(registry);
+    }
+
+    /** A node runs before Quarkus adds its registry, in which a plain counter would miss the events of the start. */
+    private void countEvent(String name, String... tags) {
+        AtomicLong count = events.computeIfAbsent(name + List.of(tags), _ -> new AtomicLong());
+        count.incrementAndGet();
+        FunctionCounter.builder(name, count, AtomicLong::get).tags(tags).register(registry);
     }
 
     /** Registers the gauges that are read from the status. */
@@ -220,25 +231,25 @@ final class NodeMetrics implements StorageListener, TransportListener, ReplicaLi
     @Override
     public void fellBack(String what) {
         LOG.warnf("using an older checkpoint and replaying more of the journal: %s", what);
-        registry.counter("paxoskv.checkpoint.fallbacks").increment();
+        countEvent("paxoskv.checkpoint.fallbacks");
     }
 
     @Override
     public void damaged(long slot) {
         LOG.warnf("log entry %d is damaged on this node's disk; fetching it from another member", slot);
-        registry.counter("paxoskv.log.damaged").increment();
+        countEvent("paxoskv.log.damaged");
     }
 
     @Override
     public void stateDamaged(String what) {
         LOG.errorf("The stored data of this node is damaged: %s", what);
-        registry.counter("paxoskv.state.damaged").increment();
+        countEvent("paxoskv.state.damaged");
     }
 
     @Override
     public void stateRepaired() {
         LOG.info("Replaced the damaged data with a copy from another member");
-        registry.counter("paxoskv.state.repaired").increment();
+        countEvent("paxoskv.state.repaired");
     }
 
     @Override
@@ -251,7 +262,7 @@ final class NodeMetrics implements StorageListener, TransportListener, ReplicaLi
         } else {
             LOG.warnf("%s is damaged near byte %d. Check the disk", file, position);
         }
-        registry.counter("paxoskv.file.damaged").increment();
+        countEvent("paxoskv.file.damaged");
     }
 
     /** A scrub has read this number of bytes. */
@@ -261,12 +272,12 @@ final class NodeMetrics implements StorageListener, TransportListener, ReplicaLi
 
     @Override
     public void installed(long slot) {
-        registry.counter("paxoskv.snapshots.installed").increment();
+        countEvent("paxoskv.snapshots.installed");
     }
 
     @Override
     public void diverged(MemberId member, long slot) {
-        registry.counter("paxoskv.state.diverged", "peer", member.toString()).increment();
+        countEvent("paxoskv.state.diverged", "peer", member.toString());
     }
 
     /** Counts each new leader once. A candidate is none yet. A leader that steps down first follows its own ballot. */

@@ -8,6 +8,8 @@ import dev.paxoskv.node.paxos.model.Ballot;
 import dev.paxoskv.node.paxos.model.MemberId;
 import dev.paxoskv.node.replica.space.DataMemory;
 import dev.paxoskv.node.statemachine.Operation;
+import io.micrometer.core.instrument.FunctionCounter;
+import io.micrometer.core.instrument.composite.CompositeMeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import org.junit.jupiter.api.Test;
 
@@ -34,6 +36,18 @@ class NodeMetricsTest {
         assertThat(leaderChanges()).isEqualTo(1);
         metrics.leadershipChanged(Role.FOLLOWER, new Ballot(2, OTHER));
         assertThat(leaderChanges()).isEqualTo(2);
+    }
+
+    @Test
+    void countsEventsFromBeforeTheHttpServerHasStarted() {
+        CompositeMeterRegistry global = new CompositeMeterRegistry();
+        NodeMetrics early = new NodeMetrics(global);
+        early.installed(7);
+        SimpleMeterRegistry late = new SimpleMeterRegistry();
+        global.add(late);
+        early.installed(8);
+        FunctionCounter installed = late.get("paxoskv.snapshots.installed").functionCounter();
+        assertThat(installed.count()).isEqualTo(2);
     }
 
     @Test
