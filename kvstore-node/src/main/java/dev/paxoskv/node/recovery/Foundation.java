@@ -85,13 +85,8 @@ final class Foundation implements SnapshotSink, AutoCloseable {
     }
 
     @Override
-    public void live(byte[] key, Version version) {
-        filler().live(key, version);
-    }
-
-    @Override
-    public void history(byte[] key, Version version) {
-        filler().history(key, version);
+    public void version(byte[] key, Version version) {
+        filler().version(key, version);
     }
 
     @Override

@@ -78,6 +78,11 @@ final class Installer {
         }
 
         @Override
+        public void expectRevisionOrder(long compactRevision) {
+            sink.expectRevisionOrder(compactRevision);
+        }
+
+        @Override
         public void add(byte[] key, Version version) {
             beforeWrite(key.length + version.value().length);
             sink.add(key, version);

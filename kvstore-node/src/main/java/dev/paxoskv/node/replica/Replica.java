@@ -13,6 +13,7 @@ import dev.paxoskv.node.replica.NodeStatus.State;
 import dev.paxoskv.node.replica.space.AddedData;
 import dev.paxoskv.node.replica.space.SpaceStatus;
 import dev.paxoskv.node.replica.space.StalledMember;
+import dev.paxoskv.node.snapshot.SnapshotFormat;
 import dev.paxoskv.node.statemachine.AuthState;
 import dev.paxoskv.node.statemachine.ErrorCode;
 import dev.paxoskv.node.statemachine.Operation;
@@ -176,10 +177,10 @@ public final class Replica implements KeyValueService, ClusterAdmin, SnapshotSer
     }
 
     @Override
-    public CompletableFuture<SnapshotHandle> snapshot() {
+    public CompletableFuture<SnapshotHandle> snapshot(SnapshotFormat newest) {
         CompletableFuture<SnapshotHandle> answer = new CompletableFuture<>();
         var _ = read(Consistency.LINEARIZABLE)
-                .thenAccept(everythingAcknowledged -> threads.snapshots().forBackup(answer))
+                .thenAccept(everythingAcknowledged -> threads.snapshots().forBackup(newest, answer))
                 .exceptionally(failure -> {
                     answer.completeExceptionally(failure);
                     return null;

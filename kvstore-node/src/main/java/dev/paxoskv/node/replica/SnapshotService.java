@@ -1,5 +1,6 @@
 package dev.paxoskv.node.replica;
 
+import dev.paxoskv.node.snapshot.SnapshotFormat;
 import java.util.concurrent.CompletableFuture;
 
 /** Snapshots of the whole store while it is in use. Thread-safe; no call blocks. */
@@ -8,9 +9,15 @@ public interface SnapshotService {
     /**
      * Takes a snapshot. This is linearizable and needs a quorum; reading the snapshot does not.
      *
+     * @param newest the newest format that the reader supports
      * @return the snapshot. The caller closes it, even if it is no longer needed when it arrives, unless the caller has
      *     canceled the future before. Fails with a {@link RequestException}: {@code OVERLOADED} if this node has too many
      *     open snapshots
      */
-    CompletableFuture<SnapshotHandle> snapshot();
+    CompletableFuture<SnapshotHandle> snapshot(SnapshotFormat newest);
+
+    /** Takes a snapshot for a reader that supports all formats. */
+    default CompletableFuture<SnapshotHandle> snapshot() {
+        return snapshot(SnapshotFormat.NEWEST);
+    }
 }

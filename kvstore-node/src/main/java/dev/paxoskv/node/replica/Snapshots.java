@@ -7,6 +7,7 @@ import dev.paxoskv.node.snapshot.CapturedFrames;
 import dev.paxoskv.node.snapshot.Frame;
 import dev.paxoskv.node.snapshot.FramePosition;
 import dev.paxoskv.node.snapshot.FrameSource;
+import dev.paxoskv.node.snapshot.SnapshotFormat;
 import dev.paxoskv.node.snapshot.SnapshotHeader;
 import dev.paxoskv.node.statemachine.Limits;
 import dev.paxoskv.node.transport.SnapshotServer;
@@ -116,7 +117,7 @@ final class Snapshots implements SnapshotServer {
                 if (!hasRoomForPeers()) {
                     return CompletableFuture.failedFuture(tooMany());
                 }
-                forPeers = make(false);
+                forPeers = make(false, SnapshotFormat.NEWEST);
             }
             one = forPeers;
         }
@@ -163,8 +164,8 @@ final class Snapshots implements SnapshotServer {
     // backups
 
     /** Completes the answer to a reader outside the cluster with a capture of the current state. */
-    void forBackup(CompletableFuture<SnapshotHandle> answer) {
-        var _ = beginBackup().whenComplete((made, failure) -> {
+    void forBackup(SnapshotFormat newest, CompletableFuture<SnapshotHandle> answer) {
+        var _ = beginBackup(newest).whenComplete((made, failure) -> {
             if (failure != null) {
                 answer.completeExceptionally(failure);
                 return;
@@ -176,7 +177,7 @@ final class Snapshots implements SnapshotServer {
         });
     }
 
-    private CompletableFuture<Held> beginBackup() {
+    private CompletableFuture<Held> beginBackup(SnapshotFormat newest) {
         CompletableFuture<Held> made;
         synchronized (this) {
             if (count(true) + backupsBegun >= MAX_FOR_BACKUP) {
@@ -187,7 +188,7 @@ final class Snapshots implements SnapshotServer {
                                 + " another node"));
             }
             backupsBegun++;
-            made = make(true);
+            made = make(true, newest);
         }
         return made.whenComplete((done, failure) -> backupMade());
     }
@@ -198,18 +199,18 @@ final class Snapshots implements SnapshotServer {
 
     // all
 
-    private CompletableFuture<Held> make(boolean backup) {
+    private CompletableFuture<Held> make(boolean backup, SnapshotFormat newest) {
         Supplier<CompletableFuture<Capture>> maker = applier;
         if (closed || maker == null) {
             return CompletableFuture.failedFuture(Failures.notServing("the node is stopping"));
         }
-        return maker.get().thenApply(capture -> hold(capture, backup));
+        return maker.get().thenApply(capture -> hold(capture, backup, newest));
     }
 
-    private Held hold(Capture capture, boolean backup) {
+    private Held hold(Capture capture, boolean backup, SnapshotFormat newest) {
         SnapshotHeader header = SnapshotHeader.of(
                 capture.state(), genesis, capture.configurations(), limits, nonZero(), System.currentTimeMillis());
-        Held made = new Held(new CapturedFrames(capture.state(), header), backup);
+        Held made = new Held(new CapturedFrames(capture.state(), header.readableWith(newest)), backup);
         synchronized (this) {
             if (closed) {
                 made.frames.close();

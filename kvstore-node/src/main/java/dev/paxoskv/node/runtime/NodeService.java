@@ -17,6 +17,7 @@ import dev.paxoskv.node.replica.RequestException;
 import dev.paxoskv.node.replica.SnapshotHandle;
 import dev.paxoskv.node.replica.SnapshotService;
 import dev.paxoskv.node.replica.space.SpaceStatus;
+import dev.paxoskv.node.snapshot.SnapshotFormat;
 import dev.paxoskv.node.statemachine.AuthState;
 import dev.paxoskv.node.statemachine.Operation;
 import dev.paxoskv.node.statemachine.Principal;
@@ -127,9 +128,9 @@ public final class NodeService implements KeyValueService, ClusterAdmin, NodeAdm
     }
 
     @Override
-    public CompletableFuture<SnapshotHandle> snapshot() {
+    public CompletableFuture<SnapshotHandle> snapshot(SnapshotFormat newest) {
         Replica running = replica;
-        return running == null ? rejected() : running.snapshot();
+        return running == null ? rejected() : running.snapshot(newest);
     }
 
     @Override

@@ -1,21 +1,25 @@
 package dev.paxoskv.node.snapshot;
 
 import dev.paxoskv.node.statemachine.CapturedState;
+import dev.paxoskv.node.statemachine.Version;
 import dev.paxoskv.node.statemachine.VersionCursor;
 
 /**
  * The frames of a captured state. Each frame is created when it is requested, with its own cursor, so no state is kept
  * between two reads. Reading 256 KiB costs far more than opening a cursor.
  *
- * <p>The work for a frame is limited, not only its size, because a receiver gives up on a silent sender. So a frame of the
- * history can be empty.
+ * <p>The work for a frame is limited, not only its size, because a receiver gives up on a silent sender. So a frame can be
+ * empty.
  */
 public final class CapturedFrames implements FrameSource {
-    /** Frames are in key order and blocks in revision order, so each entry may need its own read from the disk. */
+    /** In key order, each entry may need its own read from the disk. */
     static final int MOST_ENTRIES = 1024;
 
-    /** The maximum number of current versions that a frame of the history passes. */
+    /** The maximum number of current versions that a frame of the history passes, and of compacted ones in the changes. */
     static final int MOST_SKIPPED = 16_384;
+
+    /** The maximum size of the compacted values that a frame of the changes passes. */
+    private static final int MOST_SKIPPED_BYTES = 4 << 20;
 
     private final CapturedState state;
     private final SnapshotHeader header;
@@ -65,6 +69,7 @@ public final class CapturedFrames implements FrameSource {
             case HEADER -> headerFrame(position);
             case LIVE -> live(position);
             case HISTORY -> history(position);
+            case CHANGES -> changes(position);
             case SESSIONS -> sessions(position);
             case TRAILER -> trailer(position);
             case END -> throw new SnapshotException("there are no frames after the last one");
@@ -74,7 +79,7 @@ public final class CapturedFrames implements FrameSource {
     private Frame headerFrame(FramePosition position) {
         FrameOutput out = new FrameOutput();
         HeaderCodec.write(out, header);
-        return new Frame(out.wrap(0, position), position.thenNextSection());
+        return new Frame(out.wrap(0, position), position.thenNextSection(header.format()));
     }
 
     private Frame live(FramePosition position) {
@@ -88,7 +93,7 @@ public final class CapturedFrames implements FrameSource {
             entries.putVersion(cursor.key(), cursor.version());
             count++;
         }
-        return frame(position, position.thenNextSection(), count, entries);
+        return frame(position, position.thenNextSection(header.format()), count, entries);
     }
 
     private Frame history(FramePosition position) {
@@ -107,7 +112,29 @@ public final class CapturedFrames implements FrameSource {
                 count++;
             }
         }
-        return frame(position, position.thenNextSection(), count, entries);
+        return frame(position, position.thenNextSection(header.format()), count, entries);
+    }
+
+    private Frame changes(FramePosition position) {
+        VersionCursor cursor = state.view().changes(position.number(), position.subRevision());
+        FrameOutput entries = new FrameOutput();
+        int count = 0;
+        int skipped = 0;
+        long skippedBytes = 0;
+        while (cursor.next()) {
+            if (entries.size() >= Frame.FULL_BYTES || skipped == MOST_SKIPPED || skippedBytes >= MOST_SKIPPED_BYTES) {
+                Version next = cursor.version();
+                return frame(position, position.thenChange(next.modRevision(), next.subRevision()), count, entries);
+            }
+            if (cursor.isCompacted()) {
+                skipped++;
+                skippedBytes += cursor.info().valueBytes();
+            } else {
+                entries.putVersion(cursor.key(), cursor.version());
+                count++;
+            }
+        }
+        return frame(position, position.thenNextSection(header.format()), count, entries);
     }
 
     private static boolean isFull(int count, FrameOutput entries) {
@@ -119,7 +146,8 @@ public final class CapturedFrames implements FrameSource {
         int from = (int) Math.min(position.number(), table.length);
         int length = Math.min(Frame.FULL_BYTES, table.length - from);
         boolean last = from + length == table.length;
-        FramePosition next = last ? position.thenNextSection() : position.then(new byte[0], from + length);
+        FramePosition next =
+                last ? position.thenNextSection(header.format()) : position.then(new byte[0], from + length);
         return frame(position, next, length, new FrameOutput().putBytes(table, from, length));
     }
 
@@ -136,7 +164,7 @@ public final class CapturedFrames implements FrameSource {
                 .putLong(header.liveEntries())
                 .putLong(header.historyEntries())
                 .putLong(header.sessionBytes());
-        return new Frame(out.wrap(header.capture(), position), position.thenNextSection());
+        return new Frame(out.wrap(header.capture(), position), position.thenNextSection(header.format()));
     }
 
     @Override

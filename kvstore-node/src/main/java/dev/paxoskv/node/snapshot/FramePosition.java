@@ -27,8 +27,8 @@ public final class FramePosition {
      *
      * @param index the number of frames before it
      * @param section the section of the frame
-     * @param key for versions, the key with which it starts
-     * @param number in the history, the revision with which it starts; in the session table, the byte
+     * @param key for versions by key, the key with which it starts; in the changes, the sub-revision
+     * @param number in the history and the changes, the revision with which it starts; in the session table, the byte
      */
     FramePosition(long index, Section section, byte[] key, long number) {
         this.index = index;
@@ -65,9 +65,19 @@ public final class FramePosition {
     }
 
     /** Returns the start of the next section. */
-    FramePosition thenNextSection() {
-        return new FramePosition(
-                index + 1, section.next(), new byte[0], section.next() == Section.HISTORY ? HistoryScan.NEWEST : 0);
+    FramePosition thenNextSection(SnapshotFormat format) {
+        Section next = format.after(section);
+        return new FramePosition(index + 1, next, new byte[0], next == Section.HISTORY ? HistoryScan.NEWEST : 0);
+    }
+
+    /** Returns a later position in the changes. */
+    FramePosition thenChange(long revision, int subRevision) {
+        return then(ByteBuffer.allocate(Integer.BYTES).putInt(subRevision).array(), revision);
+    }
+
+    /** In the changes, the sub-revision with which the frame starts. */
+    int subRevision() {
+        return key.length == Integer.BYTES ? ByteBuffer.wrap(key).getInt() : 0;
     }
 
     /** The binary format; its length is limited by that of the longest key. */

@@ -12,13 +12,12 @@ import java.util.TreeMap;
 /** The content of the first frame. It starts with a text that identifies the file type. */
 final class HeaderCodec {
     private static final byte[] MAGIC = "PaxosKV snapshot".getBytes(US_ASCII);
-    private static final int FORMAT = 1;
 
     private HeaderCodec() {}
 
     static void write(FrameOutput out, SnapshotHeader header) {
         out.putBytes(MAGIC, 0, MAGIC.length)
-                .putInt(FORMAT)
+                .putInt(header.format().number())
                 .putLong(header.capture())
                 .putBytes(header.genesis().encoded())
                 .putLong(header.slot())
@@ -40,11 +39,7 @@ final class HeaderCodec {
         if (!Arrays.equals(in.getBytes(MAGIC.length), MAGIC)) {
             throw new SnapshotException("this is not a snapshot of PaxosKV");
         }
-        int format = in.getInt();
-        if (format != FORMAT) {
-            throw new SnapshotException("the snapshot has format " + format + ", but this version supports only format "
-                    + FORMAT + ". Use the version of PaxosKV that wrote it, or a newer one");
-        }
+        SnapshotFormat format = SnapshotFormat.of(in.getInt());
         long capture = in.getLong();
         try {
             Genesis genesis = Genesis.decode(in.getBytes());
@@ -54,6 +49,7 @@ final class HeaderCodec {
             SortedMap<Long, Configuration> configurations = configurations(in);
             in.requireEnd();
             return new SnapshotHeader(
+                    format,
                     capture,
                     genesis,
                     configurations,

@@ -5,6 +5,8 @@ enum Section {
     HEADER(1),
     LIVE(2),
     HISTORY(3),
+    /** Instead of the two before it: {@link SnapshotFormat#BY_REVISION}. */
+    CHANGES(7),
     SESSIONS(4),
     TRAILER(5),
     /** After the last frame. */
@@ -34,10 +36,5 @@ enum Section {
         }
         throw new SnapshotException("a section of kind " + code
                 + " is unknown to this version: the snapshot is damaged, or was" + " written by a newer version");
-    }
-
-    /** Returns the next section; not for the last one. */
-    Section next() {
-        return of((byte) (code + 1));
     }
 }

@@ -11,6 +11,7 @@ import java.util.TreeMap;
 /**
  * The first frame of a snapshot, which describes it.
  *
+ * @param format the order of the versions
  * @param capture identifies the capture; frames of different captures never match, not even for the same slot
  * @param genesis the genesis of the cluster
  * @param configurations the configuration commands up to {@code slot}, by slot, without the genesis
@@ -25,6 +26,7 @@ import java.util.TreeMap;
  * @param counters {@link CapturedState#counters()}; shared, must not be changed
  */
 public record SnapshotHeader(
+        SnapshotFormat format,
         long capture,
         Genesis genesis,
         SortedMap<Long, Configuration> configurations,
@@ -44,7 +46,7 @@ public record SnapshotHeader(
     }
 
     /**
-     * Returns the header of a captured state.
+     * Returns the header of a captured state, with the newest format that all members can read.
      *
      * @param state the captured state
      * @param genesis the genesis of the cluster
@@ -60,7 +62,9 @@ public record SnapshotHeader(
             Limits limits,
             long capture,
             long takenMillis) {
+        int level = latest(genesis, configurations).featureLevel();
         return new SnapshotHeader(
+                level < SnapshotFormat.BY_REVISION_LEVEL ? SnapshotFormat.BY_KEY : SnapshotFormat.BY_REVISION,
                 capture,
                 genesis,
                 configurations,
@@ -75,6 +79,24 @@ public record SnapshotHeader(
                 state.counters());
     }
 
+    /** Returns this header for a reader that supports formats up to this one. */
+    public SnapshotHeader readableWith(SnapshotFormat newest) {
+        return new SnapshotHeader(
+                SnapshotFormat.upTo(Math.min(format.number(), newest.number())),
+                capture,
+                genesis,
+                configurations,
+                slot,
+                revision,
+                compactRevision,
+                limits,
+                takenMillis,
+                liveEntries,
+                historyEntries,
+                sessionBytes,
+                counters);
+    }
+
     /** The cluster's feature level, which a node must support to use the snapshot. */
     public int featureLevel() {
         return latestConfiguration().featureLevel();
@@ -82,6 +104,10 @@ public record SnapshotHeader(
 
     /** The newest configuration up to the slot. */
     public Configuration latestConfiguration() {
+        return latest(genesis, configurations);
+    }
+
+    private static Configuration latest(Genesis genesis, SortedMap<Long, Configuration> configurations) {
         return configurations.isEmpty()
                 ? genesis.configuration()
                 : configurations.lastEntry().getValue();

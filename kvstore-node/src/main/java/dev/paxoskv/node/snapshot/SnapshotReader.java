@@ -17,8 +17,9 @@ public final class SnapshotReader {
     private @Nullable SnapshotHeader header;
     private byte @Nullable [] lastKey;
     private long lastRevision;
+    private int lastSubRevision = -1;
     private long live;
-    private long history;
+    private long entries;
     private long sessionBytes;
 
     /**
@@ -54,7 +55,7 @@ public final class SnapshotReader {
 
     /** The number of versions read so far. */
     public long entries() {
-        return live + history;
+        return entries;
     }
 
     /**
@@ -70,7 +71,7 @@ public final class SnapshotReader {
                 FrameCodec.unwrap(capture, position.index(), position.section(), frame), position.index());
         position = switch (position.section()) {
             case HEADER -> begin(in);
-            case LIVE, HISTORY -> entries(in);
+            case LIVE, HISTORY, CHANGES -> entries(in);
             case SESSIONS -> sessions(in);
             case TRAILER -> end(in);
             case END -> throw new SnapshotException("a frame after the last one");
@@ -81,7 +82,7 @@ public final class SnapshotReader {
         SnapshotHeader read = HeaderCodec.read(in);
         sink.begin(read);
         header = read;
-        return position.thenNextSection();
+        return position.thenNextSection(header().format());
     }
 
     private FramePosition entries(FrameInput in) {
@@ -90,14 +91,10 @@ public final class SnapshotReader {
         for (int left = in.getInt(); left > 0; left--) {
             byte[] key = in.getBytes();
             Version version = in.getVersion();
-            requireOrder(isLive, key, version.modRevision());
-            if (isLive) {
-                live++;
-                sink.live(key, version);
-            } else {
-                history++;
-                sink.history(key, version);
-            }
+            requireOrder(key, version);
+            live += isLive ? 1 : 0;
+            entries++;
+            sink.version(key, version);
         }
         in.requireEnd();
         if (next.section() != position.section()) {
@@ -106,14 +103,27 @@ public final class SnapshotReader {
         return next;
     }
 
-    private void requireOrder(boolean isLive, byte[] key, long revision) {
-        int order = lastKey == null ? -1 : Keys.compare(lastKey, key);
-        boolean inOrder = order < 0 || (order == 0 && !isLive && revision < lastRevision);
+    private void requireOrder(byte[] key, Version version) {
+        long revision = version.modRevision();
+        boolean inOrder = position.section() == Section.CHANGES
+                ? followsInRevisionOrder(version)
+                : followsInKeyOrder(key, revision);
         if (!inOrder || revision > header().revision()) {
             throw FrameCodec.damaged(position.index(), "entries out of order");
         }
         lastKey = key;
         lastRevision = revision;
+        lastSubRevision = version.subRevision();
+    }
+
+    private boolean followsInRevisionOrder(Version version) {
+        long revision = version.modRevision();
+        return revision > lastRevision || (revision == lastRevision && version.subRevision() > lastSubRevision);
+    }
+
+    private boolean followsInKeyOrder(byte[] key, long revision) {
+        int order = lastKey == null ? -1 : Keys.compare(lastKey, key);
+        return order < 0 || (order == 0 && position.section() == Section.HISTORY && revision < lastRevision);
     }
 
     private FramePosition sessions(FrameInput in) {
@@ -126,21 +136,22 @@ public final class SnapshotReader {
     }
 
     private FramePosition end(FrameInput in) {
+        long keys = header().format() == SnapshotFormat.BY_KEY ? live : header().liveEntries();
         boolean all = in.getLong() == position.index()
-                && in.getLong() == live
-                && in.getLong() == history
+                && in.getLong() == keys
+                && in.getLong() == entries - keys
                 && in.getLong() == sessionBytes;
         if (!all || in.remaining() != 0) {
             throw FrameCodec.damaged(position.index(), "counts that differ from the content before it");
         }
-        return position.thenNextSection();
+        return position.thenNextSection(header().format());
     }
 
     private FramePosition next(FrameInput in) {
         FramePosition next = FramePosition.decode(in.getBytes());
         boolean follows = next.index() == position.index() + 1
                 && (next.section() == position.section()
-                        || next.section() == position.section().next());
+                        || next.section() == header().format().after(position.section()));
         if (!follows) {
             throw FrameCodec.damaged(position.index(), "an invalid next section");
         }

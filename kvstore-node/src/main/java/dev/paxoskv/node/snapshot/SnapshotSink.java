@@ -14,11 +14,8 @@ public interface SnapshotSink {
     /** The snapshot starts; throws to reject it. */
     default void begin(SnapshotHeader header) {}
 
-    /** The newest version of a key that exists. */
-    default void live(byte[] key, Version version) {}
-
-    /** An old version, or a tombstone. */
-    default void history(byte[] key, Version version) {}
+    /** A version or a tombstone, in the order of the {@linkplain SnapshotHeader#format format}. */
+    default void version(byte[] key, Version version) {}
 
     /** The next part of the session table. */
     default void sessions(byte[] part) {}

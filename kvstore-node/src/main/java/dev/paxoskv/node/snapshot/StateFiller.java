@@ -47,15 +47,13 @@ public final class StateFiller implements SnapshotSink {
                             + " Use the version of PaxosKV that wrote it");
         }
         header = begun;
+        if (begun.format() == SnapshotFormat.BY_REVISION) {
+            sink.expectRevisionOrder(begun.compactRevision());
+        }
     }
 
     @Override
-    public void live(byte[] key, Version version) {
-        sink.add(key, version);
-    }
-
-    @Override
-    public void history(byte[] key, Version version) {
+    public void version(byte[] key, Version version) {
         sink.add(key, version);
     }
 

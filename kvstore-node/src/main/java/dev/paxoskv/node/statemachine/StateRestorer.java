@@ -32,6 +32,11 @@ public final class StateRestorer {
         }
         return new StateSink() {
             @Override
+            public void expectRevisionOrder(long compactRevision) {
+                sink.expectRevisionOrder(compactRevision);
+            }
+
+            @Override
             public void add(byte[] key, Version version) {
                 sink.add(key, version);
             }

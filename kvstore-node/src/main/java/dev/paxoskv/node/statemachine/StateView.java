@@ -18,10 +18,12 @@ import org.jspecify.annotations.Nullable;
 public interface StateView {
 
     /** Returns the current version of a key, or null if the key does not exist. */
-    @Nullable Version get(byte[] key);
+    @Nullable
+    Version get(byte[] key);
 
     /** Returns the current version of a key without its value, or null if the key does not exist. */
-    @Nullable VersionInfo info(byte[] key);
+    @Nullable
+    VersionInfo info(byte[] key);
 
     /** Returns the keys that exist in a range, in ascending order. */
     VersionCursor range(byte[] from, byte @Nullable [] to);
@@ -48,7 +50,8 @@ public interface StateView {
 
     /**
      * Returns the changes of all keys in order, including tombstones. Starts with the first change that is not before the
-     * given one of a revision. The compacted revision and all later ones are complete.
+     * given one of a revision. The compacted revision and all later ones are complete. Earlier ones have gaps, and may
+     * have {@linkplain VersionCursor#isCompacted compacted} versions.
      */
     VersionCursor changes(long fromRevision, int fromSubRevision);
 

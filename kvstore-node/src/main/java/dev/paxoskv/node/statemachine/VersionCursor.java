@@ -37,4 +37,12 @@ public interface VersionCursor {
 
     /** The current version. */
     Version version();
+
+    /**
+     * Whether compaction has removed this version, but has not freed its space yet. Only {@link StateView#changes} shows such
+     * versions, below the compacted revision. The result is exact in a {@link PinnedView}.
+     */
+    default boolean isCompacted() {
+        return false;
+    }
 }

@@ -1,6 +1,7 @@
 package dev.paxoskv.node.api;
 
 import dev.paxoskv.node.paxos.Effect;
+import dev.paxoskv.node.paxos.message.Envelope;
 import dev.paxoskv.node.paxos.model.Ballot;
 import dev.paxoskv.node.paxos.model.ClusterId;
 import dev.paxoskv.node.paxos.model.Configuration;
@@ -17,6 +18,7 @@ import dev.paxoskv.node.snapshot.CapturedFrames;
 import dev.paxoskv.node.snapshot.Frame;
 import dev.paxoskv.node.snapshot.FramePosition;
 import dev.paxoskv.node.snapshot.FrameSource;
+import dev.paxoskv.node.snapshot.SnapshotFormat;
 import dev.paxoskv.node.snapshot.SnapshotHeader;
 import dev.paxoskv.node.statemachine.AuthState;
 import dev.paxoskv.node.statemachine.CapturedState;
@@ -250,15 +252,25 @@ public final class LocalKeyValueService implements KeyValueService, SnapshotServ
                 space);
     }
 
+    /** Returns a genesis whose snapshots can have the newest format. */
+    public static Genesis atNewestLevel(Genesis genesis) {
+        Configuration first = genesis.configuration();
+        return new Genesis(
+                genesis.cluster(),
+                genesis.alpha(),
+                new Configuration(first.epoch(), first.members(), List.of(), Envelope.PROTOCOL_VERSION));
+    }
+
     @Override
-    public synchronized CompletableFuture<SnapshotHandle> snapshot() {
+    public synchronized CompletableFuture<SnapshotHandle> snapshot(SnapshotFormat newest) {
         if (failure != null) {
             return failed(failure);
         }
         CapturedState state = machine.capture();
         Genesis genesis = status().genesis().orElseThrow();
-        SnapshotHeader header = SnapshotHeader.of(state, genesis, new TreeMap<>(), Limits.DEFAULT, slot, 0);
-        LocalSnapshot snapshot = new LocalSnapshot(new CapturedFrames(state, header));
+        SnapshotHeader header =
+                SnapshotHeader.of(state, atNewestLevel(genesis), new TreeMap<>(), Limits.DEFAULT, slot, 0);
+        LocalSnapshot snapshot = new LocalSnapshot(new CapturedFrames(state, header.readableWith(newest)));
         snapshots.add(snapshot);
         return CompletableFuture.completedFuture(snapshot);
     }

@@ -12,6 +12,7 @@ import dev.paxoskv.node.paxos.model.MemberId;
 import dev.paxoskv.node.replica.space.SpaceStatus;
 import dev.paxoskv.node.snapshot.FramePosition;
 import dev.paxoskv.node.snapshot.FrameSource;
+import dev.paxoskv.node.snapshot.SnapshotFormat;
 import dev.paxoskv.node.statemachine.Limits;
 import dev.paxoskv.node.statemachine.StateMachine;
 import dev.paxoskv.node.storage.memory.MemoryStateStore;
@@ -59,7 +60,7 @@ class SnapshotsTest {
 
     private CompletableFuture<SnapshotHandle> backup() {
         CompletableFuture<SnapshotHandle> answer = new CompletableFuture<>();
-        snapshots.forBackup(answer);
+        snapshots.forBackup(SnapshotFormat.NEWEST, answer);
         return answer;
     }
 

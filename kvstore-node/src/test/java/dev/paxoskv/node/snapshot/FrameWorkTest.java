@@ -27,9 +27,10 @@ import org.junit.jupiter.api.Test;
 class FrameWorkTest {
     private static final long SESSION = 1;
 
+    private long nanos;
     private final CountingFile file = new CountingFile();
-    private final StateMachine machine =
-            new StateMachine(new VersionStore(file, file.heads(), 0, BlockSizes.DEFAULT, () -> 0), Limits.DEFAULT);
+    private final VersionStore store = new VersionStore(file, file.heads(), 0, BlockSizes.DEFAULT, () -> nanos);
+    private final StateMachine machine = new StateMachine(store, Limits.DEFAULT);
     private long slot;
 
     private static final class CountingFile extends HeapStateFile {
@@ -72,18 +73,20 @@ class FrameWorkTest {
         return machine.capture();
     }
 
-    private static CapturedFrames framesOf(CapturedState state) {
+    private static CapturedFrames framesOf(CapturedState state, SnapshotFormat format) {
         return new CapturedFrames(
-                state, SnapshotHeader.of(state, Sample.GENESIS, new TreeMap<>(), Limits.DEFAULT, 1, 1));
+                state,
+                SnapshotHeader.of(state, Sample.GENESIS, new TreeMap<>(), Limits.DEFAULT, 1, 1)
+                        .readableWith(format));
     }
 
     /** Copies the state through a snapshot, and checks the copy. */
-    private List<Work> transfer() {
+    private List<Work> transfer(SnapshotFormat format) {
         MemoryStateStore copy = new MemoryStateStore();
         StateFiller filler = StateFiller.sameCluster(copy.sink(), Limits.DEFAULT);
         SnapshotReader reader = new SnapshotReader(filler);
         List<Work> frames = new ArrayList<>();
-        try (CapturedFrames source = framesOf(capture())) {
+        try (CapturedFrames source = framesOf(capture(), format)) {
             while (!reader.isComplete()) {
                 FramePosition position = reader.position();
                 file.reads = 0;
@@ -105,7 +108,7 @@ class FrameWorkTest {
         put(CapturedFrames.MOST_SKIPPED - 1); // its two versions are in different frames
         apply(Operation.DeleteRange.of(key(keys - 1)));
 
-        List<Work> frames = transfer();
+        List<Work> frames = transfer(SnapshotFormat.BY_KEY);
 
         assertThat(frames).allMatch(frame -> frame.reads() <= 1024);
         List<Work> history = frames.stream()
@@ -125,9 +128,48 @@ class FrameWorkTest {
         }
         put(1);
         apply(Operation.DeleteRange.of(key(2)));
-        assertThat(transfer())
+        assertThat(transfer(SnapshotFormat.BY_KEY))
                 .filteredOn(frame -> frame.section() == Section.HISTORY)
                 .hasSize(5);
+    }
+
+    @Test
+    void changesReadEachBlockOnce() {
+        putInRandomOrder(20_000);
+
+        List<Work> frames = transfer(SnapshotFormat.BY_REVISION);
+
+        int searches = 4 * frames.size();
+        assertThat(frames.stream().mapToLong(Work::reads).sum()).isLessThan(file.size() + searches);
+    }
+
+    /** Takes a snapshot at each stage of a compaction that leaves gaps in revisions of several frames. */
+    @Test
+    void changesLeaveOutWhatIsCompactedAndContinueInTheMiddleOfARevision() {
+        int keys = CapturedFrames.MOST_SKIPPED + 1_000;
+        putInRandomOrder(keys);
+        apply(new Operation.DeleteRange(key(0), key(keys), false));
+        for (int number = 0; number < keys; number += 3) {
+            put(number);
+        }
+        machine.finishSlot(slot);
+        apply(new Operation.Compact(machine.view().revision()));
+        machine.finishSlot(slot);
+        long before = machine.view().historySize();
+        store.save();
+        nanos += Duration.ofMinutes(1).toNanos(); // older views expire
+
+        boolean more = true;
+        while (more) {
+            assertThat(transfer(SnapshotFormat.BY_REVISION)).allMatch(frame -> frame.reads() <= 1024);
+            for (int step = 0; step < 3 && more; step++) {
+                more = machine.compactStep(5_000);
+            }
+        }
+
+        transfer(SnapshotFormat.BY_REVISION);
+        assertThat(before).isEqualTo(2L * keys);
+        assertThat(machine.view().historySize()).isZero();
     }
 
     /** The applier closes snapshots, and must not wait for a slow disk of their readers. */
@@ -135,7 +177,7 @@ class FrameWorkTest {
     void closingWaitsForNoReadAndReleasesTheStateAfterIt() {
         putInRandomOrder(500);
         CapturedState state = capture();
-        CapturedFrames source = framesOf(state);
+        CapturedFrames source = framesOf(state, SnapshotFormat.BY_KEY);
         FramePosition live = source.read(FramePosition.START).next();
         byte[] expected = source.read(live).bytes();
         file.beforeRead = () -> {

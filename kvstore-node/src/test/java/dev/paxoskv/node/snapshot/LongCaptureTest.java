@@ -63,7 +63,7 @@ class LongCaptureTest {
         int[] largest = {0};
         SnapshotReader reader = new SnapshotReader(new SnapshotSink() {
             @Override
-            public void live(byte[] key, Version version) {
+            public void version(byte[] key, Version version) {
                 entries[0]++;
             }
         });

@@ -3,6 +3,7 @@ package dev.paxoskv.node.snapshot;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.paxoskv.node.paxos.model.Configuration;
 import dev.paxoskv.node.statemachine.Limits;
 import dev.paxoskv.node.statemachine.StateMachine;
 import dev.paxoskv.node.storage.NodeStorage;
@@ -14,11 +15,13 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.List;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** Tests that a snapshot restores the same state with each engine, and that the state machine can continue. */
 class RoundTripTest {
@@ -27,13 +30,22 @@ class RoundTripTest {
     private Path directory;
 
     @ParameterizedTest
-    @CsvSource({"memory,1", "memory,2", "memory,3", "mvstore,4", "mvstore,5"})
-    void restoredStateMachineContinuesFromSameState(String engine, long seed) throws IOException {
+    @CsvSource({
+        "memory,1,BY_KEY",
+        "memory,2,BY_REVISION",
+        "memory,3,BY_REVISION",
+        "mvstore,4,BY_KEY",
+        "mvstore,5,BY_REVISION",
+        "mvstore,6,BY_REVISION"
+    })
+    void restoredStateMachineContinuesFromSameState(String engine, long seed, SnapshotFormat format)
+            throws IOException {
         try (NodeStorage from = open(engine, "from");
                 NodeStorage to = open(engine, "to")) {
             Sample sample = new Sample(from.state(), seed, 40, 60).run(600);
             byte[] file;
-            try (FrameSource source = sample.capture()) {
+            try (FrameSource source = sample.capture(format)) {
+                assertThat(source.header().format()).isEqualTo(format);
                 file = Snapshots.file(source);
             }
             try (StateInstall install = to.install()) {
@@ -112,10 +124,23 @@ class RoundTripTest {
         assertSame(new StateMachine(to, Limits.DEFAULT), empty);
     }
 
-    @Test
-    void resumesTransferAfterDamagedFrame() {
+    @ParameterizedTest
+    @CsvSource({"9,BY_KEY", "10,BY_REVISION"})
+    void usesOnlyAFormatThatAllMembersCanRead(int featureLevel, SnapshotFormat expected) {
+        var configurations = new TreeMap<Long, Configuration>();
+        configurations.put(1L, new Configuration(2, List.of(Sample.member(1)), List.of(), featureLevel));
+        try (var state = new Sample(new MemoryStateStore(), 1, 1, 1).machine().capture()) {
+            SnapshotHeader header = SnapshotHeader.of(state, Sample.GENESIS, configurations, Limits.DEFAULT, 1, 1);
+            assertThat(header.format()).isEqualTo(expected);
+            assertThat(header.readableWith(SnapshotFormat.NEWEST).format()).isEqualTo(expected);
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void resumesTransferAfterDamagedFrame(SnapshotFormat format) {
         Sample sample = new Sample(new MemoryStateStore(), 8, 3_000, 500).fill().run(200);
-        try (FrameSource source = sample.capture()) {
+        try (FrameSource source = sample.capture(format)) {
             MemoryStateStore to = new MemoryStateStore();
             StateFiller filler = StateFiller.sameCluster(to.sink(), Limits.DEFAULT);
             SnapshotReader reader = new SnapshotReader(filler);

@@ -19,9 +19,9 @@ import java.util.TreeMap;
 /** A state machine with all kinds of state: sessions with kept replies, history, tombstones, and a compaction. */
 final class Sample {
     static final Genesis GENESIS =
-            new Genesis(new ClusterId(0xc1), 64, new Configuration(1, List.of(member(1), member(2), member(3))));
+            new Genesis(new ClusterId(0xc1), 64, configuration(1, member(1), member(2), member(3)));
     static final SortedMap<Long, Configuration> CONFIGURATIONS =
-            new TreeMap<>(java.util.Map.of(5L, new Configuration(2, List.of(member(1), member(3)))));
+            new TreeMap<>(java.util.Map.of(5L, configuration(2, member(1), member(3))));
 
     private static final int SESSIONS = 3;
 
@@ -41,6 +41,10 @@ final class Sample {
             machine.apply(session, 0, 0, new Operation.OpenSession(session, 1));
         }
         machine.finishSlot(++slot);
+    }
+
+    private static Configuration configuration(long epoch, Member... members) {
+        return new Configuration(epoch, List.of(members), List.of(), SnapshotFormat.BY_REVISION_LEVEL);
     }
 
     static Member member(long id) {
@@ -98,9 +102,14 @@ final class Sample {
 
     /** Returns a snapshot of the current state. */
     CapturedFrames capture() {
+        return capture(SnapshotFormat.NEWEST);
+    }
+
+    CapturedFrames capture(SnapshotFormat format) {
         var state = machine.capture();
         var configurations = new TreeMap<>(CONFIGURATIONS.headMap(state.appliedSlot() + 1));
-        return new CapturedFrames(
-                state, SnapshotHeader.of(state, GENESIS, configurations, Limits.DEFAULT, random.nextLong(), 1_000));
+        SnapshotHeader header =
+                SnapshotHeader.of(state, GENESIS, configurations, Limits.DEFAULT, random.nextLong(), 1_000);
+        return new CapturedFrames(state, header.readableWith(format));
     }
 }

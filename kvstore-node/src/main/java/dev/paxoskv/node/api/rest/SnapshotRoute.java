@@ -4,6 +4,7 @@ import dev.paxoskv.node.api.auth.ClientStore;
 import dev.paxoskv.node.api.metrics.RequestMetrics;
 import dev.paxoskv.node.api.metrics.RequestMetrics.Recorder;
 import dev.paxoskv.node.replica.SnapshotService;
+import dev.paxoskv.node.snapshot.SnapshotFormat;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.ext.web.RoutingContext;
@@ -42,10 +43,16 @@ final class SnapshotRoute {
                 () -> exchange.when(
                         service.administer("read a snapshot"),
                         _ -> exchange.when(
-                                snapshots.snapshot(),
+                                snapshots.snapshot(newestFormat(routing)),
                                 snapshot -> new SnapshotSending(exchange, workers, snapshot).start(),
                                 reject),
                         reject),
                 reject);
+    }
+
+    /** A client that names no format gets the first one, because older command lines read no other. */
+    private static SnapshotFormat newestFormat(RoutingContext routing) {
+        String number = RequestTarget.of(routing.request().uri()).text("max_format");
+        return SnapshotFormat.upTo(Parameters.positive("max_format", number, SnapshotFormat.BY_KEY.number()));
     }
 }

@@ -9,6 +9,7 @@ import dev.paxoskv.node.cli.http.HttpReply;
 import dev.paxoskv.node.cli.location.SnapshotOutput;
 import dev.paxoskv.node.snapshot.SnapshotException;
 import dev.paxoskv.node.snapshot.SnapshotFile;
+import dev.paxoskv.node.snapshot.SnapshotFormat;
 import dev.paxoskv.node.snapshot.SnapshotSink;
 import java.io.BufferedInputStream;
 import java.io.IOException;
@@ -24,7 +25,7 @@ import java.util.Map;
  * download starts again at the next endpoint, whose snapshot is a different one. Used by one thread.
  */
 final class SnapshotDownload {
-    private static final String PATH = "/api/v1/admin/snapshot";
+    private static final String PATH = "/api/v1/admin/snapshot?max_format=" + SnapshotFormat.NEWEST.number();
     private static final int BUFFER_BYTES = 1 << 20;
     private static final byte[] NO_BODY = {};
     private static final int LONGEST_PROBLEM = 64 << 10;

@@ -34,14 +34,8 @@ public final class SnapshotProgress implements SnapshotSink {
     }
 
     @Override
-    public void live(byte[] key, Version version) {
-        sink.live(key, version);
-        step();
-    }
-
-    @Override
-    public void history(byte[] key, Version version) {
-        sink.history(key, version);
+    public void version(byte[] key, Version version) {
+        sink.version(key, version);
         step();
     }
 

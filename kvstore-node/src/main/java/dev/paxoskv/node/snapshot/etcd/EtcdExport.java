@@ -40,8 +40,7 @@ public final class EtcdExport implements SnapshotSink, Closeable {
     private static final long FIRST_REVISION = 1;
 
     private final ScratchFile runs;
-    private final ScratchFile currentKeys;
-    private final ChangeSorter sorter;
+    private final ScratchFile keys;
     private final ReadableChanges changes;
     private final ByteArrayOutputStream tables = new ByteArrayOutputStream();
     private long revision;
@@ -57,19 +56,18 @@ public final class EtcdExport implements SnapshotSink, Closeable {
 
     /** Creates an export with its temporary files in a directory. */
     public EtcdExport(Path directory) throws IOException {
-        this(directory, ChangeSorter.RUN_BYTES);
+        this(directory, ExternalSort.RUN_BYTES);
     }
 
     EtcdExport(Path directory, int runBytes) throws IOException {
         runs = new ScratchFile(directory);
         try {
-            currentKeys = new ScratchFile(directory);
+            keys = new ScratchFile(directory);
         } catch (IOException failed) {
             runs.close();
             throw failed;
         }
-        sorter = new ChangeSorter(runs, runBytes);
-        changes = new ReadableChanges(currentKeys, sorter);
+        changes = new ReadableChanges(new ExternalSort(runs, runBytes), new ExternalSort(keys, runBytes));
     }
 
     @Override
@@ -79,18 +77,9 @@ public final class EtcdExport implements SnapshotSink, Closeable {
     }
 
     @Override
-    public void live(byte[] key, Version version) {
+    public void version(byte[] key, Version version) {
         try {
-            changes.live(key, version);
-        } catch (IOException failed) {
-            throw new UncheckedIOException(failed);
-        }
-    }
-
-    @Override
-    public void history(byte[] key, Version version) {
-        try {
-            changes.history(key, version, compactRevision);
+            changes.add(key, version);
         } catch (IOException failed) {
             throw new UncheckedIOException(failed);
         }
@@ -102,7 +91,7 @@ public final class EtcdExport implements SnapshotSink, Closeable {
     }
 
     /**
-     * Writes the database and its SHA-256.
+     * Writes the database and its SHA-256. Call it once.
      *
      * @param rootPassword a new password for the user root; null to keep it if possible
      * @throws SnapshotException before it writes anything, if the tables cannot be read, or if root does not exist but should
@@ -115,6 +104,7 @@ public final class EtcdExport implements SnapshotSink, Closeable {
             throw new SnapshotException("the snapshot has no user root, so it cannot get a password");
         }
         ExportedUsers users = new ExportedUsers(auth, rootPassword);
+        changes.complete(compactRevision);
         MessageDigest digest = Sha256.begin();
         OutputStream database = new BufferedOutputStream(new DigestOutputStream(out, digest), BUFFER_BYTES);
         long bytes = BoltWriter.write(database, buckets(state, users));
@@ -124,7 +114,7 @@ public final class EtcdExport implements SnapshotSink, Closeable {
         EtcdSummary summary = new EtcdSummary(
                 revision,
                 compactRevision,
-                sorter.count(),
+                changes.count(),
                 state.leases().size(),
                 0,
                 auth.users().size(),
@@ -162,7 +152,7 @@ public final class EtcdExport implements SnapshotSink, Closeable {
 
     /** etcd takes its revision from the last change. If that is older, a marker raises it: {@link EtcdRecords#isMarker}. */
     private void addChanges(BoltTree bucket) throws IOException {
-        if (Math.max(FIRST_REVISION, sorter.writeTo(bucket)) < revision) {
+        if (Math.max(FIRST_REVISION, changes.writeTo(bucket)) < revision) {
             bucket.add(EtcdRecords.revision(revision, 0, false), new byte[0]);
         }
     }
@@ -190,7 +180,7 @@ public final class EtcdExport implements SnapshotSink, Closeable {
     @Override
     public void close() throws IOException {
         try (runs) {
-            currentKeys.close();
+            keys.close();
         }
     }
 }

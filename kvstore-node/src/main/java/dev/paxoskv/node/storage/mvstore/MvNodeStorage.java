@@ -16,7 +16,7 @@ import dev.paxoskv.node.storage.StorageException;
 import dev.paxoskv.node.storage.StorageListener;
 import dev.paxoskv.node.storage.StorageOptions;
 import dev.paxoskv.node.storage.StorageSpace;
-import dev.paxoskv.node.storage.versions.VersionSorter;
+import dev.paxoskv.node.storage.versions.StateWriter;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -113,10 +113,10 @@ final class MvNodeStorage implements NodeStorage {
     private void convert() {
         if (meta.stateFormat() == NodeMeta.TWO_MAPS) {
             long generation = states.next();
-            VersionSorter sorter = states.sorter(generation);
-            states.readFormat1(sorter);
-            states.write(generation, sorter, _ -> {});
-            states.replace(generation, sorter.indexBytes());
+            StateWriter writer = states.writer(generation);
+            states.readFormat1(writer);
+            states.write(generation, writer, _ -> {});
+            states.replace(generation, writer.indexBytes());
         }
         meta.stateConverted();
         join(commit(meta.applied()));
@@ -323,7 +323,7 @@ final class MvNodeStorage implements NodeStorage {
         giveUpDamagedState();
         long generation = states.next();
         try {
-            MvStateInstall begun = new MvStateInstall(this, generation, states.sorter(generation));
+            MvStateInstall begun = new MvStateInstall(this, generation, states.writer(generation));
             installing = begun;
             return begun;
         } catch (MVStoreException e) {
@@ -344,7 +344,7 @@ final class MvNodeStorage implements NodeStorage {
     }
 
     /** Writes the received state next to the current one. */
-    void writeInstallation(long generation, VersionSorter received, IntConsumer beforeWrite) {
+    void writeInstallation(long generation, StateWriter received, IntConsumer beforeWrite) {
         useMaps(() -> states.write(generation, received, beforeWrite));
     }
 

@@ -4,7 +4,7 @@ import dev.paxoskv.node.paxos.model.Configuration;
 import dev.paxoskv.node.statemachine.DamagedStateException;
 import dev.paxoskv.node.statemachine.StateSink;
 import dev.paxoskv.node.storage.StateInstall;
-import dev.paxoskv.node.storage.versions.VersionSorter;
+import dev.paxoskv.node.storage.versions.StateWriter;
 import java.util.SortedMap;
 import java.util.function.IntConsumer;
 
@@ -12,19 +12,19 @@ import java.util.function.IntConsumer;
 final class MvStateInstall implements StateInstall {
     private final MvNodeStorage storage;
     private final long generation;
-    private final VersionSorter sorter;
+    private final StateWriter writer;
     private boolean ended;
 
-    MvStateInstall(MvNodeStorage storage, long generation, VersionSorter sorter) {
+    MvStateInstall(MvNodeStorage storage, long generation, StateWriter writer) {
         this.storage = storage;
         this.generation = generation;
-        this.sorter = sorter;
+        this.writer = writer;
     }
 
     @Override
     public StateSink state() {
         requireOpen();
-        return sorter;
+        return writer;
     }
 
     @Override
@@ -37,14 +37,14 @@ final class MvStateInstall implements StateInstall {
         requireOpen();
         storage.requireCompletable(slot, configurations);
         try {
-            storage.writeInstallation(generation, sorter, beforeWrite);
+            storage.writeInstallation(generation, writer, beforeWrite);
         } catch (RuntimeException stopped) {
-            close(); // the sorter has passed on a part of its versions
+            close(); // the writer has passed on a part of its versions
             throw stopped;
         }
         ended = true;
         try {
-            storage.completeInstallation(generation, sorter.indexBytes(), slot, configurations);
+            storage.completeInstallation(generation, writer.indexBytes(), slot, configurations);
         } catch (DamagedStateException unusable) {
             storage.abandonInstallation(generation);
             throw unusable;

@@ -7,8 +7,7 @@ import dev.paxoskv.node.statemachine.Version;
 import dev.paxoskv.node.storage.StorageOptions;
 import dev.paxoskv.node.storage.versions.BlockFile;
 import dev.paxoskv.node.storage.versions.BlockSizes;
-import dev.paxoskv.node.storage.versions.BlockWriter;
-import dev.paxoskv.node.storage.versions.VersionSorter;
+import dev.paxoskv.node.storage.versions.StateWriter;
 import dev.paxoskv.node.storage.versions.VersionStore;
 import java.util.ArrayList;
 import java.util.List;
@@ -138,22 +137,18 @@ final class StateGenerations {
     }
 
     /** Returns the receiver for the next state. */
-    VersionSorter sorter(long generation) {
-        return new VersionSorter(stateFile(file.states().sorting(generation), generation));
+    StateWriter writer(long generation) {
+        MvStateFile temporary = stateFile(file.states().sorting(generation), generation);
+        return new StateWriter(blocks(generation), heads(generation), BlockSizes.DEFAULT, temporary);
     }
 
     /**
-     * Writes the blocks of the received state. The current state does not change, also if this fails.
+     * Writes the remaining blocks of the received state. The current state does not change, also if this fails.
      *
      * @param beforeWrite gets the size of each version before it is written; may throw
      */
-    void write(long generation, VersionSorter received, IntConsumer beforeWrite) {
-        BlockWriter writer = new BlockWriter(blocks(generation), heads(generation), BlockSizes.DEFAULT);
-        received.moveTo((key, version) -> {
-            beforeWrite.accept(key.length + version.value().length);
-            writer.add(key, version);
-        });
-        writer.finish();
+    void write(long generation, StateWriter received, IntConsumer beforeWrite) {
+        received.finish(beforeWrite);
         file.states().removeSorting(generation);
     }
 

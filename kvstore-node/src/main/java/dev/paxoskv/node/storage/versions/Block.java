@@ -12,7 +12,7 @@ final class Block {
     /** The size of the content. */
     final int bytes;
 
-    /** How much of it the index still refers to. Writer only. */
+    /** How much of it the index still refers to. */
     final BlockUsage usage;
 
     private volatile byte @Nullable [] content;

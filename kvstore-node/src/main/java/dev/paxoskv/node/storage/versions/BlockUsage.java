@@ -2,7 +2,7 @@ package dev.paxoskv.node.storage.versions;
 
 /**
  * The size of the versions in a block, and of the <em>dead</em> ones among them: those to which the index no longer refers.
- * Writer only.
+ * Only the writer changes it, and the dead versions only by compaction.
  */
 final class BlockUsage {
     private int versions;

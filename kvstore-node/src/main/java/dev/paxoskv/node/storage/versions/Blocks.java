@@ -30,8 +30,12 @@ final class Blocks {
         open = new OpenBlock(1, sizes);
     }
 
-    /** The position of a version: in an encoded block, or in memory. */
-    record Found(byte[] block, int index, @Nullable StoredVersion inMemory) {
+    /**
+     * The position of a version: in an encoded block, or in memory.
+     *
+     * @param mayBeDead false if the index refers to it for certain. Exact only while compaction pauses
+     */
+    record Found(byte[] block, int index, @Nullable StoredVersion inMemory, boolean mayBeDead) {
         private static final byte[] NO_BLOCK = {};
 
         /** The number of the change that wrote the version. */
@@ -40,17 +44,18 @@ final class Blocks {
         }
 
         static @Nullable Found inMemory(@Nullable StoredVersion stored) {
-            return stored == null ? null : new Found(NO_BLOCK, 0, stored);
+            return stored == null ? null : new Found(NO_BLOCK, 0, stored, true);
         }
 
         /** Returns the position of a version in a block, or null if the block has fewer versions. */
-        static @Nullable Found inBlock(byte[] block, int index) {
-            return index < BlockFormat.count(block) ? new Found(block, index, null) : null;
+        static @Nullable Found inBlock(byte[] block, int index, boolean mayBeDead) {
+            return index < BlockFormat.count(block) ? new Found(block, index, null, mayBeDead) : null;
         }
 
         /** Returns the next version, or null if it is not in the same block. */
-        @Nullable Found nextInBlock() {
-            return inMemory == null ? inBlock(block, index + 1) : null;
+        @Nullable
+        Found nextInBlock() {
+            return inMemory == null ? inBlock(block, index + 1, mayBeDead) : null;
         }
 
         Version version() {
@@ -71,7 +76,7 @@ final class Blocks {
     /** Returns the version that a change of a key wrote. The index must refer to it. */
     Found find(KeyEntry entry, long change) {
         StoredVersion kept = entry.kept(change);
-        return kept == null ? find(change) : new Found(Found.NO_BLOCK, 0, kept);
+        return kept == null ? find(change) : new Found(Found.NO_BLOCK, 0, kept, false);
     }
 
     /**
@@ -84,14 +89,14 @@ final class Blocks {
             int movesBefore = moves;
             OpenBlock newest = open;
             if (change >= newest.firstChange) {
-                return new Found(Found.NO_BLOCK, 0, newest.get(change));
+                return new Found(Found.NO_BLOCK, 0, newest.get(change), false);
             }
             BlockDirectory searched = directory;
             int block = searched.indexOf(change);
             byte[] content = block < 0 ? null : content(searched.get(block));
             int index = content == null ? -1 : BlockFormat.indexOf(content, change);
             if (content != null && index >= 0) {
-                return new Found(content, index, null);
+                return new Found(content, index, null, false);
             }
             if (!movedSince(movesBefore)) {
                 throw file.damaged("the version of change " + change + " is missing");
@@ -104,7 +109,8 @@ final class Blocks {
      *
      * @throws DamagedStateException if it cannot be read
      */
-    @Nullable Found findFrom(long change) {
+    @Nullable
+    Found findFrom(long change) {
         while (true) {
             int movesBefore = moves;
             OpenBlock newest = open;
@@ -115,9 +121,12 @@ final class Blocks {
             Found found = null;
             boolean complete = true;
             for (int i = Math.max(0, searched.indexOf(change)); complete && found == null && i < searched.size(); i++) {
-                byte[] content = content(searched.get(i));
+                Block block = searched.get(i);
+                byte[] content = content(block);
                 complete = content != null;
-                found = content == null ? null : Found.inBlock(content, BlockFormat.indexFrom(content, change));
+                found = content == null
+                        ? null
+                        : Found.inBlock(content, BlockFormat.indexFrom(content, change), block.usage.hasDead());
             }
             if (!movedSince(movesBefore)) {
                 if (!complete) {

@@ -8,6 +8,7 @@ import org.jspecify.annotations.Nullable;
 /** The versions in the order of their changes. Keeps one block at a time. */
 final class ChangeCursor implements VersionCursor {
     private final Blocks blocks;
+    private final TreeNode root;
     private final long lastChange;
     private long nextChange;
     private Blocks.@Nullable Found here;
@@ -17,21 +18,27 @@ final class ChangeCursor implements VersionCursor {
      *
      * @param lastChange the last change to show
      */
-    ChangeCursor(Blocks blocks, long fromRevision, int fromSubRevision, long lastChange) {
+    ChangeCursor(Blocks blocks, TreeNode root, long fromRevision, int fromSubRevision, long lastChange) {
         this.blocks = blocks;
+        this.root = root;
         this.lastChange = lastChange;
         nextChange = blocks.lastChange(fromRevision - 1) + 1;
         if (fromSubRevision > 0) {
-            skip(fromSubRevision, blocks.lastChange(fromRevision) + 1);
+            skip(fromSubRevision, Math.min(lastChange, blocks.lastChange(fromRevision)) + 1);
         }
     }
 
-    /** Skips the first changes of a revision, which have consecutive numbers, but none of the next revision. */
+    /** Skips the first changes of a revision, but none of the next one. It searches, because compaction leaves gaps. */
     private void skip(int toSubRevision, long endOfRevision) {
-        Blocks.Found first = blocks.findFrom(nextChange);
-        if (first != null) {
-            nextChange =
-                    Math.min(first.change() + toSubRevision - first.version().subRevision(), endOfRevision);
+        long end = endOfRevision;
+        while (nextChange < end) {
+            long middle = (nextChange + end) >>> 1;
+            Blocks.Found found = blocks.findFrom(middle);
+            if (found != null && found.change() < end && found.version().subRevision() < toSubRevision) {
+                nextChange = found.change() + 1;
+            } else {
+                end = middle;
+            }
         }
     }
 
@@ -64,6 +71,15 @@ final class ChangeCursor implements VersionCursor {
     @Override
     public Version version() {
         return here().version();
+    }
+
+    @Override
+    public boolean isCompacted() {
+        if (!here().mayBeDead()) {
+            return false;
+        }
+        KeyEntry entry = root.find(key());
+        return entry == null || !entry.hasChange(here().change());
     }
 
     private Blocks.Found here() {

@@ -1,23 +1,20 @@
 package dev.paxoskv.node.storage.versions;
 
-import dev.paxoskv.node.statemachine.StateSink;
 import dev.paxoskv.node.statemachine.Version;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.PriorityQueue;
 import java.util.Queue;
 import java.util.function.BiConsumer;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Receives the versions of a state in any order, and passes them on in the order of their revisions: an external merge sort.
  * It sorts runs of some MiB in memory and writes them to a file in blocks. To merge the runs, it needs at most one block of
  * each in memory. A large value is a block by itself, and is in memory only when it is its turn. Not thread-safe.
  */
-public final class VersionSorter implements StateSink {
+final class VersionSorter {
     private static final int RUN_BYTES = 8 << 20;
     private static final int BLOCK_BYTES = 64 << 10;
     private static final Comparator<StoredVersion> ORDER = Comparator.comparing(Position::of);
@@ -27,8 +24,6 @@ public final class VersionSorter implements StateSink {
     private int runBytes;
     private final List<Run> runs = new ArrayList<>();
     private long nextBlock;
-    private byte @Nullable [] lastKey;
-    private long indexBytes;
 
     /** The position of a version in the order. */
     private record Position(long revision, int subRevision) implements Comparable<Position> {
@@ -46,35 +41,19 @@ public final class VersionSorter implements StateSink {
     /**
      * Creates a sorter.
      *
-     * @param file for temporary blocks; receives the meta entries too
+     * @param file for temporary blocks
      */
-    public VersionSorter(StateFile file) {
+    VersionSorter(StateFile file) {
         this.file = file;
     }
 
-    @Override
-    public void add(byte[] key, Version version) {
-        indexBytes += Arrays.equals(key, lastKey) ? KeyIndex.CHANGE_BYTES : KeyIndex.bytesOf(1, key.length);
-        lastKey = key;
+    void add(byte[] key, Version version) {
         StoredVersion stored = new StoredVersion(run.size(), key, version);
         run.add(stored);
         runBytes += stored.size();
         if (runBytes >= RUN_BYTES) {
             writeRun();
         }
-    }
-
-    @Override
-    public void putMeta(String name, byte[] value) {
-        file.putMeta(name, value);
-    }
-
-    /**
-     * An upper limit for {@link VersionStore#indexBytes} of these versions. A key counts once for each time that it follows
-     * another key, so at most twice in a snapshot.
-     */
-    public long indexBytes() {
-        return indexBytes;
     }
 
     private void writeRun() {
@@ -104,7 +83,7 @@ public final class VersionSorter implements StateSink {
     }
 
     /** Passes on all keys with their versions, in order. */
-    public void moveTo(BiConsumer<byte[], Version> receiver) {
+    void moveTo(BiConsumer<byte[], Version> receiver) {
         if (runs.isEmpty()) {
             run.sort(ORDER);
             run.forEach(each -> receiver.accept(each.key(), each.version()));

@@ -83,7 +83,7 @@ class VersionView implements StateView {
 
     @Override
     public VersionCursor changes(long fromRevision, int fromSubRevision) {
-        return new ChangeCursor(blocks, fromRevision, fromSubRevision, lastChange);
+        return new ChangeCursor(blocks, root, fromRevision, fromSubRevision, lastChange);
     }
 
     @Override

@@ -8,6 +8,7 @@ import dev.paxoskv.node.api.LocalKeyValueService;
 import dev.paxoskv.node.api.rest.RawHttp.Answer;
 import dev.paxoskv.node.replica.RequestException;
 import dev.paxoskv.node.snapshot.SnapshotFile;
+import dev.paxoskv.node.snapshot.SnapshotFormat;
 import dev.paxoskv.node.snapshot.SnapshotSink;
 import dev.paxoskv.node.statemachine.Operation.Compact;
 import dev.paxoskv.node.statemachine.Operation.Put;
@@ -48,13 +49,30 @@ class SnapshotRouteTest extends HttpTestBase {
         Map<String, String> live = new TreeMap<>();
         SnapshotFile.Verified verified = SnapshotFile.read(new ByteArrayInputStream(answer.body()), new SnapshotSink() {
             @Override
-            public void live(byte[] key, Version version) {
-                live.put(new String(key, UTF_8), new String(version.value(), UTF_8));
+            public void version(byte[] key, Version version) {
+                live.putIfAbsent(new String(key, UTF_8), new String(version.value(), UTF_8));
             }
         });
         assertThat(live).isEqualTo(Map.of("a", "three", "b", "two"));
         assertThat(verified.header().historyEntries()).isEqualTo(1);
         store.lastSnapshotClosed().get(60, TimeUnit.SECONDS);
+    }
+
+    /** The command line of older releases verifies the response, and knows only the first format. */
+    @Test
+    void sendsANewerFormatOnlyOnRequest() throws IOException {
+        assertThat(formatOf("")).isEqualTo(SnapshotFormat.BY_KEY);
+        assertThat(formatOf("?max_format=1")).isEqualTo(SnapshotFormat.BY_KEY);
+        assertThat(formatOf("?max_format=2")).isEqualTo(SnapshotFormat.BY_REVISION);
+        assertThat(formatOf("?max_format=99")).isEqualTo(SnapshotFormat.NEWEST);
+        assertThat(http().get(SNAPSHOT + "?max_format=new").status()).isEqualTo(400);
+    }
+
+    private SnapshotFormat formatOf(String query) throws IOException {
+        byte[] body = http().get(SNAPSHOT + query).body();
+        return SnapshotFile.read(new ByteArrayInputStream(body), SnapshotSink.NONE)
+                .header()
+                .format();
     }
 
     @Test

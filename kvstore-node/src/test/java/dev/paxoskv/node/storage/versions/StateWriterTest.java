@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
-class VersionSorterTest {
+class StateWriterTest {
     private static final int VERSIONS = 4_000;
 
     /** Two changes have the same revision. */
@@ -35,17 +35,15 @@ class VersionSorterTest {
         }
         Collections.shuffle(changes, new Random(1));
         HeapStateFile temporary = new HeapStateFile();
-        VersionSorter sorter = new VersionSorter(temporary);
-        changes.forEach(change -> sorter.add(key(change), version(change)));
+        HeapStateFile file = new HeapStateFile();
+        StateWriter writer = new StateWriter(file, file.heads(), BlockSizes.DEFAULT, temporary);
+        changes.forEach(change -> writer.add(key(change), version(change)));
         assertThat(temporary.bytes()).isGreaterThan(30 << 20);
 
-        HeapStateFile file = new HeapStateFile();
-        BlockWriter writer = new BlockWriter(file, file.heads(), BlockSizes.DEFAULT);
-        sorter.moveTo(writer::add);
-        writer.finish();
+        writer.finish(_ -> {});
         VersionStore store = new VersionStore(file, file.heads(), 0, BlockSizes.DEFAULT, System::nanoTime);
         store.publish(0);
-        assertThat(sorter.indexBytes()).isEqualTo(store.indexBytes());
+        assertThat(writer.indexBytes()).isEqualTo(store.indexBytes());
         assertThat(temporary.size()).isZero();
         VersionCursor sorted = store.changes(0, 0);
         for (int change = 0; change < VERSIONS; change++) {
@@ -54,5 +52,26 @@ class VersionSorterTest {
             assertThat(sorted.version()).isEqualTo(version(change));
         }
         assertThat(sorted.next()).isFalse();
+    }
+
+    @Test
+    void needsNoTemporaryBlocksForVersionsInOrder() {
+        HeapStateFile temporary = new HeapStateFile();
+        HeapStateFile file = new HeapStateFile();
+        StateWriter writer = new StateWriter(file, file.heads(), BlockSizes.DEFAULT, temporary);
+        writer.expectRevisionOrder(10);
+        int keys = 10;
+        for (int revision = 1; revision <= 300; revision++) {
+            long version = 5 + (revision - 1) / keys; // the earlier ones are compacted
+            writer.add(key(revision % keys), new Version(revision, 0, 1, version, 0, new byte[100_000]));
+            assertThat(temporary.size()).isZero();
+        }
+        writer.finish(_ -> {});
+
+        VersionStore store = new VersionStore(file, file.heads(), 0, BlockSizes.DEFAULT, System::nanoTime);
+        store.publish(0);
+        assertThat(store.size()).isEqualTo(keys);
+        assertThat(store.versionCount()).isEqualTo(300);
+        assertThat(writer.indexBytes()).isEqualTo(store.indexBytes());
     }
 }

@@ -1,6 +1,6 @@
 package dev.paxoskv.node.snapshot.etcd;
 
-import dev.paxoskv.node.statemachine.Version;
+import dev.paxoskv.node.statemachine.Keys;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
@@ -10,53 +10,49 @@ import java.util.List;
 import java.util.PriorityQueue;
 
 /**
- * Turns versions in any order into the records of etcd's bucket of all changes, in the order of their revisions: an external
- * merge sort. It has one run in memory while it receives versions, and a small buffer for each run while it merges. For one
- * thread.
+ * An external merge sort of records. It has one run in memory while it receives records, and a small buffer for each run
+ * while it merges. For one thread.
  */
-final class ChangeSorter {
+final class ExternalSort {
     static final int RUN_BYTES = 16 << 20;
 
     /** An estimate of the memory for a record, without its bytes. */
-    private static final int RECORD_BYTES = 80;
+    private static final int RECORD_BYTES = 100;
 
     private final ScratchFile file;
     private final int runBytes;
     private final List<Unsorted> run = new ArrayList<>();
     private final List<Run> runs = new ArrayList<>();
     private long bytes;
-    private long count;
 
-    /** A deletion comes before the put with the same sub-revision: see {@link ReadableChanges}. */
-    private record Position(long revision, int subRevision, boolean isPut) {
-        static final Comparator<Position> ORDER = Comparator.comparingLong(Position::revision)
+    /** The place of a record. The fields count in this order. */
+    record Position(byte[] key, long revision, int subRevision, int kind) {
+        static final Comparator<Position> ORDER = Comparator.comparing(Position::key, Keys.ORDER)
+                .thenComparingLong(Position::revision)
                 .thenComparingInt(Position::subRevision)
-                .thenComparing(Position::isPut);
+                .thenComparingInt(Position::kind);
+    }
+
+    /** Receives the sorted records. */
+    interface Receiver {
+        void accept(Position position, byte[] value) throws IOException;
     }
 
     private record Unsorted(Position position, byte[] value) {}
 
     private record Run(long start, int count) {}
 
-    ChangeSorter(ScratchFile file, int runBytes) {
+    ExternalSort(ScratchFile file, int runBytes) {
         this.file = file;
         this.runBytes = runBytes;
     }
 
-    void add(byte[] key, Version version) throws IOException {
-        byte[] value = EtcdRecords.encode(key, version);
-        run.add(new Unsorted(
-                new Position(version.modRevision(), version.subRevision(), !version.isTombstone()), value));
-        count++;
-        bytes += value.length + RECORD_BYTES;
+    void add(Position position, byte[] value) throws IOException {
+        run.add(new Unsorted(position, value));
+        bytes += position.key().length + value.length + RECORD_BYTES;
         if (bytes >= runBytes) {
             endRun();
         }
-    }
-
-    /** Returns the number of versions. */
-    long count() {
-        return count;
     }
 
     private void endRun() throws IOException {
@@ -67,39 +63,30 @@ final class ChangeSorter {
         runs.add(new Run(file.end(), run.size()));
         DataOutputStream out = file.out();
         for (Unsorted each : run) {
+            ScratchFile.writeBytes(out, each.position().key());
             out.writeLong(each.position().revision());
             out.writeInt(each.position().subRevision());
-            out.writeBoolean(each.position().isPut());
+            out.writeByte(each.position().kind());
             ScratchFile.writeBytes(out, each.value());
         }
         run.clear();
         bytes = 0;
     }
 
-    /**
-     * Adds all records to a bucket. Each call adds the same ones.
-     *
-     * @return the revision of the last one; 0 if there is none
-     */
-    long writeTo(BoltTree bucket) throws IOException {
+    /** Passes on all records in order. Each call passes on the same ones. */
+    void forEach(Receiver receiver) throws IOException {
         endRun();
         PriorityQueue<Head> heads = new PriorityQueue<>(Comparator.comparing(Head::position, Position.ORDER));
         for (Run each : runs) {
             heads.add(Head.read(file.from(each.start()), each.count()));
         }
-        long revision = 0;
-        long subRevision = 0;
         while (!heads.isEmpty()) {
             Head head = heads.remove();
-            Position next = head.position();
-            subRevision = Math.max(next.subRevision(), next.revision() == revision ? subRevision + 1 : 0);
-            revision = next.revision();
-            bucket.add(EtcdRecords.revision(revision, subRevision, !next.isPut()), ScratchFile.readBytes(head.in()));
+            receiver.accept(head.position(), ScratchFile.readBytes(head.in()));
             if (head.left() > 1) {
                 heads.add(Head.read(head.in(), head.left() - 1));
             }
         }
-        return revision;
     }
 
     /**
@@ -109,7 +96,8 @@ final class ChangeSorter {
      */
     private record Head(Position position, DataInputStream in, int left) {
         static Head read(DataInputStream in, int left) throws IOException {
-            return new Head(new Position(in.readLong(), in.readInt(), in.readBoolean()), in, left);
+            return new Head(
+                    new Position(ScratchFile.readBytes(in), in.readLong(), in.readInt(), in.readByte()), in, left);
         }
     }
 }
