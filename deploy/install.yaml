@@ -1455,7 +1455,7 @@ spec:
                               type: integer
                           type: object
                         readiness:
-                          description: When a member gets no more connections. The default is after 4 seconds.
+                          description: When a member gets no more connections. The default is after 4 to 6 seconds.
                           properties:
                             failureThreshold:
                               description: How many attempts in a row must fail.
