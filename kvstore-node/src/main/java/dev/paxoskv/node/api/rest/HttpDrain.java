@@ -51,13 +51,28 @@ public final class HttpDrain {
 
     private void track(RoutingContext routing) {
         HttpConnection connection = routing.request().connection();
-        Client client = clients.computeIfAbsent(
-                connection, it -> new Client(it, routing.request().version()));
+        Client client = clients.get(connection);
+        if (client == null) {
+            client = add(connection, routing.request().version());
+        }
         if (draining) {
             client.askToLeave();
         }
         client.begin(routing);
         routing.next();
+    }
+
+    /** Runs on the thread of the connection. It must not set the close handler, with which Quarkus counts open connections. */
+    private Client add(HttpConnection connection, HttpVersion version) {
+        Client client = new Client(connection, version);
+        clients.put(connection, client);
+        Channel channel = ((ConnectionBase) connection).channel();
+        UnreadBytes.count(channel, answers);
+        var _ = channel.closeFuture().addListener(_ -> {
+            clients.remove(connection);
+            checkGone();
+        });
+        return client;
     }
 
     /**
@@ -112,11 +127,6 @@ public final class HttpDrain {
         Client(HttpConnection connection, HttpVersion version) {
             this.connection = connection;
             this.multiplexed = version == HttpVersion.HTTP_2;
-            UnreadBytes.count(((ConnectionBase) connection).channel(), answers);
-            connection.closeHandler(_ -> {
-                clients.remove(connection);
-                checkGone();
-            });
         }
 
         void begin(RoutingContext routing) {

@@ -28,11 +28,19 @@ import java.util.concurrent.atomic.AtomicLong;
 
 /** Runs the HTTP API with a store in the same process. All tests of the package share it, so that the server starts once. */
 public final class LocalStoreProfile implements QuarkusTestProfile {
+    /** Fewer than a node allows, so that a test can exceed it quickly. */
+    static final int MAX_CONNECTIONS = 2_000;
 
     /** Starts no node, but sets the option that a node sets; see {@link RawRoutes}. */
     @Override
     public Map<String, String> getConfigOverrides() {
-        return Map.of("quarkus.arc.exclude-types", "dev.paxoskv.node.runtime.*", RawRoutes.ANY_URI, "true");
+        return Map.of(
+                "quarkus.arc.exclude-types",
+                "dev.paxoskv.node.runtime.*",
+                RawRoutes.ANY_URI,
+                "true",
+                "quarkus.http.limits.max-connections",
+                Integer.toString(MAX_CONNECTIONS));
     }
 
     @Override
