@@ -115,12 +115,32 @@ class CatchUpTest {
         }
     }
 
-    /** The storage writes all versions again in the last step of an installation. */
+    @Test
+    void installationThatFillsTheVolumeWithItsVersionsIsAbandonedAndRetried() {
+        List<FillingInstalls> volumes = new ArrayList<>();
+        try (LocalReplicas cluster = new LocalReplicas(directory, 3, options(), storage -> {
+            volumes.add(new FillingInstalls(
+                    storage, directory.resolve("n2").resolve("incoming.snapshot"), FillingInstalls.Step.RECEIVING));
+            return volumes.getLast().volume();
+        })) {
+            Replica first = cluster.start(0);
+            cluster.start(1);
+            writeUntilTruncated(cluster, first);
+            for (int i = 0; i < 5; i++) {
+                put(first, "large" + i, "x".repeat(1 << 20)); // the space is checked every 4 MiB
+            }
+            assertSameState(cluster.start(2), first);
+            assertThat(volumes.getLast().events()).startsWith("receiving", "receiving", "file deleted", "installed");
+        }
+    }
+
+    /** For a snapshot in key order, the storage writes all versions again in the last step of an installation. */
     @Test
     void installationThatFillsTheVolumeInItsLastStepIsAbandonedAndRetried() {
         List<FillingInstalls> volumes = new ArrayList<>();
         try (LocalReplicas cluster = new LocalReplicas(directory, 3, options(), storage -> {
-            volumes.add(new FillingInstalls(storage, directory.resolve("n2").resolve("incoming.snapshot")));
+            volumes.add(new FillingInstalls(
+                    storage, directory.resolve("n2").resolve("incoming.snapshot"), FillingInstalls.Step.LAST));
             return volumes.getLast().volume();
         })) {
             Replica first = cluster.start(0);

@@ -3,6 +3,7 @@ package dev.paxoskv.node.replica;
 import dev.paxoskv.node.paxos.model.Configuration;
 import dev.paxoskv.node.snapshot.SnapshotException;
 import dev.paxoskv.node.statemachine.StateSink;
+import dev.paxoskv.node.statemachine.Version;
 import dev.paxoskv.node.storage.NodeStorage;
 import dev.paxoskv.node.storage.StateInstall;
 import java.nio.file.Files;
@@ -12,14 +13,23 @@ import java.util.SortedMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.IntConsumer;
 
-/** A small volume that is full during the last step of the first installation. Each version counts as 8 MiB there. */
+/** A small volume that is full during one step of the first installation. In the last step, each version counts as 8 MiB. */
 final class FillingInstalls {
     private final SmallVolume volume;
     private final Path received;
+    private final Step full;
     private final List<String> events = new CopyOnWriteArrayList<>();
 
+    enum Step {
+        RECEIVING,
+
+        /** The storage sorts the versions, as for a snapshot in key order, and writes them at the end. */
+        LAST
+    }
+
     /** @param received the file in which the member collects a snapshot */
-    FillingInstalls(NodeStorage storage, Path received) {
+    FillingInstalls(NodeStorage storage, Path received, Step full) {
+        this.full = full;
         this.received = received;
         this.volume = new SmallVolume(new StorageAround(storage) {
             @Override
@@ -33,7 +43,7 @@ final class FillingInstalls {
         return volume;
     }
 
-    /** For each last step: whether the received file still used space, and how the step ended. */
+    /** The steps of the installations. Before each last step: whether the received file still used space. */
     List<String> events() {
         return events;
     }
@@ -47,7 +57,23 @@ final class FillingInstalls {
 
         @Override
         public StateSink state() {
-            return begun.state();
+            StateSink sink = begun.state();
+            if (full == Step.RECEIVING) {
+                volume.use(events.isEmpty() ? SmallVolume.CAPACITY : 0);
+                events.add("receiving");
+                return sink;
+            }
+            return new StateSink() {
+                @Override
+                public void add(byte[] key, Version version) {
+                    sink.add(key, version);
+                }
+
+                @Override
+                public void putMeta(String name, byte[] value) {
+                    sink.putMeta(name, value);
+                }
+            };
         }
 
         @Override
@@ -73,6 +99,7 @@ final class FillingInstalls {
         @Override
         public void close() {
             begun.close();
+            volume.use(0);
         }
     }
 }

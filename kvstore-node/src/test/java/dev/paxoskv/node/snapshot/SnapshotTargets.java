@@ -6,6 +6,7 @@ import java.io.ByteArrayInputStream;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** Fuzz targets for snapshots: damaged files, invalid content with valid checksums, and positions from other members. */
 public final class SnapshotTargets {
@@ -17,15 +18,16 @@ public final class SnapshotTargets {
     /** Returns all targets. */
     public static List<FuzzTarget> all() {
         Sample sample = new Sample(new MemoryStateStore(), 1, 10, 30).run(60);
-        byte[] file = Snapshots.file(sample.capture());
+        List<byte[]> files = Stream.of(SnapshotFormat.values())
+                .map(format -> Snapshots.file(sample.capture(format)))
+                .toList();
         return List.of(
                 new FuzzTarget(
                         "snapshot file",
-                        List.of(file),
+                        files,
                         Set.of(SnapshotException.class),
                         input -> SnapshotFile.read(new ByteArrayInputStream(input), SnapshotSink.NONE)),
-                new FuzzTarget(
-                        "snapshot frames", List.of(file), Set.of(SnapshotException.class), SnapshotTargets::readFrames),
+                new FuzzTarget("snapshot frames", files, Set.of(SnapshotException.class), SnapshotTargets::readFrames),
                 new FuzzTarget(
                         "snapshot position",
                         List.of(
