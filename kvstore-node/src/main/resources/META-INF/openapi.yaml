@@ -1813,15 +1813,9 @@ paths:
         - Admin
       operationId: getSnapshot
       summary: Download a snapshot of the whole store
-      description: The response has the format of snapshot files. `paxoskv snapshot save` verifies it while it arrives.
-      parameters:
-        - name: max_format
-          in: query
-          description: The newest snapshot format that the client can read. Format 2 is faster for a large store.
-          schema:
-            type: integer
-            minimum: 1
-            default: 1
+      description: >-
+        The response has the format of snapshot files. `paxoskv snapshot save` verifies it while it arrives. The query
+        `max_format=2` allows format 2, which is faster for a large store.
       responses:
         '200':
           description: The snapshot
