@@ -62,7 +62,7 @@ class StateWriterTest {
         writer.expectRevisionOrder(10);
         int keys = 10;
         for (int revision = 1; revision <= 300; revision++) {
-            long version = 5 + (revision - 1) / keys; // the earlier ones are compacted
+            long version = 5L + (revision - 1) / keys; // the earlier ones are compacted
             writer.add(key(revision % keys), new Version(revision, 0, 1, version, 0, new byte[100_000]));
             assertThat(temporary.size()).isZero();
         }
