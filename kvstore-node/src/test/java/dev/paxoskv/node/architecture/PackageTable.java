@@ -148,6 +148,7 @@ final class PackageTable {
                             "paxos.formation",
                             "statemachine",
                             "storage",
+                            "snapshot",
                             "transport",
                             "replica",
                             "watch",
