@@ -18,12 +18,10 @@ import org.jspecify.annotations.Nullable;
 public interface StateView {
 
     /** Returns the current version of a key, or null if the key does not exist. */
-    @Nullable
-    Version get(byte[] key);
+    @Nullable Version get(byte[] key);
 
     /** Returns the current version of a key without its value, or null if the key does not exist. */
-    @Nullable
-    VersionInfo info(byte[] key);
+    @Nullable VersionInfo info(byte[] key);
 
     /** Returns the keys that exist in a range, in ascending order. */
     VersionCursor range(byte[] from, byte @Nullable [] to);

@@ -53,8 +53,7 @@ final class Blocks {
         }
 
         /** Returns the next version, or null if it is not in the same block. */
-        @Nullable
-        Found nextInBlock() {
+        @Nullable Found nextInBlock() {
             return inMemory == null ? inBlock(block, index + 1, mayBeDead) : null;
         }
 
@@ -109,8 +108,7 @@ final class Blocks {
      *
      * @throws DamagedStateException if it cannot be read
      */
-    @Nullable
-    Found findFrom(long change) {
+    @Nullable Found findFrom(long change) {
         while (true) {
             int movesBefore = moves;
             OpenBlock newest = open;

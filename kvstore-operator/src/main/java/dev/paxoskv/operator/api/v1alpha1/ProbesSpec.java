@@ -12,4 +12,5 @@ public record ProbesSpec(
         @JsonPropertyDescription("When a member that does not respond is restarted. The default is after a minute.")
         @Nullable ProbeSpec liveness,
 
-        @JsonPropertyDescription("When a member gets no more connections. The default is after 4 to 6 seconds.") @Nullable ProbeSpec readiness) {}
+        @JsonPropertyDescription("When a member gets no more connections. The default is after 4 to 6 seconds.")
+        @Nullable ProbeSpec readiness) {}
