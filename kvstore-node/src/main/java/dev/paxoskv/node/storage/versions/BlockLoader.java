@@ -1,6 +1,7 @@
 package dev.paxoskv.node.storage.versions;
 
 import dev.paxoskv.node.statemachine.VersionInfo;
+import java.util.concurrent.ThreadLocalRandom;
 
 /**
  * Builds the index of a file after a start. Removes versions that are newer than the last checkpoint: a long command may
@@ -10,6 +11,8 @@ final class BlockLoader {
     private final BlockFile file;
     private final Blocks blocks;
     private final KeyIndex index;
+    private final LoadedEntries entries =
+            new LoadedEntries(ThreadLocalRandom.current().nextLong());
 
     BlockLoader(BlockFile file, Blocks blocks, KeyIndex index) {
         this.file = file;
@@ -32,6 +35,7 @@ final class BlockLoader {
         if (found != expected) {
             throw file.damaged("it has " + expected + " blocks, but the heads of " + found);
         }
+        entries.moveTo(index::insert);
         blocks.continueAfter(lastChange);
     }
 
@@ -54,7 +58,7 @@ final class BlockLoader {
         for (int i = 0; i < count; i++) {
             byte[] key = BlockFormat.key(head, i);
             VersionInfo info = BlockHead.info(head, i);
-            index.add(index.find(key), key, BlockFormat.change(head, i), info);
+            entries.of(key).add(BlockFormat.change(head, i), info);
             blockBytes += info.valueBytes();
             usage.add(key.length, info.valueBytes());
         }

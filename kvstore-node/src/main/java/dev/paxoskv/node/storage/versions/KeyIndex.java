@@ -84,16 +84,14 @@ final class KeyIndex {
      * @return the entry of the key
      */
     KeyEntry add(@Nullable KeyEntry entry, byte[] key, long change, VersionInfo info) {
-        versionCount++;
         if (entry == null) {
             KeyEntry created = new KeyEntry(key);
             remember(created, null);
             created.add(change, info);
-            tree.insert(created);
-            entryBytes += ENTRY_BYTES + key.length;
-            keyBytes += created.isLive() ? key.length : 0;
+            insert(created);
             return created;
         }
+        versionCount++;
         boolean existed = entry.isLive();
         remember(entry, entry.info());
         entry.add(change, info);
@@ -102,6 +100,14 @@ final class KeyIndex {
             keyBytes += existed ? -key.length : key.length;
         }
         return entry;
+    }
+
+    /** Adds the entry of a new key with all its changes. Other classes must not call it in a transaction. */
+    void insert(KeyEntry entry) {
+        tree.insert(entry);
+        versionCount += entry.changeCount();
+        entryBytes += ENTRY_BYTES + entry.key.length;
+        keyBytes += entry.isLive() ? entry.key.length : 0;
     }
 
     private void remember(KeyEntry entry, @Nullable VersionInfo replaced) {
