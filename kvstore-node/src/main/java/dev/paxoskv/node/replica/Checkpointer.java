@@ -51,7 +51,7 @@ final class Checkpointer {
      * @param nanoTime a monotonic clock
      * @param wanted the part of the log that members need while they receive a snapshot
      * @param applied the last slot of the stored state
-     * @param reclaim requests more checkpoints while there is no space
+     * @param reclaim requests more checkpoints to free space
      * @param core gets to know which entries are truncated or damaged
      * @param onFailure called on any thread if a checkpoint could not be made durable
      */
@@ -91,6 +91,7 @@ final class Checkpointer {
 
     /** Compaction has done a step. */
     void compacted() {
+        policy.compacted();
         reclaim.compacted();
     }
 

@@ -176,7 +176,7 @@ final class ReplicaThreads {
                 System::nanoTime,
                 snapshots::wantedLog,
                 machine.appliedSlot(),
-                new SpaceReclaim(around.space()::status, System::nanoTime),
+                new SpaceReclaim(around.space()::status, storage.space()::defragment, System::nanoTime),
                 core,
                 this::fail);
     }

@@ -2,11 +2,12 @@ package dev.paxoskv.node.replica;
 
 import dev.paxoskv.node.replica.space.SpaceStatus;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /**
- * Frees space sooner while a member has none. The store file keeps the pages of its last versions. So the space of
+ * Frees space sooner while a member has none, or has few writes. The store file keeps the pages of its last versions. So the space of
  * deleted data is only free after some more checkpoints, and an idle cluster makes none. Runs on the applier's thread.
  */
 final class SpaceReclaim {
@@ -18,10 +19,14 @@ final class SpaceReclaim {
     /** A smaller part of the quota is not worth a loss of log entries. */
     private static final int LARGE_SHARE = 16;
 
+    /** Up to this many journal bytes in an interval, the disk has time for a defragmentation. */
+    private static final int LIGHT_LOAD_BYTES = 256 << 10;
+
     private final Supplier<SpaceStatus> space;
+    private final BooleanSupplier defragment;
     private final LongSupplier nanoTime;
     private long lastNanos;
-    private long journaledAtLast = -1;
+    private long journaledAtLast;
     private long leastUsed = Long.MAX_VALUE;
     private int useless;
 
@@ -29,9 +34,11 @@ final class SpaceReclaim {
      * Creates the policy for a member with space.
      *
      * @param space the last measurement
+     * @param defragment see {@link dev.paxoskv.node.storage.StorageSpace#defragment}
      * @param nanoTime a monotonic clock
      */
-    SpaceReclaim(Supplier<SpaceStatus> space, LongSupplier nanoTime) {
+    SpaceReclaim(Supplier<SpaceStatus> space, BooleanSupplier defragment, LongSupplier nanoTime) {
+        this.defragment = defragment;
         this.space = space;
         this.nanoTime = nanoTime;
         this.lastNanos = nanoTime.getAsLong();
@@ -58,17 +65,21 @@ final class SpaceReclaim {
     /** Whether to make another checkpoint now, because it may free space. */
     boolean isCheckpointDue(long journaledBytes) {
         long now = nanoTime.getAsLong();
-        if (!isUrgent() || now - lastNanos < INTERVAL_NANOS) {
+        if (now - lastNanos < INTERVAL_NANOS) {
             return false;
         }
         lastNanos = now;
-        if (journaledBytes != journaledAtLast) {
-            journaledAtLast = journaledBytes;
+        long journaled = journaledBytes - journaledAtLast;
+        journaledAtLast = journaledBytes;
+        if (journaled > 0) {
             leastUsed = Long.MAX_VALUE;
+        }
+        if (!isUrgent()) {
+            return journaled <= LIGHT_LOAD_BYTES && defragment.getAsBoolean();
         }
         long used = space.get().usedBytes();
         useless = used < leastUsed ? 0 : useless + 1;
         leastUsed = Math.min(leastUsed, used);
-        return useless <= MOST_USELESS;
+        return defragment.getAsBoolean() || useless <= MOST_USELESS;
     }
 }

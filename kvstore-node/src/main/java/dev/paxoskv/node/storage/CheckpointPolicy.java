@@ -4,7 +4,7 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * Decides when a checkpoint is due. It is due after a number of journal bytes, which limits the replay at the next
- * start. It is also due after some time if anything was journaled. Used by the applier's thread; not thread-safe.
+ * start. It is also due after some time if anything was journaled or compacted. Used by the applier's thread; not thread-safe.
  *
  * <p>Rare checkpoints are cheaper, because a page that changes many times between two of them is written once. After a load
  * has ended, waiting saves nothing. But if the node failed meanwhile, it would have to replay the load before it can serve
@@ -26,6 +26,7 @@ public final class CheckpointPolicy {
     private long nanosAtLast;
     private long appliedBytes;
     private long busyNanos;
+    private boolean compacted;
 
     /**
      * Creates a policy that starts to count now.
@@ -46,6 +47,11 @@ public final class CheckpointPolicy {
         appliedBytes += bytes;
     }
 
+    /** Compaction has changed the state, which the journal does not show. */
+    public void compacted() {
+        compacted = true;
+    }
+
     /**
      * Returns whether a checkpoint is due.
      *
@@ -60,12 +66,13 @@ public final class CheckpointPolicy {
         long bytes = journaledBytes - bytesAtLast;
         boolean isIdle = nowNanos - busyNanos >= IDLE_NANOS;
         boolean isLong = nowNanos - nanosAtLast >= maxNanos;
-        return bytes > 0 && (isLong || bytes >= (isIdle ? maxBytes / AFTER_LOAD : maxBytes));
+        return (bytes > 0 || compacted) && (isLong || bytes >= (isIdle ? maxBytes / AFTER_LOAD : maxBytes));
     }
 
     /** Records a checkpoint. The arguments are as for {@link #due}, read before the checkpoint started. */
     public void done(long journaledBytes, long nowNanos) {
         bytesAtLast = journaledBytes;
         nanosAtLast = nowNanos;
+        compacted = false;
     }
 }

@@ -62,6 +62,16 @@ public interface StorageSpace {
     void reclaim(boolean urgent);
 
     /**
+     * Lets the next checkpoint free more space than usual, if a large part of the files is dead. That needs many writes, so
+     * call it only while the disk has little else to do. Fast. Only one thread may call it.
+     *
+     * @return true if the caller must make a checkpoint now
+     */
+    default boolean defragment() {
+        return false;
+    }
+
+    /**
      * Fills the reserve, if there is none and the volume has at least four times its size free. May take seconds; call it on
      * a thread that may wait for the disk.
      *

@@ -8,14 +8,15 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Tests that a member without space makes checkpoints while they free space. */
+/** Tests that a member without space, or with few writes, makes checkpoints while they free space. */
 class SpaceReclaimTest {
     private static final int FAR_TOO_MANY = 1_000;
 
     private SpaceStatus space = SpaceStatus.UNLIMITED;
     private long now;
     private long journaled;
-    private final SpaceReclaim reclaim = new SpaceReclaim(() -> space, () -> now);
+    private boolean fragmented;
+    private final SpaceReclaim reclaim = new SpaceReclaim(() -> space, () -> fragmented, () -> now);
 
     private void use(State state, long bytes) {
         space = new SpaceStatus(state, 0, bytes, 100, 10, List.of());
@@ -37,6 +38,28 @@ class SpaceReclaimTest {
     @Test
     void noCheckpointIsDueWithFreeSpace() {
         use(State.OK, 50);
+        assertThat(isDueASecondLater()).isFalse();
+    }
+
+    @Test
+    void defragmentsOncePerSecondWhileFewBytesAreWritten() {
+        use(State.OK, 50);
+        fragmented = true;
+        journaled += 1 << 20;
+        assertThat(isDueASecondLater()).isFalse();
+        journaled += 1 << 10;
+        assertThat(isDueASecondLater()).isTrue();
+        assertThat(reclaim.isCheckpointDue(journaled)).isFalse();
+        assertThat(isDueASecondLater()).isTrue();
+    }
+
+    /** Copies use more space for several checkpoints before they free any. */
+    @Test
+    void continuesWithoutSpaceUntilADefragmentationEnds() {
+        use(State.NO_SPACE, 150);
+        fragmented = true;
+        assertThat(checkpointsUntilNoneIsDue()).isEqualTo(FAR_TOO_MANY);
+        fragmented = false;
         assertThat(isDueASecondLater()).isFalse();
     }
 

@@ -29,6 +29,15 @@ class CheckpointPolicyTest {
     }
 
     @Test
+    void isDueAfterIntervalIfCompactionHasWorked() {
+        policy.compacted();
+        assertThat(policy.due(0, 49 * SECOND)).isFalse();
+        assertThat(policy.due(0, 51 * SECOND)).isTrue();
+        policy.done(0, 51 * SECOND);
+        assertThat(policy.due(0, 1_000 * SECOND)).isFalse();
+    }
+
+    @Test
     void isDueEarlierAfterLoad() {
         policy.applied(16_000);
         assertThat(policy.due(16_000, 2 * SECOND)).isFalse();

@@ -82,7 +82,7 @@ final class Checkpoints implements AutoCloseable {
             journal.prepareSpare();
             log.dropTruncated();
             if (compact) {
-                maps.compact(compactBytes.getAsInt());
+                maps.compaction().run(compactBytes.getAsInt());
             }
         } catch (Throwable e) {
             throw failure.ofCheckpoint(e);

@@ -68,7 +68,7 @@ final class DataDirectory {
             if (fallback != null) {
                 options.listener().fellBack(disk.path(StoreFile.NAME) + ": " + fallback);
             }
-            return new MvNodeStorage(disk, lock, maps, meta, options, new MvStorageSpace(disk, reserve, maps.file()));
+            return new MvNodeStorage(disk, lock, maps, meta, options, new MvStorageSpace(disk, reserve, maps));
         } catch (IOException | RuntimeException e) {
             maps.close();
             throw e;

@@ -20,16 +20,11 @@ class DiskFileStore extends RandomAccessStore {
     /** MVStore measures the size of a chunk in such blocks. */
     private static final int BLOCK_BYTES = 4096;
 
-    private static final int ALMOST_EMPTY_PERCENT = 2;
-
-    /** Copies cause a small chunk, which is soon almost empty too. Without this limit, an idle node would copy it forever. */
-    private static final int TOLERATED_WASTE_BYTES = 1 << 20;
-
     private final String path;
     private final Disk disk;
     private final Disk.File file;
     private @Nullable Runnable onCaptured;
-    private volatile int mostNeededPercent = 50;
+    private Collection<SFChunk> rewriteCandidates = List.of();
 
     DiskFileStore(Disk disk, String name, Disk.Access access, Map<String, Object> config) throws IOException {
         super(config);
@@ -93,40 +88,18 @@ class DiskFileStore extends RandomAccessStore {
     @Override
     public final void releaseWriteBuffer(WriteBuffer buffer) {}
 
-    /** Sets whether to compact a file when nine tenths of it are needed, and not only when half of it is. Thread-safe. */
-    final void compactSooner(boolean sooner) {
-        mostNeededPercent = sooner ? 90 : 50;
+    final Collection<SFChunk> chunks() {
+        return getChunks().values();
     }
 
-    /** The chunks that compaction may copy pages out of: all if the file is sparse, otherwise only almost empty ones. */
+    /** Sets the chunks that MVStore's next compaction, on this thread, may copy pages out of. */
+    final void rewriteOnly(Collection<SFChunk> candidates) {
+        rewriteCandidates = candidates;
+    }
+
     @Override
     public final Collection<SFChunk> getRewriteCandidates() {
-        return isSparse() ? getChunks().values() : almostEmptyChunks();
-    }
-
-    /**
-     * Returns the chunks that only a few pages keep in use, if they waste much space together. MVStore causes them even if all
-     * data is replaced: the page that describes an old chunk keeps a later chunk in use, and so on.
-     */
-    private List<SFChunk> almostEmptyChunks() {
-        List<SFChunk> almostEmpty = getChunks().values().stream()
-                .filter(chunk -> chunk.maxLenLive > 0 && chunk.maxLenLive < chunk.maxLen / 100 * ALMOST_EMPTY_PERCENT)
-                .toList();
-        long wasted = almostEmpty.stream().mapToLong(chunk -> chunk.maxLen).sum();
-        return wasted > TOLERATED_WASTE_BYTES ? almostEmpty : List.of();
-    }
-
-    /** Returns whether less than half of the bytes in the used chunks is needed; on a full volume, less than nine tenths. */
-    private boolean isSparse() {
-        long bytes = 0;
-        long needed = 0;
-        for (SFChunk chunk : getChunks().values()) {
-            if (chunk.maxLenLive > 0) {
-                bytes += chunk.maxLen;
-                needed += chunk.maxLenLive;
-            }
-        }
-        return needed < bytes / 100 * mostNeededPercent;
+        return rewriteCandidates;
     }
 
     /** The free space inside the file, in bytes: later commits use it before the file grows. Thread-safe. */

@@ -21,12 +21,14 @@ final class MvStorageSpace implements StorageSpace {
     private final PatientDisk disk;
     private final SpaceReserve reserve;
     private final DiskFileStore file;
+    private final FileCompaction compaction;
     private volatile Supplier<Optional<VersionStore>> state = Optional::empty;
 
-    MvStorageSpace(PatientDisk disk, SpaceReserve reserve, DiskFileStore file) {
+    MvStorageSpace(PatientDisk disk, SpaceReserve reserve, StoreFile maps) {
         this.disk = disk;
         this.reserve = reserve;
-        this.file = file;
+        this.file = maps.file();
+        this.compaction = maps.compaction();
     }
 
     @Override
@@ -65,8 +67,13 @@ final class MvStorageSpace implements StorageSpace {
 
     @Override
     public void reclaim(boolean urgent) {
-        file.compactSooner(urgent);
+        compaction.urgent(urgent);
         state.get().ifPresent(store -> store.reclaim(urgent, urgent ? file.freeBytes() / COPY_SHARE_OF_FREE : 0));
+    }
+
+    @Override
+    public boolean defragment() {
+        return compaction.defragmentation().request();
     }
 
     @Override

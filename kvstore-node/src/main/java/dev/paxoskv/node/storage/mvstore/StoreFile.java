@@ -27,12 +27,7 @@ final class StoreFile implements AutoCloseable {
      * are synced one by one, so a power failure needs the last one, and damage to that one needs the one before. Each
      * further version uses as much space as a checkpoint.
      */
-    private static final int VERSIONS_TO_KEEP = 5;
-
-    /** The kept versions may each have copies, and some space must stay free. */
-    private static final int SHARE_FOR_COPIES = 10;
-
-    private static final int SHARE_FOR_LARGE_COPY = 4;
+    static final int VERSIONS_TO_KEEP = 5;
 
     /**
      * A changed page is rewritten as a whole, so pages are small: their size determines the cost of a checkpoint with random
@@ -49,7 +44,7 @@ final class StoreFile implements AutoCloseable {
     private final String path;
     private final DiskFileStore file;
     private final MVStore store;
-    private long nextLargeCopy;
+    private final FileCompaction compaction;
     private final MVMap<Long, StoredEntry> log;
     private final MVMap<Long, byte[]> reconfigurations;
     private final MVMap<String, byte[]> meta;
@@ -59,6 +54,7 @@ final class StoreFile implements AutoCloseable {
         this.path = path;
         this.file = file;
         this.store = store;
+        this.compaction = new FileCompaction(file, store);
         this.log = openMap(store, "log", LongDataType.INSTANCE, StoredEntry.Type.INSTANCE);
         this.reconfigurations = openMap(store, "reconfigurations", LongDataType.INSTANCE, BytesType.INSTANCE);
         this.meta = openMap(store, "meta", StringDataType.INSTANCE, BytesType.INSTANCE);
@@ -114,31 +110,8 @@ final class StoreFile implements AutoCloseable {
         return states;
     }
 
-    /**
-     * Copies pages out of chunks that are mostly unused, if they waste too much space, so that whole chunks can be
-     * overwritten. The copies are written with the next commit.
-     *
-     * @param bytes the approximate maximum number of bytes to copy
-     */
-    void compact(int bytes) {
-        if (!file.getRewriteCandidates().isEmpty()) {
-            // MVStore's own threshold would count chunks that are unused and only kept for old versions
-            store.compact(101, (int) Math.min(bytes, file.freeBytes() / shareForCopies()));
-        }
-    }
-
-    /**
-     * Returns which part of the free space copies may use now. Copied data uses space twice until the kept versions are gone, so
-     * compaction must not fill an almost full volume. But MVStore copies no chunk that is larger than the limit. So the limit is
-     * higher now and then; else the space of deleted values would never be free.
-     */
-    private int shareForCopies() {
-        long version = store.getCurrentVersion();
-        if (version < nextLargeCopy) {
-            return SHARE_FOR_COPIES;
-        }
-        nextLargeCopy = version + VERSIONS_TO_KEEP + 1;
-        return SHARE_FOR_LARGE_COPY;
+    FileCompaction compaction() {
+        return compaction;
     }
 
     MVStore store() {

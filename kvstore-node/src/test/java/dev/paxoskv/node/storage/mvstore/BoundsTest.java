@@ -85,7 +85,7 @@ class BoundsTest {
                     versions.remove(block - kept * 100);
                 }
                 file.store().commit();
-                file.compact(MIB);
+                file.compaction().run(MIB);
                 settled = round == 4 * kept ? sizeOf(StoreFile.NAME) : settled;
             }
             assertThat(sizeOf(StoreFile.NAME)).isLessThan(settled * 11 / 10);
