@@ -1,5 +1,7 @@
 package dev.paxoskv.node.storage.mvstore;
 
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import org.h2.mvstore.MVStore;
 import org.h2.mvstore.SFChunk;
@@ -26,6 +28,9 @@ final class FileCompaction {
     private static final int SHARE_FOR_COPIES = 10;
 
     private static final int SHARE_FOR_LARGE_COPY = 4;
+
+    private static final Comparator<SFChunk> EMPTIEST_FIRST =
+            Comparator.comparingDouble(chunk -> (double) chunk.maxLenLive / chunk.maxLen);
 
     private final DiskFileStore file;
     private final MVStore store;
@@ -56,27 +61,32 @@ final class FileCompaction {
         boolean requested = defragmentation.isRequested();
         boolean thorough = urgent || requested;
         Defragmentation.Chunks chunks = measure();
-        if (!isSparse(chunks, thorough ? THOROUGH_PERCENT : USUAL_PERCENT)) {
-            copy(almostEmptyChunks(), bytes);
-        } else {
-            List<SFChunk> wasteful = below(THOROUGH_PERCENT);
-            long largest =
-                    wasteful.stream().mapToLong(chunk -> chunk.maxLenLive).max().orElse(0);
-            copy(wasteful, thorough ? Math.clamp(largest, bytes, (long) LARGEST_CHUNK * bytes) : bytes);
+        boolean sparse = isSparse(chunks, thorough ? THOROUGH_PERCENT : USUAL_PERCENT);
+        List<SFChunk> candidates = sparse ? below(THOROUGH_PERCENT) : almostEmptyChunks();
+        if (!candidates.isEmpty()) {
+            long room = file.freeBytes() / shareForCopies();
+            long limit = Math.min(room, thorough ? (long) LARGEST_CHUNK * bytes : bytes);
+            file.rewriteOnly(thorough ? emptiest(candidates, bytes, limit) : candidates);
+            // MVStore's own threshold would count chunks that are unused and only kept for old versions
+            store.compact(101, (int) limit);
         }
         defragmentation.checkpointed(requested, urgent, chunks, bytes);
     }
 
-    private void copy(List<SFChunk> candidates, long bytes) {
-        if (candidates.isEmpty()) {
-            return;
+    /**
+     * Selects chunks until their live pages have the wanted size, but stay within a limit. MVStore prefers old chunks, and never
+     * exceeds its limit, so small chunks could always displace a large one.
+     */
+    private static List<SFChunk> emptiest(List<SFChunk> candidates, long wanted, long limit) {
+        List<SFChunk> selected = new ArrayList<>();
+        long bytes = 0;
+        for (SFChunk chunk : candidates.stream().sorted(EMPTIEST_FIRST).toList()) {
+            if (bytes < wanted && bytes + chunk.maxLenLive <= limit) {
+                selected.add(chunk);
+                bytes += chunk.maxLenLive;
+            }
         }
-        int limit = (int) Math.min(bytes, file.freeBytes() / shareForCopies());
-        // a larger chunk would displace others from MVStore's selection, and then be dropped itself
-        file.rewriteOnly(
-                candidates.stream().filter(chunk -> chunk.maxLenLive <= limit).toList());
-        // MVStore's own threshold would count chunks that are unused and only kept for old versions
-        store.compact(101, limit);
+        return selected;
     }
 
     /**
