@@ -7,8 +7,9 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /**
- * Frees space sooner while a member has none, or has few writes. The store file keeps the pages of its last versions. So the space of
- * deleted data is only free after some more checkpoints, and an idle cluster makes none. Runs on the applier's thread.
+ * Frees space sooner while a member has none, or has few writes. The store file keeps the pages of its last versions.
+ * So the space of deleted data is only free after some more checkpoints, and an idle cluster makes none. Runs on the
+ * applier's thread.
  */
 final class SpaceReclaim {
     private static final long INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(1);
@@ -38,8 +39,8 @@ final class SpaceReclaim {
      * @param nanoTime a monotonic clock
      */
     SpaceReclaim(Supplier<SpaceStatus> space, BooleanSupplier defragment, LongSupplier nanoTime) {
-        this.defragment = defragment;
         this.space = space;
+        this.defragment = defragment;
         this.nanoTime = nanoTime;
         this.lastNanos = nanoTime.getAsLong();
     }
