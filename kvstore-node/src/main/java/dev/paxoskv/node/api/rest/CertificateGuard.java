@@ -2,6 +2,9 @@ package dev.paxoskv.node.api.rest;
 
 import dev.paxoskv.node.api.metrics.RequestMetrics;
 import dev.paxoskv.node.api.metrics.RequestMetrics.Recorder;
+import dev.paxoskv.node.api.rest.request.Exchange;
+import dev.paxoskv.node.api.rest.request.Problem;
+import dev.paxoskv.node.api.rest.request.RequestTarget;
 import dev.paxoskv.node.replica.KeyValueService;
 import dev.paxoskv.node.tls.NodeTls;
 import io.vertx.core.http.HttpServerRequest;

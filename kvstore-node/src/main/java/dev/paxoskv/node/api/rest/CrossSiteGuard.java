@@ -2,6 +2,8 @@ package dev.paxoskv.node.api.rest;
 
 import dev.paxoskv.node.api.metrics.RequestMetrics;
 import dev.paxoskv.node.api.metrics.RequestMetrics.Recorder;
+import dev.paxoskv.node.api.rest.request.Exchange;
+import dev.paxoskv.node.api.rest.request.Problem;
 import dev.paxoskv.node.api.sites.KnownHosts;
 import dev.paxoskv.node.replica.KeyValueService;
 import io.netty.handler.codec.http.HttpHeaderNames;

@@ -2,6 +2,16 @@ package dev.paxoskv.node.api.rest;
 
 import dev.paxoskv.node.api.metrics.RequestMetrics;
 import dev.paxoskv.node.api.metrics.RequestMetrics.Recorder;
+import dev.paxoskv.node.api.rest.admin.SnapshotRoute;
+import dev.paxoskv.node.api.rest.request.Awaited;
+import dev.paxoskv.node.api.rest.request.DeprecatedNames;
+import dev.paxoskv.node.api.rest.request.Exchange;
+import dev.paxoskv.node.api.rest.request.Problem;
+import dev.paxoskv.node.api.rest.request.RequestTarget;
+import dev.paxoskv.node.api.rest.token.TokenRoutes;
+import dev.paxoskv.node.api.rest.v1.KeyRoutes;
+import dev.paxoskv.node.api.rest.v1.TxnRoute;
+import dev.paxoskv.node.api.rest.v1.WatchRoute;
 import dev.paxoskv.node.replica.KeyValueService;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.vertx.ext.web.Router;
@@ -24,7 +34,7 @@ public final class RawRoutes {
     public static final String ANY_URI = "vertx.disableURIValidation";
 
     /** Runs before the routes that match normalized paths, because these reject paths that cannot be normalized. */
-    static final int FIRST = Integer.MIN_VALUE + 5;
+    public static final int FIRST = Integer.MIN_VALUE + 5;
 
     private static final int LAST = Integer.MAX_VALUE;
 

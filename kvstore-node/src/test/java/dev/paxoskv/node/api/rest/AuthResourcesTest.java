@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.paxoskv.node.api.rest.RawHttp.Answer;
+import dev.paxoskv.node.api.rest.request.BodyBudget;
 import dev.paxoskv.node.cli.CommandLineRun;
 import dev.paxoskv.node.cluster.Await;
 import io.quarkus.test.junit.QuarkusTest;

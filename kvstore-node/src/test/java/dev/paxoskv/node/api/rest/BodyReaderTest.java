@@ -3,6 +3,8 @@ package dev.paxoskv.node.api.rest;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.paxoskv.node.api.rest.request.BodyBudget;
+import dev.paxoskv.node.api.rest.request.BodyReader;
 import dev.paxoskv.node.network.RawHttp2;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServer;

@@ -6,6 +6,7 @@ import dev.paxoskv.node.api.LocalKeyValueService;
 import dev.paxoskv.node.api.audit.AuditLog;
 import dev.paxoskv.node.api.auth.Authenticator;
 import dev.paxoskv.node.api.metrics.RequestMetrics;
+import dev.paxoskv.node.api.rest.request.AuditRoute;
 import dev.paxoskv.node.tls.NodeTls;
 import dev.paxoskv.node.tls.TestCertificates;
 import dev.paxoskv.node.tls.TlsIdentity;

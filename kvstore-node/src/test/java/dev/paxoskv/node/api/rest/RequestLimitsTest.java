@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.paxoskv.node.api.LocalKeyValueService;
 import dev.paxoskv.node.api.metrics.RequestMetrics;
+import dev.paxoskv.node.api.rest.request.BodyBudget;
 import dev.paxoskv.node.cluster.Await;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.vertx.core.Vertx;

@@ -1,0 +1,25 @@
+package dev.paxoskv.node.api.rest.request;
+
+import dev.paxoskv.node.api.limits.MemoryBudget;
+import jakarta.inject.Singleton;
+import java.time.Duration;
+
+/** The limits for request bodies while they arrive: a memory budget for all connections together, and a timeout. */
+@Singleton
+public final class BodyBudget extends MemoryBudget {
+    private final Duration arrival;
+
+    public BodyBudget() {
+        arrival = Duration.ofMinutes(1);
+    }
+
+    public BodyBudget(long bytes, Duration arrival) {
+        super(bytes);
+        this.arrival = arrival;
+    }
+
+    /** The time in which a body has to arrive. */
+    public Duration arrival() {
+        return arrival;
+    }
+}

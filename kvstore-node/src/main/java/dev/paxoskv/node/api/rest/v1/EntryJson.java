@@ -1,0 +1,77 @@
+package dev.paxoskv.node.api.rest.v1;
+
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonGenerator;
+import dev.paxoskv.node.api.rest.request.Utf8;
+import dev.paxoskv.node.statemachine.command.KeyValue;
+import dev.paxoskv.node.statemachine.store.Version;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+
+/** Keys with their values and revisions as JSON. */
+final class EntryJson {
+    private static final JsonFactory JSON = new JsonFactory();
+
+    private EntryJson() {}
+
+    /** Returns an entry as a JSON document in UTF-8. */
+    static byte[] document(KeyValue entry) {
+        ByteArrayOutputStream out = new ByteArrayOutputStream();
+        try (JsonGenerator json = JSON.createGenerator(out)) {
+            write(json, entry, false);
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot write to memory", e);
+        }
+        return out.toByteArray();
+    }
+
+    static void write(JsonGenerator json, KeyValue entry, boolean keysOnly) throws IOException {
+        json.writeStartObject();
+        writeFields(json, entry, keysOnly);
+        json.writeEndObject();
+    }
+
+    /** Writes the fields of an entry into the current object. */
+    static void writeFields(JsonGenerator json, KeyValue entry, boolean keysOnly) throws IOException {
+        writeBytes(json, "key", entry.key());
+        if (!keysOnly) {
+            writeBytes(json, "value", entry.value());
+        }
+        writeRevisions(json, entry.createRevision(), entry.modRevision(), entry.version(), entry.lease());
+    }
+
+    /** One version of a key, or its deletion. */
+    static void write(JsonGenerator json, Version version) throws IOException {
+        json.writeStartObject();
+        if (version.isTombstone()) {
+            json.writeStringField("mod_revision", Long.toString(version.modRevision()));
+            json.writeBooleanField("deleted", true);
+        } else {
+            writeBytes(json, "value", version.value());
+            writeRevisions(json, version.createRevision(), version.modRevision(), version.version(), version.lease());
+        }
+        json.writeEndObject();
+    }
+
+    private static void writeRevisions(JsonGenerator json, long created, long modified, long version, long lease)
+            throws IOException {
+        json.writeStringField("create_revision", Long.toString(created));
+        json.writeStringField("mod_revision", Long.toString(modified));
+        json.writeStringField("version", Long.toString(version));
+        if (lease != 0) {
+            json.writeStringField("lease", String.format("%016x", lease));
+        }
+    }
+
+    /** Writes UTF-8 text as a string, and other bytes as base64 in a field with the suffix {@code _base64}. */
+    static void writeBytes(JsonGenerator json, String name, byte[] bytes) throws IOException {
+        String text = Utf8.textOrNull(bytes);
+        if (text != null) {
+            json.writeStringField(name, text);
+        } else {
+            json.writeFieldName(name + "_base64");
+            json.writeBinary(bytes);
+        }
+    }
+}

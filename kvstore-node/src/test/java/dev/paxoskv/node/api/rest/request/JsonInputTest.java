@@ -1,0 +1,106 @@
+package dev.paxoskv.node.api.rest.request;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowableOfType;
+
+import java.nio.charset.Charset;
+import java.util.List;
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** JSON bodies as editors and shells produce them. */
+class JsonInputTest {
+    private static final String TEXT = "caf\u00e9 \uD83D\uDE00";
+
+    private static byte[] value(byte[] body) {
+        return JsonFields.of(body, "value").bytes("value");
+    }
+
+    private static String rejection(ThrowingCallable parse) {
+        return catchThrowableOfType(ProblemException.class, parse).problem().detail();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE", "UTF-32LE", "UTF-32BE"})
+    void readsUnicodeWithAndWithoutAByteOrderMark(String charset) {
+        for (String mark : List.of("", "\uFEFF")) {
+            byte[] body = (mark + "{\"value\": \"" + TEXT + "\"}\r\n").getBytes(Charset.forName(charset));
+            assertThat(value(body)).isEqualTo(TEXT.getBytes(UTF_8));
+            assertThat(JsonBody.of(body, "value").text("value")).isEqualTo(TEXT);
+        }
+    }
+
+    @Test
+    void rejectsInvalidBytesWithTheirPosition() {
+        byte[] latin = "{\"value\":\"caf\u00e9\"}".getBytes(ISO_8859_1);
+        assertThat(rejection(() -> value(latin))).contains("not valid UTF-8 at byte 14");
+        assertThat(rejection(() -> JsonBody.of(latin, "value"))).contains("not valid UTF-8 at byte 14");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"\\ud83d", "\\ude00", "\\ud83dx", "\\ud83d\\ud83d", "\\ude00\\ud83d", "\\\\\\ud83d"})
+    void rejectsHalfOfASurrogatePair(String escaped) {
+        byte[] body = ("{\"value\":\"" + escaped + "\"}").getBytes(UTF_8);
+        assertThat(rejection(() -> value(body))).contains("surrogate pair");
+        assertThat(rejection(() -> JsonBody.of(body, "value"))).contains("surrogate pair");
+    }
+
+    @Test
+    void readsEscapedPairsAndBackslashes() {
+        assertThat(value("{\"value\":\"caf\\u00e9 \\ud83d\\ude00 \\\\ud83d\"}".getBytes(UTF_8)))
+                .isEqualTo((TEXT + " \\ud83d").getBytes(UTF_8));
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "{",
+                "{\"value\":\"a",
+                "{\"value\":\"a\"]",
+                "{\"value\":\"a\"} {}",
+                "{\"value\":NaN}",
+                "{\"value\":+1}",
+                "{'value':'a'}",
+                "{\"value\":\"a\",}",
+                "{\"value\":\"a\",\"value\":\"b\"}",
+                "{\u001e}",
+                "[[[[[[[[[[[[]]]]]]]]]]]]"
+            })
+    void errorsNameNothingOfTheParser(String body) {
+        assertThat(rejection(() -> value(body.getBytes(UTF_8))))
+                .startsWith("the body is not valid JSON")
+                .doesNotContain("`", "Feature", "jackson", "Source", "Exception", "Constraints");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"120", "120.0", "\"120\"", "\"120s\"", "\"2m\""})
+    void aTtlIsANumberOrAString(String ttl) {
+        JsonBody json = JsonBody.of(("{\"ttl\":" + ttl + "}").getBytes(UTF_8), "ttl");
+        assertThat(Parameters.seconds("ttl", json.text("ttl"), 1)).isEqualTo(120);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"1.5", "0", "-1", "1e30", "\"500ms\"", "\"soon\"", "true"})
+    void aTtlIsNeverRounded(String ttl) {
+        byte[] body = ("{\"ttl\":" + ttl + "}").getBytes(UTF_8);
+        assertThat(rejection(
+                        () -> Parameters.seconds("ttl", JsonBody.of(body, "ttl").text("ttl"), 1)))
+                .contains("ttl");
+    }
+
+    @Test
+    void aHexadecimalIdIsNotANumber() {
+        assertThat(rejection(() -> JsonBody.of("{\"id\":10}".getBytes(UTF_8), "id")))
+                .contains("must be a string");
+    }
+
+    @Test
+    void onlyBytesHaveAFormInBase64() {
+        assertThat(rejection(() -> JsonFields.of("{\"password_base64\":\"YQ==\"}".getBytes(UTF_8), "password")))
+                .contains("unknown field password_base64");
+    }
+}

@@ -1,0 +1,95 @@
+package dev.paxoskv.node.api.rest.request;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.paxoskv.node.api.admin.AdminException;
+import dev.paxoskv.node.paxos.model.ChangeOutcome;
+import dev.paxoskv.node.replica.request.RequestException;
+import dev.paxoskv.node.statemachine.command.ErrorCode;
+import dev.paxoskv.node.statemachine.command.Reply;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/** Tests the codes of the REST API: programs depend on them. */
+class ProblemTest {
+
+    /** A row such as {@code | 409 | `change_in_progress`, `quorum_at_risk` | …}. */
+    private static final Pattern ROW = Pattern.compile("(?m)^\\| (\\d{3}) \\| ((?:`[a-z_]+`(?:, )?)+) \\|");
+
+    private static final Pattern CODE = Pattern.compile("[a-z_]+");
+
+    @Test
+    void referenceListsExactlyTheCodesWithTheirOnlyStatus() throws IOException {
+        assertThat(documentedCodes()).isEqualTo(codes());
+    }
+
+    private static Map<String, Set<Integer>> documentedCodes() throws IOException {
+        Map<String, Set<Integer>> codes = new TreeMap<>();
+        Matcher row = ROW.matcher(Files.readString(Path.of("..", "src-docs", "reference", "rest.md")));
+        while (row.find()) {
+            int status = Integer.parseInt(row.group(1));
+            CODE.matcher(row.group(2))
+                    .results()
+                    .forEach(code -> codes.merge(code.group(), Set.of(status), (_, _) -> {
+                        throw new AssertionError("two rows for " + code.group());
+                    }));
+        }
+        return codes;
+    }
+
+    private static Map<String, Set<Integer>> codes() {
+        Map<String, Set<Integer>> codes = new TreeMap<>();
+        problems()
+                .forEach(problem -> codes.computeIfAbsent(problem.code(), _ -> new TreeSet<>())
+                        .add(problem.status()));
+        return codes;
+    }
+
+    private static Stream<Problem> problems() {
+        return Stream.of(
+                        each(ErrorCode.values(), code -> Problem.of(new Reply.Failure(code, 1)))
+                                // only the token routes return it, as text
+                                .filter(problem -> !problem.code().equals("token_conflict")),
+                        each(
+                                ChangeOutcome.Reason.values(),
+                                reason -> Problem.of(new ChangeOutcome.Rejected(reason, ""))),
+                        each(RequestException.Kind.values(), kind -> Problem.of(new RequestException(kind, ""))),
+                        each(AdminException.Kind.values(), kind -> Problem.of(new AdminException(kind, ""))),
+                        Stream.of(
+                                Problem.ofRead(new RequestException(RequestException.Kind.UNKNOWN, "")),
+                                Problem.certificateRejected(""),
+                                Problem.of(new IllegalStateException()),
+                                Problem.ofUnknownChange(),
+                                Problem.bootstrapRejected(""),
+                                Problem.noKey(),
+                                Problem.noLease(),
+                                Problem.noResource("/"),
+                                Problem.locked(),
+                                Problem.notLocked(),
+                                Problem.preconditionFailed(""),
+                                Problem.crossSite(),
+                                Problem.unknownHost(""),
+                                Problem.methodNotAllowed("", ""),
+                                Problem.uriTooLong(""),
+                                Problem.bodyTooLarge(1),
+                                Problem.bodyTooSlow(1),
+                                Problem.ofStatus(406, ""),
+                                Problem.ofStatus(415, "")))
+                .flatMap(Function.identity());
+    }
+
+    private static <T> Stream<Problem> each(T[] values, Function<T, Problem> problem) {
+        return Arrays.stream(values).map(problem);
+    }
+}
