@@ -372,11 +372,6 @@
       </dependency>
       <dependency>
         <groupId>io.etcd</groupId>
-        <artifactId>jetcd-grpc</artifactId>
-        <version>${jetcd.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>io.etcd</groupId>
         <artifactId>jetcd-core</artifactId>
         <version>${jetcd.version}</version>
       </dependency>

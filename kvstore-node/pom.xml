@@ -114,23 +114,6 @@
       <groupId>com.h2database</groupId>
       <artifactId>h2-mvstore</artifactId>
     </dependency>
-    <!-- The messages and services of the etcd API, as published by etcd. -->
-    <dependency>
-      <groupId>io.etcd</groupId>
-      <artifactId>jetcd-grpc</artifactId>
-      <exclusions>
-        <!-- Contains only an annotation that no class file uses. -->
-        <exclusion>
-          <groupId>javax.annotation</groupId>
-          <artifactId>javax.annotation-api</artifactId>
-        </exclusion>
-        <!-- Asks DNS for load balancers before each connection to a peer, if its address is a name. -->
-        <exclusion>
-          <groupId>io.grpc</groupId>
-          <artifactId>grpc-grpclb</artifactId>
-        </exclusion>
-      </exclusions>
-    </dependency>
     <dependency>
       <groupId>org.hdrhistogram</groupId>
       <artifactId>HdrHistogram</artifactId>

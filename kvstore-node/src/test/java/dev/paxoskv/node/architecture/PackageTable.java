@@ -187,7 +187,7 @@ final class PackageTable {
             entry("dev.paxoskv.peer.", Set.of("codec", "transport")),
             entry("com.google.protobuf.", Set.of("codec", "transport", "api.etcd", "cli", "snapshot.etcd")),
             entry("io.grpc.", Set.of("codec", "tls", "transport", "api.etcd", "cli")),
-            entry("io.etcd.", Set.of("api.etcd", "cli", "snapshot.etcd")),
+            entry("dev.paxoskv.etcd.", Set.of("api.etcd", "cli", "snapshot.etcd")),
             entry("io.quarkus.", Set.of("runtime", "api.limits", "api.rest", "api.etcd", "cli")),
             entry("jakarta.", Set.of("runtime", "api.metrics", "api.rest", "api.etcd", "api.admin", "cli")),
             entry("org.h2.", Set.of("storage.mvstore")),

@@ -2,16 +2,16 @@ package dev.paxoskv.node.released;
 
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
-import com.google.protobuf.Descriptors.FileDescriptor;
 import com.google.protobuf.Empty;
-import io.etcd.jetcd.api.AuthGrpc;
-import io.etcd.jetcd.api.ClusterGrpc;
-import io.etcd.jetcd.api.ElectionGrpc;
-import io.etcd.jetcd.api.KVGrpc;
-import io.etcd.jetcd.api.LeaseGrpc;
-import io.etcd.jetcd.api.MaintenanceGrpc;
-import io.etcd.jetcd.api.WatchGrpc;
-import io.etcd.jetcd.api.lock.LockGrpc;
+import dev.paxoskv.etcd.AuthGrpc;
+import dev.paxoskv.etcd.ClusterGrpc;
+import dev.paxoskv.etcd.ElectionGrpc;
+import dev.paxoskv.etcd.HealthGrpc;
+import dev.paxoskv.etcd.KVGrpc;
+import dev.paxoskv.etcd.LeaseGrpc;
+import dev.paxoskv.etcd.LockGrpc;
+import dev.paxoskv.etcd.MaintenanceGrpc;
+import dev.paxoskv.etcd.WatchGrpc;
 import io.grpc.CallOptions;
 import io.grpc.ManagedChannel;
 import io.grpc.MethodDescriptor;
@@ -25,6 +25,7 @@ import io.grpc.stub.ClientCalls;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 
@@ -38,20 +39,14 @@ final class GrpcNames {
             MaintenanceGrpc.getServiceDescriptor(),
             AuthGrpc.getServiceDescriptor(),
             LockGrpc.getServiceDescriptor(),
-            ElectionGrpc.getServiceDescriptor());
+            ElectionGrpc.getServiceDescriptor(),
+            HealthGrpc.getServiceDescriptor());
 
-    /** The generated descriptors may lack these methods. */
-    private static final List<String> NEWER_METHODS = List.of(
-            "etcdserverpb.KV/RangeStream",
-            "etcdserverpb.Lease/LeaseLeases",
-            "etcdserverpb.Cluster/MemberPromote",
-            "etcdserverpb.Maintenance/Downgrade",
-            "etcdserverpb.Auth/AuthStatus",
-            "grpc.health.v1.Health/Check",
-            "grpc.health.v1.Health/Watch");
-
-    /** The messages and fields that they lack. The first release does not have this class. */
-    private static final String NEWER_MESSAGES = "dev.paxoskv.etcd.Newer";
+    /** A release declared these fields in another way, with the same bytes on the network. */
+    private static final Map<String, String> RELEASED_AS = Map.of(
+            "field etcdserverpb.RangeStreamResponse.range_response 1 message",
+                    "field etcdserverpb.RangeStreamResponse.range_response 1 bytes",
+            "field authpb.UserAddOptions.no_password 1 bool", "field etcdserverpb.UserAddOptions.no_password 1 bool");
 
     private static final Duration PATIENCE = Duration.ofMinutes(1);
 
@@ -69,7 +64,7 @@ final class GrpcNames {
      *
      * @param silence a method that does not answer within this time counts as implemented, because some streams wait
      */
-    static Set<String> all(int port, Duration silence) throws ReflectiveOperationException {
+    static Set<String> all(int port, Duration silence) {
         ManagedChannel channel =
                 NettyChannelBuilder.forAddress("127.0.0.1", port).usePlaintext().build();
         try {
@@ -79,17 +74,13 @@ final class GrpcNames {
         }
     }
 
-    private Set<String> collect() throws ReflectiveOperationException {
+    private Set<String> collect() {
         if (isImplemented("etcdserverpb.KV/NoSuchMethod", PATIENCE)) {
             throw new IllegalStateException("the node does not reject an unknown method with UNIMPLEMENTED");
         }
         for (ServiceDescriptor service : SERVICES) {
             service.getMethods().forEach(this::addMethod);
         }
-        NEWER_METHODS.stream()
-                .filter(method -> isImplemented(method, silence))
-                .forEach(method -> names.add("method " + method));
-        addNewerMessages();
         return names;
     }
 
@@ -102,18 +93,11 @@ final class GrpcNames {
         }
     }
 
-    private void addNewerMessages() throws ReflectiveOperationException {
-        if (GrpcNames.class.getResource("/" + NEWER_MESSAGES.replace('.', '/') + ".class") != null) {
-            FileDescriptor file = (FileDescriptor)
-                    Class.forName(NEWER_MESSAGES).getMethod("getDescriptor").invoke(null);
-            file.getMessageTypes().forEach(this::addFields);
-        }
-    }
-
     private void addFields(Descriptor message) {
         for (FieldDescriptor field : message.getFields()) {
             String type = field.getType().name().toLowerCase(Locale.ROOT);
-            boolean isNew = names.add("field " + field.getFullName() + " " + field.getNumber() + " " + type);
+            String name = "field " + field.getFullName() + " " + field.getNumber() + " " + type;
+            boolean isNew = names.add(RELEASED_AS.getOrDefault(name, name));
             if (isNew && field.getType() == FieldDescriptor.Type.MESSAGE) {
                 addFields(field.getMessageType());
             }

@@ -1,10 +1,10 @@
 package dev.paxoskv.node.api.etcd;
 
+import dev.paxoskv.etcd.AlarmMember;
+import dev.paxoskv.etcd.AlarmRequest;
+import dev.paxoskv.etcd.AlarmType;
 import dev.paxoskv.node.paxos.model.MemberId;
 import dev.paxoskv.node.replica.space.SpaceStatus;
-import io.etcd.jetcd.api.AlarmMember;
-import io.etcd.jetcd.api.AlarmRequest;
-import io.etcd.jetcd.api.AlarmType;
 import java.util.List;
 
 /** The members without space, as etcd's alarm {@code NOSPACE}. */

@@ -1,9 +1,44 @@
 package dev.paxoskv.node.api.etcd;
 
-import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
 import com.google.protobuf.UnsafeByteOperations;
-import dev.paxoskv.etcd.Newer;
+import dev.paxoskv.etcd.AuthDisableRequest;
+import dev.paxoskv.etcd.AuthDisableResponse;
+import dev.paxoskv.etcd.AuthEnableRequest;
+import dev.paxoskv.etcd.AuthEnableResponse;
+import dev.paxoskv.etcd.AuthGrpc;
+import dev.paxoskv.etcd.AuthRoleAddRequest;
+import dev.paxoskv.etcd.AuthRoleAddResponse;
+import dev.paxoskv.etcd.AuthRoleDeleteRequest;
+import dev.paxoskv.etcd.AuthRoleDeleteResponse;
+import dev.paxoskv.etcd.AuthRoleGetRequest;
+import dev.paxoskv.etcd.AuthRoleGetResponse;
+import dev.paxoskv.etcd.AuthRoleGrantPermissionRequest;
+import dev.paxoskv.etcd.AuthRoleGrantPermissionResponse;
+import dev.paxoskv.etcd.AuthRoleListRequest;
+import dev.paxoskv.etcd.AuthRoleListResponse;
+import dev.paxoskv.etcd.AuthRoleRevokePermissionRequest;
+import dev.paxoskv.etcd.AuthRoleRevokePermissionResponse;
+import dev.paxoskv.etcd.AuthStatusRequest;
+import dev.paxoskv.etcd.AuthStatusResponse;
+import dev.paxoskv.etcd.AuthUserAddRequest;
+import dev.paxoskv.etcd.AuthUserAddResponse;
+import dev.paxoskv.etcd.AuthUserChangePasswordRequest;
+import dev.paxoskv.etcd.AuthUserChangePasswordResponse;
+import dev.paxoskv.etcd.AuthUserDeleteRequest;
+import dev.paxoskv.etcd.AuthUserDeleteResponse;
+import dev.paxoskv.etcd.AuthUserGetRequest;
+import dev.paxoskv.etcd.AuthUserGetResponse;
+import dev.paxoskv.etcd.AuthUserGrantRoleRequest;
+import dev.paxoskv.etcd.AuthUserGrantRoleResponse;
+import dev.paxoskv.etcd.AuthUserListRequest;
+import dev.paxoskv.etcd.AuthUserListResponse;
+import dev.paxoskv.etcd.AuthUserRevokeRoleRequest;
+import dev.paxoskv.etcd.AuthUserRevokeRoleResponse;
+import dev.paxoskv.etcd.AuthenticateRequest;
+import dev.paxoskv.etcd.AuthenticateResponse;
+import dev.paxoskv.etcd.Permission;
+import dev.paxoskv.etcd.ResponseHeader;
 import dev.paxoskv.node.api.auth.Authenticator;
 import dev.paxoskv.node.api.auth.ClientStore;
 import dev.paxoskv.node.api.metrics.RequestMetrics;
@@ -26,42 +61,6 @@ import dev.paxoskv.node.statemachine.command.Operation.RevokePermission;
 import dev.paxoskv.node.statemachine.command.Operation.RevokeRole;
 import dev.paxoskv.node.statemachine.command.Operation.SwitchAuth;
 import dev.paxoskv.node.statemachine.command.Permission.Access;
-import io.etcd.jetcd.api.AuthDisableRequest;
-import io.etcd.jetcd.api.AuthDisableResponse;
-import io.etcd.jetcd.api.AuthEnableRequest;
-import io.etcd.jetcd.api.AuthEnableResponse;
-import io.etcd.jetcd.api.AuthGrpc;
-import io.etcd.jetcd.api.AuthRoleAddRequest;
-import io.etcd.jetcd.api.AuthRoleAddResponse;
-import io.etcd.jetcd.api.AuthRoleDeleteRequest;
-import io.etcd.jetcd.api.AuthRoleDeleteResponse;
-import io.etcd.jetcd.api.AuthRoleGetRequest;
-import io.etcd.jetcd.api.AuthRoleGetResponse;
-import io.etcd.jetcd.api.AuthRoleGrantPermissionRequest;
-import io.etcd.jetcd.api.AuthRoleGrantPermissionResponse;
-import io.etcd.jetcd.api.AuthRoleListRequest;
-import io.etcd.jetcd.api.AuthRoleListResponse;
-import io.etcd.jetcd.api.AuthRoleRevokePermissionRequest;
-import io.etcd.jetcd.api.AuthRoleRevokePermissionResponse;
-import io.etcd.jetcd.api.AuthUserAddRequest;
-import io.etcd.jetcd.api.AuthUserAddResponse;
-import io.etcd.jetcd.api.AuthUserChangePasswordRequest;
-import io.etcd.jetcd.api.AuthUserChangePasswordResponse;
-import io.etcd.jetcd.api.AuthUserDeleteRequest;
-import io.etcd.jetcd.api.AuthUserDeleteResponse;
-import io.etcd.jetcd.api.AuthUserGetRequest;
-import io.etcd.jetcd.api.AuthUserGetResponse;
-import io.etcd.jetcd.api.AuthUserGrantRoleRequest;
-import io.etcd.jetcd.api.AuthUserGrantRoleResponse;
-import io.etcd.jetcd.api.AuthUserListRequest;
-import io.etcd.jetcd.api.AuthUserListResponse;
-import io.etcd.jetcd.api.AuthUserRevokeRoleRequest;
-import io.etcd.jetcd.api.AuthUserRevokeRoleResponse;
-import io.etcd.jetcd.api.AuthenticateRequest;
-import io.etcd.jetcd.api.AuthenticateResponse;
-import io.etcd.jetcd.api.Permission;
-import io.etcd.jetcd.api.ResponseHeader;
-import io.grpc.ServerServiceDefinition;
 import io.grpc.stub.StreamObserver;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
@@ -86,23 +85,13 @@ final class AuthService extends AuthGrpc.AuthImplBase {
         requests = metrics.recorder("etcd", "auth");
     }
 
-    ServerServiceDefinition definition() {
-        return ServiceMethods.add(
-                bindService(),
-                ServiceMethods.unary(
-                        AuthGrpc.SERVICE_NAME,
-                        "AuthStatus",
-                        Newer.AuthStatusRequest.getDefaultInstance(),
-                        Newer.AuthStatusResponse.getDefaultInstance(),
-                        this::authStatus));
-    }
-
     /** Needs no login: clients ask first whether they need one. */
-    private void authStatus(Newer.AuthStatusRequest request, StreamObserver<Newer.AuthStatusResponse> observer) {
+    @Override
+    public void authStatus(AuthStatusRequest request, StreamObserver<AuthStatusResponse> observer) {
         read(
                 observer,
-                (view, header) -> Newer.AuthStatusResponse.newBuilder()
-                        .setHeader(NewerFields.header(header))
+                (view, header) -> AuthStatusResponse.newBuilder()
+                        .setHeader(header)
                         .setEnabled(view.auth().isEnabled())
                         .setAuthRevision(view.auth().revision())
                         .build());
@@ -140,21 +129,10 @@ final class AuthService extends AuthGrpc.AuthImplBase {
     public void userAdd(AuthUserAddRequest request, StreamObserver<AuthUserAddResponse> observer) {
         Function<ResponseHeader, AuthUserAddResponse> answer =
                 header -> AuthUserAddResponse.newBuilder().setHeader(header).build();
-        if (isWithoutPassword(request)) {
+        if (request.getOptions().getNoPassword()) {
             write(observer, new AddUser(request.getName(), NO_PASSWORD), answer);
         } else {
             writeHashed(observer, () -> passwords.of(request), hash -> new AddUser(request.getName(), hash), answer);
-        }
-    }
-
-    /** The message classes in use here are older than this field. */
-    private static boolean isWithoutPassword(AuthUserAddRequest request) {
-        try {
-            return Newer.AuthUserAddRequest.parseFrom(request.toByteString())
-                    .getOptions()
-                    .getNoPassword();
-        } catch (InvalidProtocolBufferException malformed) {
-            return false;
         }
     }
 

@@ -1,8 +1,8 @@
 package dev.paxoskv.node.api.etcd;
 
+import dev.paxoskv.etcd.ElectionGrpc;
+import dev.paxoskv.etcd.LockGrpc;
 import dev.paxoskv.node.api.etcd.http.ClientConnection;
-import io.etcd.jetcd.api.ElectionGrpc;
-import io.etcd.jetcd.api.lock.LockGrpc;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
 import io.grpc.MethodDescriptor.MethodType;

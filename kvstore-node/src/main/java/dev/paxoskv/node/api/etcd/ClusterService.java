@@ -1,5 +1,17 @@
 package dev.paxoskv.node.api.etcd;
 
+import dev.paxoskv.etcd.ClusterGrpc;
+import dev.paxoskv.etcd.MemberAddRequest;
+import dev.paxoskv.etcd.MemberAddResponse;
+import dev.paxoskv.etcd.MemberListRequest;
+import dev.paxoskv.etcd.MemberListResponse;
+import dev.paxoskv.etcd.MemberPromoteRequest;
+import dev.paxoskv.etcd.MemberPromoteResponse;
+import dev.paxoskv.etcd.MemberRemoveRequest;
+import dev.paxoskv.etcd.MemberRemoveResponse;
+import dev.paxoskv.etcd.MemberUpdateRequest;
+import dev.paxoskv.etcd.MemberUpdateResponse;
+import dev.paxoskv.etcd.ResponseHeader;
 import dev.paxoskv.node.api.admin.Candidate;
 import dev.paxoskv.node.api.admin.Membership;
 import dev.paxoskv.node.api.auth.ClientStore;
@@ -12,23 +24,9 @@ import dev.paxoskv.node.paxos.model.Configuration;
 import dev.paxoskv.node.paxos.model.Member;
 import dev.paxoskv.node.paxos.model.MemberId;
 import dev.paxoskv.node.replica.ClusterView;
-import io.etcd.jetcd.api.ClusterGrpc;
-import io.etcd.jetcd.api.MemberAddRequest;
-import io.etcd.jetcd.api.MemberAddResponse;
-import io.etcd.jetcd.api.MemberListRequest;
-import io.etcd.jetcd.api.MemberListResponse;
-import io.etcd.jetcd.api.MemberRemoveRequest;
-import io.etcd.jetcd.api.MemberRemoveResponse;
-import io.etcd.jetcd.api.MemberUpdateRequest;
-import io.etcd.jetcd.api.MemberUpdateResponse;
-import io.etcd.jetcd.api.ResponseHeader;
 import io.grpc.Context;
 import io.grpc.Deadline;
-import io.grpc.MethodDescriptor;
-import io.grpc.ServerMethodDefinition;
-import io.grpc.ServerServiceDefinition;
 import io.grpc.Status;
-import io.grpc.stub.ServerCalls;
 import io.grpc.stub.StreamObserver;
 import java.util.List;
 import java.util.Optional;
@@ -49,9 +47,6 @@ final class ClusterService extends ClusterGrpc.ClusterImplBase {
 
     /** The response is sent this long before the client's deadline. */
     private static final long MARGIN_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
-
-    /** jetcd's message classes are older than this field. Without it, the response may be stale. */
-    private static final int LINEARIZABLE = 1;
 
     private final ClientStore clients;
     private final Membership membership;
@@ -77,29 +72,14 @@ final class ClusterService extends ClusterGrpc.ClusterImplBase {
         promotions = metrics.recorder("etcd", "member_promote");
     }
 
-    /** Adds {@code MemberPromote}, which jetcd's service lacks. It has the same messages as a removal. */
-    ServerServiceDefinition definition() {
-        MethodDescriptor<MemberRemoveRequest, MemberRemoveResponse> promote =
-                ClusterGrpc.getMemberRemoveMethod().toBuilder()
-                        .setFullMethodName(
-                                MethodDescriptor.generateFullMethodName(ClusterGrpc.SERVICE_NAME, "MemberPromote"))
-                        .setSchemaDescriptor(null)
-                        .build();
-        return ServiceMethods.add(
-                bindService(), ServerMethodDefinition.create(promote, ServerCalls.asyncUnaryCall(this::memberPromote)));
-    }
-
     @Override
     public void memberList(MemberListRequest request, StreamObserver<MemberListResponse> observer) {
         Call<MemberListResponse> call = new Call<>(observer, lists);
-        boolean linearizable = request.getUnknownFields()
-                .getField(LINEARIZABLE)
-                .getVarintList()
-                .contains(1L);
         call.attempt(() -> {
             clients.rights().requireLogin();
-            CompletableFuture<ClusterView> view =
-                    linearizable ? membership.confirmed() : CompletableFuture.completedFuture(membership.view());
+            CompletableFuture<ClusterView> view = request.getLinearizable()
+                    ? membership.confirmed()
+                    : CompletableFuture.completedFuture(membership.view());
             call.when(
                     view,
                     found -> call.answer(MemberListResponse.newBuilder()
@@ -153,14 +133,19 @@ final class ClusterService extends ClusterGrpc.ClusterImplBase {
                 endNanos);
     }
 
-    /** etcd's {@code MemberPromote}; its messages have the fields of a removal's. */
-    private void memberPromote(MemberRemoveRequest request, StreamObserver<MemberRemoveResponse> observer) {
-        Call<MemberRemoveResponse> call = new Call<>(observer, promotions);
+    @Override
+    public void memberPromote(MemberPromoteRequest request, StreamObserver<MemberPromoteResponse> observer) {
+        Call<MemberPromoteResponse> call = new Call<>(observer, promotions);
         long end = endNanos();
         MemberId member = new MemberId(request.getID());
         call.attempt(() -> call.when(
                 clients.administerCluster("promote member " + member),
-                _ -> call.when(promote(member, false, end), view -> call.answer(changed(view)))));
+                _ -> call.when(
+                        promote(member, false, end),
+                        view -> call.answer(MemberPromoteResponse.newBuilder()
+                                .setHeader(header(view))
+                                .addAllMembers(members(view))
+                                .build()))));
     }
 
     @Override
@@ -173,7 +158,12 @@ final class ClusterService extends ClusterGrpc.ClusterImplBase {
         long end = endNanos();
         call.attempt(() -> call.when(
                 clients.administerCluster("remove member " + member),
-                _ -> call.when(changes.make(removal, end), view -> call.answer(changed(view)))));
+                _ -> call.when(
+                        changes.make(removal, end),
+                        view -> call.answer(MemberRemoveResponse.newBuilder()
+                                .setHeader(header(view))
+                                .addAllMembers(members(view))
+                                .build()))));
     }
 
     @Override
@@ -201,13 +191,6 @@ final class ClusterService extends ClusterGrpc.ClusterImplBase {
         }));
     }
 
-    private MemberRemoveResponse changed(ClusterView view) {
-        return MemberRemoveResponse.newBuilder()
-                .setHeader(header(view))
-                .addAllMembers(members(view))
-                .build();
-    }
-
     private static long endNanos() {
         Deadline deadline = Context.current().getDeadline();
         long left = deadline == null
@@ -232,14 +215,14 @@ final class ClusterService extends ClusterGrpc.ClusterImplBase {
                 .findFirst();
     }
 
-    private List<io.etcd.jetcd.api.Member> members(ClusterView view) {
+    private List<dev.paxoskv.etcd.Member> members(ClusterView view) {
         return view.configuration().map(Configuration::members).orElse(List.of()).stream()
                 .map(this::member)
                 .toList();
     }
 
-    private io.etcd.jetcd.api.Member member(Member member) {
-        return io.etcd.jetcd.api.Member.newBuilder()
+    private dev.paxoskv.etcd.Member member(Member member) {
+        return dev.paxoskv.etcd.Member.newBuilder()
                 .setID(member.id().value())
                 .setName(member.name())
                 .addPeerURLs(MemberUrls.of(scheme, member.peerAddress()))

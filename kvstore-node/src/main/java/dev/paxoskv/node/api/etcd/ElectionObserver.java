@@ -1,5 +1,6 @@
 package dev.paxoskv.node.api.etcd;
 
+import dev.paxoskv.etcd.LeaderResponse;
 import dev.paxoskv.node.api.etcd.EventLoops.EventLoop;
 import dev.paxoskv.node.api.lock.Queues;
 import dev.paxoskv.node.replica.KeyValueService;
@@ -13,7 +14,6 @@ import dev.paxoskv.node.watch.Outbox;
 import dev.paxoskv.node.watch.WatchRequest;
 import dev.paxoskv.node.watch.Watcher;
 import dev.paxoskv.node.watch.Watches;
-import io.etcd.jetcd.api.LeaderResponse;
 import io.grpc.stub.ServerCallStreamObserver;
 import org.jspecify.annotations.Nullable;
 

@@ -2,19 +2,19 @@ package dev.paxoskv.node.api.etcd;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
+import dev.paxoskv.etcd.CompactionResponse;
+import dev.paxoskv.etcd.DeleteRangeResponse;
+import dev.paxoskv.etcd.KeyValue;
+import dev.paxoskv.etcd.PutResponse;
+import dev.paxoskv.etcd.RangeResponse;
+import dev.paxoskv.etcd.ResponseHeader;
+import dev.paxoskv.etcd.ResponseOp;
+import dev.paxoskv.etcd.TxnResponse;
 import dev.paxoskv.node.statemachine.command.Reply;
 import dev.paxoskv.node.statemachine.command.Reply.DeleteReply;
 import dev.paxoskv.node.statemachine.command.Reply.PutReply;
 import dev.paxoskv.node.statemachine.command.Reply.RangeReply;
 import dev.paxoskv.node.statemachine.command.Reply.TxnReply;
-import io.etcd.jetcd.api.CompactionResponse;
-import io.etcd.jetcd.api.DeleteRangeResponse;
-import io.etcd.jetcd.api.KeyValue;
-import io.etcd.jetcd.api.PutResponse;
-import io.etcd.jetcd.api.RangeResponse;
-import io.etcd.jetcd.api.ResponseHeader;
-import io.etcd.jetcd.api.ResponseOp;
-import io.etcd.jetcd.api.TxnResponse;
 import java.util.List;
 
 /** Converts replies of the store to etcd's messages. Keys and values are not copied, because the store never changes them. */

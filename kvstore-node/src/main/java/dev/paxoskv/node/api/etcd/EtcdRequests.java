@@ -1,6 +1,12 @@
 package dev.paxoskv.node.api.etcd;
 
 import com.google.protobuf.ByteString;
+import dev.paxoskv.etcd.CompactionRequest;
+import dev.paxoskv.etcd.DeleteRangeRequest;
+import dev.paxoskv.etcd.PutRequest;
+import dev.paxoskv.etcd.RangeRequest;
+import dev.paxoskv.etcd.RequestOp;
+import dev.paxoskv.etcd.TxnRequest;
 import dev.paxoskv.node.codec.Bytes;
 import dev.paxoskv.node.statemachine.command.Compare;
 import dev.paxoskv.node.statemachine.command.ErrorCode;
@@ -14,12 +20,6 @@ import dev.paxoskv.node.statemachine.command.Operation.SortTarget;
 import dev.paxoskv.node.statemachine.command.Operation.Txn;
 import dev.paxoskv.node.statemachine.command.Operation.TxnOperation;
 import dev.paxoskv.node.statemachine.command.OperationValidator;
-import io.etcd.jetcd.api.CompactionRequest;
-import io.etcd.jetcd.api.DeleteRangeRequest;
-import io.etcd.jetcd.api.PutRequest;
-import io.etcd.jetcd.api.RangeRequest;
-import io.etcd.jetcd.api.RequestOp;
-import io.etcd.jetcd.api.TxnRequest;
 import io.grpc.Status;
 import java.util.ArrayList;
 import java.util.List;
@@ -109,19 +109,40 @@ final class EtcdRequests {
         return operations;
     }
 
-    private static Compare compare(io.etcd.jetcd.api.Compare request) {
-        Compare.Target target = CompareFields.target(request);
-        boolean value = target == Compare.Target.VALUE;
+    private static Compare compare(dev.paxoskv.etcd.Compare request) {
+        Compare.Target target = target(request);
         return new Compare(
                 bytes(request.getKey()),
                 bytes(request.getRangeEnd()),
                 target,
                 result(request),
-                value ? 0 : CompareFields.number(request, target),
-                value ? bytes(request.getValue()) : NONE);
+                number(request, target),
+                target == Compare.Target.VALUE ? bytes(request.getValue()) : NONE);
     }
 
-    private static Compare.Result result(io.etcd.jetcd.api.Compare request) {
+    private static Compare.Target target(dev.paxoskv.etcd.Compare request) {
+        return switch (request.getTarget()) {
+            case VERSION -> Compare.Target.VERSION;
+            case CREATE -> Compare.Target.CREATE_REVISION;
+            case MOD -> Compare.Target.MOD_REVISION;
+            case VALUE -> Compare.Target.VALUE;
+            case LEASE -> Compare.Target.LEASE;
+            case UNRECOGNIZED -> throw unknown("target " + request.getTargetValue());
+        };
+    }
+
+    /** Returns the number to compare with; like etcd, 0 if the request has a number for another target. */
+    private static long number(dev.paxoskv.etcd.Compare request, Compare.Target target) {
+        return switch (target) {
+            case VERSION -> request.getVersion();
+            case CREATE_REVISION -> request.getCreateRevision();
+            case MOD_REVISION -> request.getModRevision();
+            case LEASE -> request.getLease();
+            case VALUE -> 0;
+        };
+    }
+
+    private static Compare.Result result(dev.paxoskv.etcd.Compare request) {
         return switch (request.getResult()) {
             case EQUAL -> Compare.Result.EQUAL;
             case GREATER -> Compare.Result.GREATER;
@@ -151,7 +172,7 @@ final class EtcdRequests {
         };
     }
 
-    static RuntimeException unknown(String what) {
+    private static RuntimeException unknown(String what) {
         return Status.INVALID_ARGUMENT
                 .withDescription("etcdserver: a compare has the unknown " + what)
                 .asRuntimeException();

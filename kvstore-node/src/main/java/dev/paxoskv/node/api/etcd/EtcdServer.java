@@ -221,17 +221,17 @@ public final class EtcdServer {
         return Stream.of(
                         new KvService(clients, Limits.DEFAULT, largeReads, loops, metrics).definition(),
                         new WatchService(clients, watches, loops, workers, limits.watchersOfConnection()).definition(),
-                        new LeaseService(clients, leases, largeReads, loops, metrics).definition(),
+                        new LeaseService(clients, leases, largeReads, loops, metrics).bindService(),
                         new LockService(clients, contests, loops, metrics).bindService(),
                         new ElectionService(clients, contests, watches, largeReads, loops, metrics).bindService(),
-                        new ClusterService(clients, membership, metrics, tls.scheme()).definition(),
+                        new ClusterService(clients, membership, metrics, tls.scheme()).bindService(),
                         new MaintenanceService(
                                         clients,
                                         membership,
                                         new WholeStore(clients, snapshots, largeReads, hashes, metrics),
                                         metrics)
-                                .definition(),
-                        new AuthService(clients, authenticator, metrics).definition())
+                                .bindService(),
+                        new AuthService(clients, authenticator, metrics).bindService())
                 .map(each -> ServerInterceptors.intercept(each, callers, tls.clientGuard(), audited))
                 .toList();
     }
@@ -273,7 +273,7 @@ public final class EtcdServer {
             CallLimits callLimits = new CallLimits(limits);
             health = new HealthService(its.service::status, new EventLoops(workers), workers);
             List<ServerServiceDefinition> services = Stream.concat(
-                            its.services(largeReads, hashes, workers).stream(), Stream.of(health.definition()))
+                            its.services(largeReads, hashes, workers).stream(), Stream.of(health.bindService()))
                     .map(service -> ServerInterceptors.intercept(service, callLimits))
                     .toList();
             GrpcMetrics calls = its.etcdMetrics.calls();

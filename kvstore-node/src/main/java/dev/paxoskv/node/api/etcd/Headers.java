@@ -1,8 +1,8 @@
 package dev.paxoskv.node.api.etcd;
 
+import dev.paxoskv.etcd.ResponseHeader;
 import dev.paxoskv.node.replica.KeyValueService;
 import dev.paxoskv.node.replica.NodeStatus;
-import io.etcd.jetcd.api.ResponseHeader;
 import java.util.concurrent.TimeUnit;
 
 /**

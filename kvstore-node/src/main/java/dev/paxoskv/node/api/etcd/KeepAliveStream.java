@@ -1,10 +1,10 @@
 package dev.paxoskv.node.api.etcd;
 
+import dev.paxoskv.etcd.LeaseKeepAliveRequest;
+import dev.paxoskv.etcd.LeaseKeepAliveResponse;
+import dev.paxoskv.etcd.ResponseHeader;
 import dev.paxoskv.node.api.metrics.RequestMetrics.Outcome;
 import dev.paxoskv.node.api.metrics.RequestMetrics.Recorder;
-import io.etcd.jetcd.api.LeaseKeepAliveRequest;
-import io.etcd.jetcd.api.LeaseKeepAliveResponse;
-import io.etcd.jetcd.api.ResponseHeader;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
 import java.util.concurrent.CompletableFuture;

@@ -1,6 +1,17 @@
 package dev.paxoskv.node.api.etcd;
 
-import dev.paxoskv.etcd.Newer.RangeStreamResponse;
+import dev.paxoskv.etcd.CompactionRequest;
+import dev.paxoskv.etcd.CompactionResponse;
+import dev.paxoskv.etcd.DeleteRangeRequest;
+import dev.paxoskv.etcd.DeleteRangeResponse;
+import dev.paxoskv.etcd.KVGrpc;
+import dev.paxoskv.etcd.PutRequest;
+import dev.paxoskv.etcd.PutResponse;
+import dev.paxoskv.etcd.RangeRequest;
+import dev.paxoskv.etcd.RangeResponse;
+import dev.paxoskv.etcd.RangeStreamResponse;
+import dev.paxoskv.etcd.TxnRequest;
+import dev.paxoskv.etcd.TxnResponse;
 import dev.paxoskv.node.api.metrics.RequestMetrics;
 import dev.paxoskv.node.api.metrics.RequestMetrics.Recorder;
 import dev.paxoskv.node.replica.KeyValueService;
@@ -13,19 +24,7 @@ import dev.paxoskv.node.statemachine.command.Operation.Range;
 import dev.paxoskv.node.statemachine.command.Operation.Txn;
 import dev.paxoskv.node.statemachine.command.OperationValidator;
 import dev.paxoskv.node.statemachine.command.Reply;
-import io.etcd.jetcd.api.CompactionRequest;
-import io.etcd.jetcd.api.CompactionResponse;
-import io.etcd.jetcd.api.DeleteRangeRequest;
-import io.etcd.jetcd.api.DeleteRangeResponse;
-import io.etcd.jetcd.api.KVGrpc;
-import io.etcd.jetcd.api.PutRequest;
-import io.etcd.jetcd.api.PutResponse;
-import io.etcd.jetcd.api.RangeRequest;
-import io.etcd.jetcd.api.RangeResponse;
-import io.etcd.jetcd.api.TxnRequest;
-import io.etcd.jetcd.api.TxnResponse;
 import io.grpc.MethodDescriptor;
-import io.grpc.ServerMethodDefinition;
 import io.grpc.ServerServiceDefinition;
 import io.grpc.protobuf.ProtoUtils;
 import io.grpc.stub.ServerCallStreamObserver;
@@ -77,17 +76,15 @@ final class KvService extends KVGrpc.KVImplBase {
         txns = metrics.recorder("etcd", "txn");
         compactions = metrics.recorder("etcd", "compact");
     }
-
+    /** The generated service, with a parser for deeper transactions. */
     ServerServiceDefinition definition() {
-        return ServiceMethods.add(
-                bindService(),
-                ServiceMethods.streaming(
-                        KVGrpc.SERVICE_NAME,
-                        "RangeStream",
-                        RangeRequest.getDefaultInstance(),
-                        RangeStreamResponse.getDefaultInstance(),
-                        this::rangeStream),
-                ServerMethodDefinition.create(DEEP_TXN, ServerCalls.asyncUnaryCall(this::txn)));
+        ServerServiceDefinition.Builder definition = ServerServiceDefinition.builder(KVGrpc.SERVICE_NAME);
+        bindService().getMethods().stream()
+                .filter(method -> !method.getMethodDescriptor().equals(KVGrpc.getTxnMethod()))
+                .forEach(definition::addMethod);
+        return definition
+                .addMethod(DEEP_TXN, ServerCalls.asyncUnaryCall(this::txn))
+                .build();
     }
 
     @Override
@@ -100,7 +97,8 @@ final class KvService extends KVGrpc.KVImplBase {
     }
 
     /** Like {@link #range}, but in parts. Kubernetes uses it for lists. */
-    private void rangeStream(RangeRequest request, StreamObserver<RangeStreamResponse> observer) {
+    @Override
+    public void rangeStream(RangeRequest request, StreamObserver<RangeStreamResponse> observer) {
         Call<RangeStreamResponse> call = new Call<>(observer, streams, loops.current());
         StreamedAnswer<RangeStreamResponse> answer =
                 new StreamedAnswer<>((ServerCallStreamObserver<RangeStreamResponse>) observer, call, largeReads);

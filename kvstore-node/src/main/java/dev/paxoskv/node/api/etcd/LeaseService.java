@@ -1,9 +1,18 @@
 package dev.paxoskv.node.api.etcd;
 
 import com.google.protobuf.UnsafeByteOperations;
-import dev.paxoskv.etcd.Newer.LeaseLeasesRequest;
-import dev.paxoskv.etcd.Newer.LeaseLeasesResponse;
-import dev.paxoskv.etcd.Newer.LeaseStatus;
+import dev.paxoskv.etcd.LeaseGrantRequest;
+import dev.paxoskv.etcd.LeaseGrantResponse;
+import dev.paxoskv.etcd.LeaseGrpc;
+import dev.paxoskv.etcd.LeaseKeepAliveRequest;
+import dev.paxoskv.etcd.LeaseKeepAliveResponse;
+import dev.paxoskv.etcd.LeaseLeasesRequest;
+import dev.paxoskv.etcd.LeaseLeasesResponse;
+import dev.paxoskv.etcd.LeaseRevokeRequest;
+import dev.paxoskv.etcd.LeaseRevokeResponse;
+import dev.paxoskv.etcd.LeaseStatus;
+import dev.paxoskv.etcd.LeaseTimeToLiveRequest;
+import dev.paxoskv.etcd.LeaseTimeToLiveResponse;
 import dev.paxoskv.node.api.auth.ClientStore;
 import dev.paxoskv.node.api.metrics.RequestMetrics;
 import dev.paxoskv.node.api.metrics.RequestMetrics.Recorder;
@@ -15,16 +24,6 @@ import dev.paxoskv.node.statemachine.command.Operation.GrantLease;
 import dev.paxoskv.node.statemachine.command.Operation.RevokeLease;
 import dev.paxoskv.node.statemachine.command.Reply;
 import dev.paxoskv.node.statemachine.command.Reply.LeaseReply;
-import io.etcd.jetcd.api.LeaseGrantRequest;
-import io.etcd.jetcd.api.LeaseGrantResponse;
-import io.etcd.jetcd.api.LeaseGrpc;
-import io.etcd.jetcd.api.LeaseKeepAliveRequest;
-import io.etcd.jetcd.api.LeaseKeepAliveResponse;
-import io.etcd.jetcd.api.LeaseRevokeRequest;
-import io.etcd.jetcd.api.LeaseRevokeResponse;
-import io.etcd.jetcd.api.LeaseTimeToLiveRequest;
-import io.etcd.jetcd.api.LeaseTimeToLiveResponse;
-import io.grpc.ServerServiceDefinition;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
 import java.util.Comparator;
@@ -56,18 +55,6 @@ final class LeaseService extends LeaseGrpc.LeaseImplBase {
         renewals = metrics.recorder("etcd", "lease_keep_alive");
         lookups = metrics.recorder("etcd", "lease_time_to_live");
         lists = metrics.recorder("etcd", "lease_leases");
-    }
-
-    /** Adds {@code LeaseLeases}, which jetcd's service lacks. */
-    ServerServiceDefinition definition() {
-        return ServiceMethods.add(
-                bindService(),
-                ServiceMethods.unary(
-                        LeaseGrpc.SERVICE_NAME,
-                        "LeaseLeases",
-                        LeaseLeasesRequest.getDefaultInstance(),
-                        LeaseLeasesResponse.getDefaultInstance(),
-                        this::leaseLeases));
     }
 
     @Override
@@ -141,7 +128,8 @@ final class LeaseService extends LeaseGrpc.LeaseImplBase {
         return answer.build();
     }
 
-    private void leaseLeases(LeaseLeasesRequest request, StreamObserver<LeaseLeasesResponse> observer) {
+    @Override
+    public void leaseLeases(LeaseLeasesRequest request, StreamObserver<LeaseLeasesResponse> observer) {
         Call<LeaseLeasesResponse> call = new Call<>(observer, lists, loops.current());
         call.attempt(() -> call.when(
                 service.read(Consistency.LINEARIZABLE), view -> largeReads.run(call, () -> call.answer(leases(view)))));
@@ -150,8 +138,7 @@ final class LeaseService extends LeaseGrpc.LeaseImplBase {
     /** Returns all leases, ordered by expiration. */
     private LeaseLeasesResponse leases(ReadView view) {
         view.authorization().requireRead(view.leases().all());
-        LeaseLeasesResponse.Builder answer =
-                LeaseLeasesResponse.newBuilder().setHeader(NewerFields.header(headers.at(view.revision())));
+        LeaseLeasesResponse.Builder answer = LeaseLeasesResponse.newBuilder().setHeader(headers.at(view.revision()));
         long time = view.leases().time();
         view.leases().all().stream()
                 .map(lease -> new Remaining(lease.id(), lease.remaining(time), lease.renewal()))

@@ -1,16 +1,16 @@
 package dev.paxoskv.node.api.etcd;
 
 import com.google.protobuf.UnsafeByteOperations;
+import dev.paxoskv.etcd.LockGrpc;
+import dev.paxoskv.etcd.LockRequest;
+import dev.paxoskv.etcd.LockResponse;
+import dev.paxoskv.etcd.UnlockRequest;
+import dev.paxoskv.etcd.UnlockResponse;
 import dev.paxoskv.node.api.lock.Queues;
 import dev.paxoskv.node.api.metrics.RequestMetrics;
 import dev.paxoskv.node.api.metrics.RequestMetrics.Recorder;
 import dev.paxoskv.node.replica.KeyValueService;
 import dev.paxoskv.node.statemachine.command.Operation.DeleteRange;
-import io.etcd.jetcd.api.lock.LockGrpc;
-import io.etcd.jetcd.api.lock.LockRequest;
-import io.etcd.jetcd.api.lock.LockResponse;
-import io.etcd.jetcd.api.lock.UnlockRequest;
-import io.etcd.jetcd.api.lock.UnlockResponse;
 import io.grpc.stub.StreamObserver;
 
 /** etcd's service {@code Lock}. Methods are called on the event loop of the client's connection and never block it. */

@@ -1,9 +1,23 @@
 package dev.paxoskv.node.api.etcd;
 
-import com.google.protobuf.UnknownFieldSet;
-import dev.paxoskv.etcd.Newer;
-import dev.paxoskv.etcd.Newer.DowngradeRequest;
-import dev.paxoskv.etcd.Newer.DowngradeResponse;
+import dev.paxoskv.etcd.AlarmRequest;
+import dev.paxoskv.etcd.AlarmResponse;
+import dev.paxoskv.etcd.DefragmentRequest;
+import dev.paxoskv.etcd.DefragmentResponse;
+import dev.paxoskv.etcd.DowngradeInfo;
+import dev.paxoskv.etcd.DowngradeRequest;
+import dev.paxoskv.etcd.DowngradeResponse;
+import dev.paxoskv.etcd.HashKVRequest;
+import dev.paxoskv.etcd.HashKVResponse;
+import dev.paxoskv.etcd.HashRequest;
+import dev.paxoskv.etcd.HashResponse;
+import dev.paxoskv.etcd.MaintenanceGrpc;
+import dev.paxoskv.etcd.MoveLeaderRequest;
+import dev.paxoskv.etcd.MoveLeaderResponse;
+import dev.paxoskv.etcd.SnapshotRequest;
+import dev.paxoskv.etcd.SnapshotResponse;
+import dev.paxoskv.etcd.StatusRequest;
+import dev.paxoskv.etcd.StatusResponse;
 import dev.paxoskv.node.api.admin.EtcdProbe;
 import dev.paxoskv.node.api.admin.Membership;
 import dev.paxoskv.node.api.auth.ClientStore;
@@ -14,22 +28,6 @@ import dev.paxoskv.node.paxos.model.ChangeOutcome.Reason;
 import dev.paxoskv.node.paxos.model.MemberId;
 import dev.paxoskv.node.replica.NodeStatus;
 import dev.paxoskv.node.replica.request.RequestException;
-import io.etcd.jetcd.api.AlarmRequest;
-import io.etcd.jetcd.api.AlarmResponse;
-import io.etcd.jetcd.api.DefragmentRequest;
-import io.etcd.jetcd.api.DefragmentResponse;
-import io.etcd.jetcd.api.HashKVRequest;
-import io.etcd.jetcd.api.HashKVResponse;
-import io.etcd.jetcd.api.HashRequest;
-import io.etcd.jetcd.api.HashResponse;
-import io.etcd.jetcd.api.MaintenanceGrpc;
-import io.etcd.jetcd.api.MoveLeaderRequest;
-import io.etcd.jetcd.api.MoveLeaderResponse;
-import io.etcd.jetcd.api.SnapshotRequest;
-import io.etcd.jetcd.api.SnapshotResponse;
-import io.etcd.jetcd.api.StatusRequest;
-import io.etcd.jetcd.api.StatusResponse;
-import io.grpc.ServerServiceDefinition;
 import io.grpc.Status;
 import io.grpc.stub.StreamObserver;
 import java.util.regex.Pattern;
@@ -63,17 +61,6 @@ final class MaintenanceService extends MaintenanceGrpc.MaintenanceImplBase {
         alarms = metrics.recorder("etcd", "alarm");
         defragmentations = metrics.recorder("etcd", "defragment");
         downgrades = metrics.recorder("etcd", "downgrade");
-    }
-
-    ServerServiceDefinition definition() {
-        return ServiceMethods.add(
-                bindService(),
-                ServiceMethods.unary(
-                        MaintenanceGrpc.SERVICE_NAME,
-                        "Downgrade",
-                        DowngradeRequest.getDefaultInstance(),
-                        DowngradeResponse.getDefaultInstance(),
-                        this::downgrade));
     }
 
     @Override
@@ -147,7 +134,8 @@ final class MaintenanceService extends MaintenanceGrpc.MaintenanceImplBase {
     }
 
     /** A cluster of these nodes cannot be downgraded to an older etcd, so every request is rejected. */
-    private void downgrade(DowngradeRequest request, StreamObserver<DowngradeResponse> observer) {
+    @Override
+    public void downgrade(DowngradeRequest request, StreamObserver<DowngradeResponse> observer) {
         Call<DowngradeResponse> call = new Call<>(observer, downgrades);
         call.attempt(() -> {
             service.rights().requireAdministrator();
@@ -161,7 +149,7 @@ final class MaintenanceService extends MaintenanceGrpc.MaintenanceImplBase {
                         .asRuntimeException();
             }
             call.answer(DowngradeResponse.newBuilder()
-                    .setHeader(NewerFields.header(headers.at(service.status().revision())))
+                    .setHeader(headers.at(service.status().revision()))
                     .setVersion("3.7")
                     .build());
         });
@@ -183,29 +171,23 @@ final class MaintenanceService extends MaintenanceGrpc.MaintenanceImplBase {
     }
 
     private static StatusResponse response(NodeStatus status) {
-        return StatusResponse.newBuilder()
+        StatusResponse.Builder response = StatusResponse.newBuilder()
                 .setHeader(Headers.of(status, status.revision()))
                 .setVersion(EtcdProbe.API_VERSION)
                 .setDbSize(status.storedBytes())
                 .setLeader(status.leader().member().value())
                 .setRaftIndex(status.commitIndex())
                 .setRaftTerm(status.promised().round())
-                .setUnknownFields(newerFields(status))
-                .build();
-    }
-
-    private static UnknownFieldSet newerFields(NodeStatus status) {
-        Newer.StatusResponse.Builder fields = Newer.StatusResponse.newBuilder()
                 .setRaftAppliedIndex(status.appliedIndex())
                 .setDbSizeInUse(usedBytes(status))
                 .setIsLearner(EtcdProbe.isLearner(status))
                 .setStorageVersion(EtcdProbe.API_VERSION)
                 .setDbSizeQuota(status.space().quotaBytes())
-                .setDowngradeInfo(Newer.DowngradeInfo.getDefaultInstance());
+                .setDowngradeInfo(DowngradeInfo.getDefaultInstance());
         if (!status.isReady()) {
-            fields.addErrors(status.detail().isEmpty() ? "etcdserver: no leader" : status.detail());
+            response.addErrors(status.detail().isEmpty() ? "etcdserver: no leader" : status.detail());
         }
-        return NewerFields.of(fields.addAllErrors(Alarms.texts(status.space())).build());
+        return response.addAllErrors(Alarms.texts(status.space())).build();
     }
 
     /** The size of the data, or of the directory until the data was measured. */

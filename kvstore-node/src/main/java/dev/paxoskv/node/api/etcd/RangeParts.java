@@ -1,13 +1,13 @@
 package dev.paxoskv.node.api.etcd;
 
-import dev.paxoskv.etcd.Newer.RangeStreamResponse;
+import dev.paxoskv.etcd.RangeResponse;
+import dev.paxoskv.etcd.RangeStreamResponse;
 import dev.paxoskv.node.statemachine.ReadView;
 import dev.paxoskv.node.statemachine.command.KeyValue;
 import dev.paxoskv.node.statemachine.command.Operation.Range;
 import dev.paxoskv.node.statemachine.command.Reply;
 import dev.paxoskv.node.statemachine.command.Reply.RangeReply;
 import dev.paxoskv.node.statemachine.store.Keys;
-import io.etcd.jetcd.api.RangeResponse;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -45,9 +45,7 @@ final class RangeParts implements StreamedAnswer.Parts<RangeStreamResponse> {
             return null;
         }
         RangeResponse part = range.countOnly() ? count() : entries();
-        return RangeStreamResponse.newBuilder()
-                .setRangeResponse(part.toByteString())
-                .build();
+        return RangeStreamResponse.newBuilder().setRangeResponse(part).build();
     }
 
     private RangeResponse count() {

@@ -1,26 +1,17 @@
 package dev.paxoskv.node.api.etcd;
 
 import com.google.protobuf.ByteString;
-import com.google.protobuf.UnknownFieldSet;
 import com.google.protobuf.UnsafeByteOperations;
+import dev.paxoskv.etcd.Event;
+import dev.paxoskv.etcd.KeyValue;
+import dev.paxoskv.etcd.WatchCreateRequest;
 import dev.paxoskv.node.statemachine.command.ErrorCode;
 import dev.paxoskv.node.watch.Change;
 import dev.paxoskv.node.watch.WatchRequest;
-import io.etcd.jetcd.api.Event;
-import io.etcd.jetcd.api.KeyValue;
-import io.etcd.jetcd.api.WatchCreateRequest;
-import io.etcd.jetcd.api.WatchResponse;
 import java.util.List;
 
 /** Converts watch requests and events between etcd's messages and the node's own. */
 final class WatchMessages {
-    /** Fields of {@code WatchCreateRequest} that jetcd's message classes lack. */
-    private static final int WATCH_ID = 7;
-
-    private static final int FRAGMENT = 8;
-
-    /** The field of {@code WatchResponse} that says that more events of the same revision follow. */
-    private static final int MORE_FOLLOWS = 7;
 
     private static final byte[] FIRST_KEY = {0};
 
@@ -42,18 +33,8 @@ final class WatchMessages {
                         !filters.contains(WatchCreateRequest.FilterType.NOPUT_VALUE),
                         !filters.contains(WatchCreateRequest.FilterType.NODELETE_VALUE),
                         create.getPrevKv(),
-                        lastVarint(create, FRAGMENT) != 0)
+                        create.getFragment())
                 .withRangeEnd(create.getRangeEnd().toByteArray());
-    }
-
-    /** Returns the id that the client chose; 0 if the server chooses it. */
-    static long wantedId(WatchCreateRequest create) {
-        return lastVarint(create, WATCH_ID);
-    }
-
-    private static long lastVarint(WatchCreateRequest create, int field) {
-        UnknownFieldSet.Field values = create.getUnknownFields().getField(field);
-        return values.getVarintList().isEmpty() ? 0 : values.getVarintList().getLast();
     }
 
     /** Why a client may not watch, as etcd says it: in the words that its client library has for errors. */
@@ -64,17 +45,6 @@ final class WatchMessages {
             default -> "InvalidArgument";
         };
         return "rpc error: code = " + code + " desc = " + rejection.message();
-    }
-
-    /** Marks a response as a fragment. */
-    static WatchResponse fragment(WatchResponse.Builder response) {
-        UnknownFieldSet.Field more =
-                UnknownFieldSet.Field.newBuilder().addVarint(1).build();
-        return response.clone()
-                .setUnknownFields(UnknownFieldSet.newBuilder()
-                        .addField(MORE_FOLLOWS, more)
-                        .build())
-                .build();
     }
 
     /** Returns the event, which is created once for all watchers. */

@@ -1,12 +1,12 @@
 package dev.paxoskv.node.api.etcd;
 
+import dev.paxoskv.etcd.WatchGrpc;
+import dev.paxoskv.etcd.WatchRequest;
+import dev.paxoskv.etcd.WatchResponse;
 import dev.paxoskv.node.api.auth.ClientStore;
 import dev.paxoskv.node.api.etcd.http.ClientConnection;
 import dev.paxoskv.node.paxos.model.Ballot;
 import dev.paxoskv.node.watch.Watches;
-import io.etcd.jetcd.api.WatchGrpc;
-import io.etcd.jetcd.api.WatchRequest;
-import io.etcd.jetcd.api.WatchResponse;
 import io.grpc.Context;
 import io.grpc.Contexts;
 import io.grpc.Metadata;

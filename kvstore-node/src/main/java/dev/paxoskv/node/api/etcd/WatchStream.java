@@ -1,5 +1,9 @@
 package dev.paxoskv.node.api.etcd;
 
+import dev.paxoskv.etcd.Event;
+import dev.paxoskv.etcd.WatchCreateRequest;
+import dev.paxoskv.etcd.WatchRequest;
+import dev.paxoskv.etcd.WatchResponse;
 import dev.paxoskv.node.api.auth.ClientStore;
 import dev.paxoskv.node.api.etcd.EventLoops.EventLoop;
 import dev.paxoskv.node.statemachine.command.ErrorCode;
@@ -10,10 +14,6 @@ import dev.paxoskv.node.watch.Outbox;
 import dev.paxoskv.node.watch.ProgressRequest;
 import dev.paxoskv.node.watch.Watcher;
 import dev.paxoskv.node.watch.Watches;
-import io.etcd.jetcd.api.Event;
-import io.etcd.jetcd.api.WatchCreateRequest;
-import io.etcd.jetcd.api.WatchRequest;
-import io.etcd.jetcd.api.WatchResponse;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.grpc.stub.ServerCallStreamObserver;
@@ -115,7 +115,7 @@ final class WatchStream implements StreamObserver<WatchRequest> {
     private void create(WatchCreateRequest create) {
         long present = watches.revision();
         var request = WatchMessages.request(create, present);
-        long wanted = WatchMessages.wantedId(create);
+        long wanted = create.getWatchId(); // 0 if the server chooses it
         ErrorCode rejection = client.rights().checkRead(request.from(), request.to());
         if (rejection != null) {
             reject(present, WatchMessages.reason(rejection));
@@ -228,7 +228,7 @@ final class WatchStream implements StreamObserver<WatchRequest> {
         for (Change change : events.changes()) {
             Event event = WatchMessages.event(change, watcher.request().previous());
             if (watcher.request().fragments() && bytes > 0 && bytes + event.getSerializedSize() > FRAGMENT_BYTES) {
-                observer.onNext(WatchMessages.fragment(response));
+                observer.onNext(response.clone().setFragment(true).build());
                 response.clearEvents();
                 bytes = 0;
             }
@@ -257,7 +257,7 @@ final class WatchStream implements StreamObserver<WatchRequest> {
                     WatchMessages.event(change, from.watcher().request().previous()));
         }
         boolean last = from.isFinished();
-        observer.onNext(last ? response.build() : WatchMessages.fragment(response));
+        observer.onNext(response.setFragment(!last).build());
         large = last ? null : from;
         send();
     }

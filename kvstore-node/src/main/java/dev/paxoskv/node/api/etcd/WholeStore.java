@@ -1,6 +1,8 @@
 package dev.paxoskv.node.api.etcd;
 
-import dev.paxoskv.etcd.Newer;
+import dev.paxoskv.etcd.HashKVResponse;
+import dev.paxoskv.etcd.HashResponse;
+import dev.paxoskv.etcd.SnapshotResponse;
 import dev.paxoskv.node.api.auth.ClientStore;
 import dev.paxoskv.node.api.metrics.RequestMetrics;
 import dev.paxoskv.node.api.metrics.RequestMetrics.Recorder;
@@ -8,9 +10,6 @@ import dev.paxoskv.node.replica.KeyValueService.Consistency;
 import dev.paxoskv.node.replica.SnapshotService;
 import dev.paxoskv.node.statemachine.ReadView;
 import dev.paxoskv.node.statemachine.command.ErrorCode;
-import io.etcd.jetcd.api.HashKVResponse;
-import io.etcd.jetcd.api.HashResponse;
-import io.etcd.jetcd.api.SnapshotResponse;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
 
@@ -88,9 +87,7 @@ final class WholeStore {
                 .setHeader(headers.at(view.revision()))
                 .setHash(folded(view.hash(revision, beforeKey)))
                 .setCompactRevision(view.compactRevision())
-                .setUnknownFields(NewerFields.of(Newer.HashKVResponse.newBuilder()
-                        .setHashRevision(revision)
-                        .build()))
+                .setHashRevision(revision)
                 .build();
     }
 

@@ -1,13 +1,13 @@
 package dev.paxoskv.node.cli.bench;
 
 import com.google.protobuf.ByteString;
-import io.etcd.jetcd.api.Compare;
-import io.etcd.jetcd.api.KeyValue;
-import io.etcd.jetcd.api.PutRequest;
-import io.etcd.jetcd.api.RangeRequest;
-import io.etcd.jetcd.api.RequestOp;
-import io.etcd.jetcd.api.TxnRequest;
-import io.etcd.jetcd.api.TxnResponse;
+import dev.paxoskv.etcd.Compare;
+import dev.paxoskv.etcd.KeyValue;
+import dev.paxoskv.etcd.PutRequest;
+import dev.paxoskv.etcd.RangeRequest;
+import dev.paxoskv.etcd.RequestOp;
+import dev.paxoskv.etcd.TxnRequest;
+import dev.paxoskv.etcd.TxnResponse;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 

@@ -2,11 +2,11 @@ package dev.paxoskv.node.cli.bench;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
+import dev.paxoskv.etcd.KVGrpc;
+import dev.paxoskv.etcd.PutRequest;
+import dev.paxoskv.etcd.RangeRequest;
 import dev.paxoskv.node.network.Sockets;
 import dev.paxoskv.node.tls.ClientTls;
-import io.etcd.jetcd.api.KVGrpc;
-import io.etcd.jetcd.api.PutRequest;
-import io.etcd.jetcd.api.RangeRequest;
 import io.grpc.Channel;
 import io.grpc.ManagedChannel;
 import io.grpc.netty.NettyChannelBuilder;

@@ -1,13 +1,13 @@
 package dev.paxoskv.node.cli.bench;
 
 import com.google.protobuf.ByteString;
-import io.etcd.jetcd.api.KVGrpc;
-import io.etcd.jetcd.api.LeaseGrantRequest;
-import io.etcd.jetcd.api.LeaseGrpc;
-import io.etcd.jetcd.api.LeaseKeepAliveRequest;
-import io.etcd.jetcd.api.LeaseKeepAliveResponse;
-import io.etcd.jetcd.api.LeaseRevokeRequest;
-import io.etcd.jetcd.api.PutRequest;
+import dev.paxoskv.etcd.KVGrpc;
+import dev.paxoskv.etcd.LeaseGrantRequest;
+import dev.paxoskv.etcd.LeaseGrpc;
+import dev.paxoskv.etcd.LeaseKeepAliveRequest;
+import dev.paxoskv.etcd.LeaseKeepAliveResponse;
+import dev.paxoskv.etcd.LeaseRevokeRequest;
+import dev.paxoskv.etcd.PutRequest;
 import io.grpc.Channel;
 import io.grpc.stub.StreamObserver;
 import java.util.concurrent.atomic.AtomicLong;

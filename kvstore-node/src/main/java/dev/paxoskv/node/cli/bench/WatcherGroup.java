@@ -1,12 +1,12 @@
 package dev.paxoskv.node.cli.bench;
 
 import com.google.protobuf.ByteString;
+import dev.paxoskv.etcd.WatchCreateRequest;
+import dev.paxoskv.etcd.WatchGrpc;
+import dev.paxoskv.etcd.WatchRequest;
+import dev.paxoskv.etcd.WatchResponse;
 import dev.paxoskv.node.cli.console.CommandFailure;
 import dev.paxoskv.node.cli.console.ExitCode;
-import io.etcd.jetcd.api.WatchCreateRequest;
-import io.etcd.jetcd.api.WatchGrpc;
-import io.etcd.jetcd.api.WatchRequest;
-import io.etcd.jetcd.api.WatchResponse;
 import io.grpc.Channel;
 import io.grpc.stub.StreamObserver;
 import java.util.List;

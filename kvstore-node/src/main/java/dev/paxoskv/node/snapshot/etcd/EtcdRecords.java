@@ -4,8 +4,8 @@ import com.google.protobuf.CodedInputStream;
 import com.google.protobuf.CodedOutputStream;
 import com.google.protobuf.UnsafeByteOperations;
 import com.google.protobuf.WireFormat;
+import dev.paxoskv.etcd.KeyValue;
 import dev.paxoskv.node.statemachine.store.Version;
-import io.etcd.jetcd.api.KeyValue;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 

@@ -1,11 +1,11 @@
 package dev.paxoskv.node.snapshot.etcd;
 
 import com.google.protobuf.InvalidProtocolBufferException;
+import dev.paxoskv.etcd.Role;
+import dev.paxoskv.etcd.User;
 import dev.paxoskv.node.statemachine.ImportedState;
 import dev.paxoskv.node.statemachine.command.Permission;
 import dev.paxoskv.node.statemachine.command.Permission.Access;
-import io.etcd.jetcd.api.Role;
-import io.etcd.jetcd.api.User;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 
@@ -52,7 +52,7 @@ final class EtcdUsers {
         }
     }
 
-    private static Permission permission(io.etcd.jetcd.api.Permission permission) {
+    private static Permission permission(dev.paxoskv.etcd.Permission permission) {
         Access access = switch (permission.getPermType()) {
             case READ -> Access.READ;
             case WRITE -> Access.WRITE;

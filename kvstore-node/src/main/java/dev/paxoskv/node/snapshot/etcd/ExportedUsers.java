@@ -72,7 +72,7 @@ final class ExportedUsers {
                 .toList()) {
             bucket.add(
                     user.name().getBytes(UTF_8),
-                    io.etcd.jetcd.api.User.newBuilder()
+                    dev.paxoskv.etcd.User.newBuilder()
                             .setName(ByteString.copyFromUtf8(user.name()))
                             .setPassword(ByteString.copyFrom(hash(user)))
                             .addAllRoles(sorted(user.roles()))
@@ -90,20 +90,20 @@ final class ExportedUsers {
         for (Role role : auth.roles().values().stream()
                 .sorted(Comparator.comparing(Role::name, BYTE_ORDER))
                 .toList()) {
-            io.etcd.jetcd.api.Role.Builder encoded =
-                    io.etcd.jetcd.api.Role.newBuilder().setName(ByteString.copyFromUtf8(role.name()));
+            dev.paxoskv.etcd.Role.Builder encoded =
+                    dev.paxoskv.etcd.Role.newBuilder().setName(ByteString.copyFromUtf8(role.name()));
             role.permissions().forEach(permission -> encoded.addKeyPermission(encode(permission)));
             bucket.add(role.name().getBytes(UTF_8), encoded.build().toByteArray());
         }
     }
 
-    private static io.etcd.jetcd.api.Permission encode(Permission permission) {
-        io.etcd.jetcd.api.Permission.Type type = switch (permission.access()) {
-            case READ -> io.etcd.jetcd.api.Permission.Type.READ;
-            case WRITE -> io.etcd.jetcd.api.Permission.Type.WRITE;
-            case READWRITE -> io.etcd.jetcd.api.Permission.Type.READWRITE;
+    private static dev.paxoskv.etcd.Permission encode(Permission permission) {
+        dev.paxoskv.etcd.Permission.Type type = switch (permission.access()) {
+            case READ -> dev.paxoskv.etcd.Permission.Type.READ;
+            case WRITE -> dev.paxoskv.etcd.Permission.Type.WRITE;
+            case READWRITE -> dev.paxoskv.etcd.Permission.Type.READWRITE;
         };
-        return io.etcd.jetcd.api.Permission.newBuilder()
+        return dev.paxoskv.etcd.Permission.newBuilder()
                 .setPermType(type)
                 .setKey(ByteString.copyFrom(permission.key()))
                 .setRangeEnd(ByteString.copyFrom(permission.rangeEnd()))

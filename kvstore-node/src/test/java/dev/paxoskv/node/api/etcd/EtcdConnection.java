@@ -2,7 +2,7 @@ package dev.paxoskv.node.api.etcd;
 
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
-import dev.paxoskv.etcd.Newer.RangeStreamResponse;
+import dev.paxoskv.etcd.RangeStreamResponse;
 import io.etcd.jetcd.api.CompactionRequest;
 import io.etcd.jetcd.api.DeleteRangeRequest;
 import io.etcd.jetcd.api.KVGrpc;
@@ -78,7 +78,8 @@ final class EtcdConnection implements AutoCloseable {
         var answers = ClientCalls.blockingServerStreamingCall(channel, RANGE_STREAM, options, request);
         try {
             while (answers.hasNext()) {
-                parts.add(RangeResponse.parseFrom(answers.next().getRangeResponse()));
+                parts.add(RangeResponse.parseFrom(
+                        answers.next().getRangeResponse().toByteString()));
             }
         } catch (InvalidProtocolBufferException e) {
             throw new UncheckedIOException(e);

@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
+import dev.paxoskv.etcd.PutRequest;
 import dev.paxoskv.node.statemachine.command.Compare;
 import dev.paxoskv.node.statemachine.command.Operation.Range;
 import dev.paxoskv.node.statemachine.command.Operation.Txn;
 import dev.paxoskv.node.statemachine.command.Operation.TxnOperation;
-import io.etcd.jetcd.api.PutRequest;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

@@ -7,12 +7,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
-import dev.paxoskv.etcd.Newer;
-import dev.paxoskv.etcd.Newer.AuthStatusRequest;
-import dev.paxoskv.etcd.Newer.AuthStatusResponse;
-import dev.paxoskv.etcd.Newer.DowngradeRequest;
-import dev.paxoskv.etcd.Newer.DowngradeRequest.DowngradeAction;
-import dev.paxoskv.etcd.Newer.DowngradeResponse;
+import dev.paxoskv.etcd.AuthStatusRequest;
+import dev.paxoskv.etcd.AuthStatusResponse;
+import dev.paxoskv.etcd.DowngradeRequest;
+import dev.paxoskv.etcd.DowngradeRequest.DowngradeAction;
+import dev.paxoskv.etcd.DowngradeResponse;
 import dev.paxoskv.node.statemachine.command.Operation.Compact;
 import dev.paxoskv.node.statemachine.command.Operation.Put;
 import io.etcd.jetcd.api.AuthEnableRequest;
@@ -123,7 +122,7 @@ class NewerMethodsTest {
     @Test
     void theStatusHasTheFieldsOfTheNewestVersion() throws Exception {
         var status = connection.status();
-        Newer.StatusResponse newer = Newer.StatusResponse.parseFrom(status.toByteString());
+        dev.paxoskv.etcd.StatusResponse newer = dev.paxoskv.etcd.StatusResponse.parseFrom(status.toByteString());
         assertThat(status.getVersion()).startsWith("3.7.");
         assertThat(newer.getStorageVersion()).startsWith("3.7.");
         assertThat(newer.hasDowngradeInfo()).isTrue();

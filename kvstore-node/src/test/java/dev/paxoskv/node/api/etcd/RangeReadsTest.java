@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.common.util.concurrent.Uninterruptibles;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
-import dev.paxoskv.etcd.Newer.RangeStreamResponse;
+import dev.paxoskv.etcd.RangeStreamResponse;
 import dev.paxoskv.node.api.LocalKeyValueService;
 import dev.paxoskv.node.api.limits.ReadThreads;
 import dev.paxoskv.node.cluster.Await;
@@ -93,7 +93,8 @@ class RangeReadsTest {
         try (RangeParts parts =
                 new RangeParts(store.read(Consistency.STALE).join(), all, new EtcdReplies(new Headers(store)))) {
             for (RangeStreamResponse part = parts.next(); part != null; part = parts.next()) {
-                entries.addAll(RangeResponse.parseFrom(part.getRangeResponse()).getKvsList());
+                entries.addAll(RangeResponse.parseFrom(part.getRangeResponse().toByteString())
+                        .getKvsList());
                 for (int minute = 0; minute < 2; minute++) {
                     store.write(new Compact(store.write(Put.of("k9".getBytes(UTF_8), new byte[1]))
                                     .join()

@@ -3,11 +3,11 @@ package dev.paxoskv.node.cli.bench;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
-import io.etcd.jetcd.api.KeyValue;
-import io.etcd.jetcd.api.RangeResponse;
-import io.etcd.jetcd.api.ResponseHeader;
-import io.etcd.jetcd.api.ResponseOp;
-import io.etcd.jetcd.api.TxnResponse;
+import dev.paxoskv.etcd.KeyValue;
+import dev.paxoskv.etcd.RangeResponse;
+import dev.paxoskv.etcd.ResponseHeader;
+import dev.paxoskv.etcd.ResponseOp;
+import dev.paxoskv.etcd.TxnResponse;
 import org.junit.jupiter.api.Test;
 
 class CompareAndSetRequestsTest {

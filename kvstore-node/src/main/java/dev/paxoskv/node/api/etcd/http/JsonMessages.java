@@ -2,11 +2,8 @@ package dev.paxoskv.node.api.etcd.http;
 
 import com.google.gson.JsonParseException;
 import com.google.gson.JsonStreamParser;
-import com.google.protobuf.Descriptors.Descriptor;
-import com.google.protobuf.DynamicMessage;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
-import com.google.protobuf.MessageLite;
 import com.google.protobuf.util.JsonFormat;
 import dev.paxoskv.node.api.limits.JsonText;
 import io.grpc.MethodDescriptor;
@@ -14,8 +11,6 @@ import io.grpc.MethodDescriptor.Marshaller;
 import io.grpc.MethodDescriptor.PrototypeMarshaller;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
-import java.io.IOException;
-import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -34,22 +29,20 @@ final class JsonMessages {
             JsonFormat.printer().preservingProtoFieldNames().omittingInsignificantWhitespace();
 
     private final MethodDescriptor<Object, Object> method;
-    private final Descriptor request;
-    private final Descriptor answer;
+    private final Message request;
     private final int maxAnswerBytes;
 
     /** @param maxAnswerBytes the size of a response before its conversion */
     JsonMessages(MethodDescriptor<Object, Object> method, int maxAnswerBytes) {
         this.method = method;
         this.maxAnswerBytes = maxAnswerBytes;
-        request = typeOf(method.getRequestMarshaller());
-        answer = typeOf(method.getResponseMarshaller());
+        request = prototype(method.getRequestMarshaller());
     }
 
-    private static Descriptor typeOf(Marshaller<Object> marshaller) {
+    private static Message prototype(Marshaller<Object> marshaller) {
         if (marshaller instanceof PrototypeMarshaller<Object> known
                 && known.getMessagePrototype() instanceof Message message) {
-            return MessageTypes.complete(message.getDescriptorForType());
+            return message;
         }
         throw new IllegalArgumentException("a method without protobuf messages");
     }
@@ -89,13 +82,13 @@ final class JsonMessages {
     }
 
     private Object request(String json) {
-        DynamicMessage.Builder message = DynamicMessage.newBuilder(request);
+        Message.Builder message = request.newBuilderForType();
         try {
             PARSER.merge(json, message);
         } catch (InvalidProtocolBufferException malformed) {
             throw invalid(describe(malformed));
         }
-        return method.parseRequest(message.build().toByteString().newInput());
+        return message.build();
     }
 
     /** The messages of wrapped exceptions name Java classes, so only their position is used. */
@@ -123,15 +116,15 @@ final class JsonMessages {
      * @throws io.grpc.StatusRuntimeException if it is too large
      */
     String answer(Object message) {
-        if (((MessageLite) message).getSerializedSize() > maxAnswerBytes) {
+        if (((Message) message).getSerializedSize() > maxAnswerBytes) {
             throw Status.RESOURCE_EXHAUSTED
                     .withDescription("the response is too large for JSON: request fewer keys, or use gRPC. If the"
                             + " request writes, it has taken effect")
                     .asRuntimeException();
         }
-        try (InputStream encoded = method.streamResponse(message)) {
-            return PRINTER.print(DynamicMessage.parseFrom(answer, encoded));
-        } catch (IOException e) {
+        try {
+            return PRINTER.print((Message) message);
+        } catch (InvalidProtocolBufferException e) {
             throw new UncheckedIOException(e);
         }
     }

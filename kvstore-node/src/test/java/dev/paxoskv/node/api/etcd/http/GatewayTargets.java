@@ -2,8 +2,8 @@ package dev.paxoskv.node.api.etcd.http;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.paxoskv.etcd.KVGrpc;
 import dev.paxoskv.node.fuzzing.FuzzTarget;
-import io.etcd.jetcd.api.KVGrpc;
 import io.grpc.MethodDescriptor;
 import io.grpc.StatusRuntimeException;
 import java.util.List;
