@@ -16,7 +16,6 @@ import org.junit.jupiter.api.Test;
 @QuarkusTest
 @TestProfile(LocalStoreProfile.class)
 class AuditRouteTest extends HttpTestBase {
-    private static final String JSON = "Content-Type: application/json";
 
     @Inject
     LocalStoreProfile.AuditLines lines;
@@ -25,7 +24,7 @@ class AuditRouteTest extends HttpTestBase {
     void forgetEarlierLines() {
         // the node writes an entry after the response, so the entry of an earlier test may arrive late
         String first = "/" + System.nanoTime();
-        http().get(first, "Origin: http://evil.example");
+        request().header("Origin", "http://evil.example").get(first);
         while (!next().getString("request").equals("GET " + first)) {
             // skips the entries of earlier tests
         }
@@ -49,30 +48,29 @@ class AuditRouteTest extends HttpTestBase {
     void usersAndTheirLoginsHaveEntriesWithoutPasswords() {
         put("a", "1");
         String password = "{\"name\":\"root\",\"password\":\"secret\"}";
-        assertThat(http().send("POST", "/api/v1/auth/users", password, JSON).status())
-                .isEqualTo(200);
+        jsonRequest().body(password).post("/api/v1/auth/users").then().statusCode(200);
         assertNext(Map.of("event", "administration", "change", "add user root", "status", "200"));
-        http().send("PUT", "/api/v1/auth/users/root/roles/root", "");
+        request().put("/api/v1/auth/users/root/roles/root");
         assertNext(Map.of("change", "grant role root to user root"));
-        http().send("POST", "/api/v1/auth/enable", "");
+        request().post("/api/v1/auth/enable");
         assertNext(Map.of("change", "enable authentication"));
 
-        http().get("/api/v1/kv/a");
+        request().get("/api/v1/kv/a");
         assertNext(Map.of("event", "rejected", "request", "GET /api/v1/kv/a", "status", "401"));
-        http().send("POST", "/api/v1/auth/login", "{\"user\":\"root\",\"password\":\"secret\"}", JSON);
+        jsonRequest().body("{\"user\":\"root\",\"password\":\"secret\"}").post("/api/v1/auth/login");
         assertNext(Map.of("event", "login", "user", "root", "status", "200"));
-        http().send("POST", "/api/v1/auth/login", "{\"user\":\"root\",\"password\":\"secret 2\"}", JSON);
+        jsonRequest().body("{\"user\":\"root\",\"password\":\"secret 2\"}").post("/api/v1/auth/login");
         assertNext(Map.of("event", "rejected", "user", "root", "status", "401"));
     }
 
     @Test
     void changesOfTheClusterAndCrossSiteRequestsHaveEntries() {
-        http().send("PUT", "/api/v1/kv/a", "secret");
-        http().send("PUT", "/api/v1/admin/quotas?prefix=a&max_keys=5", "");
+        request().body("secret").put("/api/v1/kv/a");
+        request().put("/api/v1/admin/quotas?prefix=a&max_keys=5");
         assertNext(Map.of("event", "administration", "change", "set quota of \"a\" to 5 keys, 0 bytes"));
-        http().send("DELETE", "/api/v1/cluster/members/77?expected_epoch=1", "");
+        request().delete("/api/v1/cluster/members/77?expected_epoch=1");
         assertNext(Map.of("event", "administration", "change", "remove member 77"));
-        http().send("PUT", "/api/v1/kv/a", "secret", "Origin: http://evil.example");
+        request().header("Origin", "http://evil.example").body("secret").put("/api/v1/kv/a");
         assertNext(Map.of("event", "rejected", "request", "PUT /api/v1/kv/a", "status", "403"));
     }
 }

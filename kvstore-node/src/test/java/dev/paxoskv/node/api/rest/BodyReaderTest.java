@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.paxoskv.node.api.rest.request.BodyBudget;
 import dev.paxoskv.node.api.rest.request.BodyReader;
 import dev.paxoskv.node.network.RawHttp2;
+import io.restassured.response.Response;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServer;
 import java.net.InetAddress;
@@ -34,9 +35,9 @@ class BodyReaderTest {
     void bodiesThatDoNotArriveInTimeAreRejected() throws Exception {
         int port = listen();
         for (String beginning : List.of("", "only the beginning")) {
-            RawHttp.Answer answer = RawHttp.parse(new RawHttp(port).exchange(put(900, beginning), false), false);
-            assertThat(answer.status()).isEqualTo(408);
-            assertThat(answer.text()).contains("did not arrive within 1 seconds");
+            Response answer = RawHttp.parse(new RawHttp(port).exchange(put(900, beginning), false), false);
+            assertThat(answer.statusCode()).isEqualTo(408);
+            assertThat(answer.asString()).contains("did not arrive within 1 seconds");
         }
         assertThat(budget.take(BUDGET)).isTrue();
     }

@@ -16,7 +16,9 @@ class ConnectionsTest extends HttpTestBase {
     void closedConnectionsDoNotCount() {
         put("a", "one");
         for (int i = 0; i <= LocalStoreProfile.MAX_CONNECTIONS; i++) {
-            assertThat(http().get("/api/v1/kv/a").status()).as("request %d", i).isEqualTo(200);
+            assertThat(raw().get("/api/v1/kv/a").statusCode())
+                    .as("request %d", i)
+                    .isEqualTo(200);
         }
     }
 }

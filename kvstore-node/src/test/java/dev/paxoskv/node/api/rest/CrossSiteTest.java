@@ -3,10 +3,10 @@ package dev.paxoskv.node.api.rest;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.paxoskv.node.api.rest.RawHttp.Answer;
 import dev.paxoskv.node.api.sites.KnownHosts;
 import io.quarkus.test.junit.QuarkusTest;
 import io.quarkus.test.junit.TestProfile;
+import io.restassured.response.Response;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -35,21 +35,21 @@ class CrossSiteTest extends HttpTestBase {
             })
     void aPageOfAnotherSiteIsRejectedOnEveryRoute(String header) {
         for (String route : ROUTES) {
-            Answer answer = ask(route, "Host: localhost", header);
-            assertThat(answer.status()).as(route).isEqualTo(403);
-            assertThat(answer.text()).contains("\"cross_site_request\"", "\"outcome\":\"none\"");
+            Response answer = ask(route, "Host: localhost", header);
+            assertThat(answer.statusCode()).as(route).isEqualTo(403);
+            assertThat(answer.asString()).contains("\"cross_site_request\"", "\"outcome\":\"none\"");
         }
-        assertThat(http().get("/kvstore_next").text()).isEqualTo("2");
+        assertThat(request().get("/kvstore_next").asString()).isEqualTo("2");
     }
 
     @Test
     void anUnknownHostIsRejectedOnEveryRoute() {
         for (String route : ROUTES) {
-            Answer answer = ask(route, "Host: evil.example:4000");
-            assertThat(answer.status()).as(route).isEqualTo(421);
-            assertThat(answer.text()).contains("\"unknown_host\"", "evil.example", "paxoskv.allowed-hosts");
+            Response answer = ask(route, "Host: evil.example:4000");
+            assertThat(answer.statusCode()).as(route).isEqualTo(421);
+            assertThat(answer.asString()).contains("\"unknown_host\"", "evil.example", "paxoskv.allowed-hosts");
         }
-        assertThat(ask("GET /health", "Host: a b").status()).isEqualTo(400);
+        assertThat(ask("GET /health", "Host: a b").statusCode()).isEqualTo(400);
     }
 
     @ParameterizedTest
@@ -65,7 +65,7 @@ class CrossSiteTest extends HttpTestBase {
         "demo:4000, Accept: */*"
     })
     void thisNodesOwnPagesAndProgramsAreServed(String host, String header) {
-        assertThat(ask("GET /kvstore_next", "Host: " + host, header).text()).isEqualTo("2");
+        assertThat(ask("GET /kvstore_next", "Host: " + host, header).asString()).isEqualTo("2");
     }
 
     @Test
@@ -73,10 +73,10 @@ class CrossSiteTest extends HttpTestBase {
         String[] link = {
             "Host: localhost", "Sec-Fetch-Site: cross-site", "Sec-Fetch-Mode: navigate", "Sec-Fetch-Dest: document"
         };
-        assertThat(ask("GET /q/openapi", link).status()).isEqualTo(200);
-        assertThat(ask("POST /kvstore/a?token=2", link).status()).isEqualTo(403);
+        assertThat(ask("GET /q/openapi", link).statusCode()).isEqualTo(200);
+        assertThat(ask("POST /kvstore/a?token=2", link).statusCode()).isEqualTo(403);
         link[3] = "Sec-Fetch-Dest: iframe";
-        assertThat(ask("GET /q/openapi", link).status()).isEqualTo(403);
+        assertThat(ask("GET /q/openapi", link).statusCode()).isEqualTo(403);
     }
 
     @Test
@@ -94,8 +94,8 @@ class CrossSiteTest extends HttpTestBase {
                 .isTrue();
     }
 
-    private static Answer ask(String route, String... headers) {
+    private static Response ask(String route, String... headers) {
         String head = route + " HTTP/1.1\r\nConnection: close\r\n" + String.join("\r\n", headers) + "\r\n\r\n";
-        return RawHttp.parse(http().exchange(head.getBytes(ISO_8859_1), false), false);
+        return RawHttp.parse(raw().exchange(head.getBytes(ISO_8859_1), false), false);
     }
 }

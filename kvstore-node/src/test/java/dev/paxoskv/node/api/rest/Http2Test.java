@@ -18,7 +18,6 @@ import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.util.Base64;
 import java.util.List;
-import org.eclipse.microprofile.config.ConfigProvider;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -33,7 +32,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 class Http2Test extends HttpTestBase {
     private static final String AUTH = "/api/v1/auth";
     private static final String WATCH = "/api/v1/watch?key=a";
-    private static final String JSON = "Content-Type: application/json";
 
     private final HttpClient client = HttpClient.newHttpClient();
 
@@ -56,9 +54,9 @@ class Http2Test extends HttpTestBase {
 
     @Test
     void pagesAreServedToUsersWithAPassword() throws Exception {
-        http().send("POST", AUTH + "/users", "{\"name\":\"root\",\"password\":\"secret\"}", JSON);
-        http().send("PUT", AUTH + "/users/root/roles/root", "", JSON);
-        assertThat(http().send("POST", AUTH + "/enable", "", JSON).status()).isEqualTo(200);
+        jsonRequest().body("{\"name\":\"root\",\"password\":\"secret\"}").post(AUTH + "/users");
+        jsonRequest().put(AUTH + "/users/root/roles/root");
+        jsonRequest().post(AUTH + "/enable").then().statusCode(200);
         assertThat(send("GET", "/api/v1/cluster", "").statusCode()).isEqualTo(401);
         String root = "Basic " + Base64.getEncoder().encodeToString("root:secret".getBytes(UTF_8));
         for (String target : List.of("/api/v1/cluster", "/q/swagger-ui/")) {
@@ -116,10 +114,6 @@ class Http2Test extends HttpTestBase {
             attacker.awaitEnd();
         }
         assertThat(send("GET", "/api/v1/kv", "").statusCode()).isEqualTo(200);
-    }
-
-    private static int port() {
-        return ConfigProvider.getConfig().getValue("quarkus.http.test-port", Integer.class);
     }
 
     private HttpResponse<String> send(String method, String target, String login)

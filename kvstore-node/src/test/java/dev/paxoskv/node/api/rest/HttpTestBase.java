@@ -1,8 +1,18 @@
 package dev.paxoskv.node.api.rest;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.paxoskv.node.api.LocalClusterAdmin;
 import dev.paxoskv.node.api.LocalKeyValueService;
 import dev.paxoskv.node.statemachine.command.Operation.Put;
+import io.restassured.RestAssured;
+import io.restassured.config.DecoderConfig;
+import io.restassured.config.EncoderConfig;
+import io.restassured.config.RestAssuredConfig;
+import io.restassured.http.ContentType;
+import io.restassured.response.Response;
+import io.restassured.specification.RequestSpecification;
+import io.vertx.core.json.JsonObject;
 import jakarta.inject.Inject;
 import java.nio.charset.StandardCharsets;
 import org.eclipse.microprofile.config.ConfigProvider;
@@ -10,6 +20,12 @@ import org.junit.jupiter.api.BeforeEach;
 
 /** Empties the store before every test, and connects to the HTTP server. */
 abstract class HttpTestBase {
+
+    private static final RestAssuredConfig UNCHANGED_BODIES = RestAssuredConfig.config()
+            .encoderConfig(EncoderConfig.encoderConfig()
+                    .defaultContentCharset(StandardCharsets.UTF_8)
+                    .appendDefaultContentCharsetToContentTypeIfUndefined(false))
+            .decoderConfig(DecoderConfig.decoderConfig().noContentDecoders());
 
     /** The port of the server. Only the thread of the test can read it from the configuration. */
     private static volatile int port;
@@ -27,8 +43,50 @@ abstract class HttpTestBase {
         cluster.reset();
     }
 
-    static RawHttp http() {
+    /** Starts a request with a connection of its own. Its target is sent as given, and its body has no media type. */
+    static RequestSpecification request() {
+        return RestAssured.given()
+                .config(UNCHANGED_BODIES)
+                .port(port)
+                .urlEncodingEnabled(false)
+                .noContentType()
+                .header("Connection", "close")
+                .filter((request, expected, rest) -> {
+                    Response response = rest.next(request, expected);
+                    // REST Assured would read the body, and so release the connection, only when a test asks for it
+                    response.asByteArray();
+                    return response;
+                });
+    }
+
+    static RequestSpecification jsonRequest() {
+        return request().contentType(ContentType.JSON);
+    }
+
+    /** Returns a client for malformed requests, paths that are not normalized, and the behaviour of connections. */
+    static RawHttp raw() {
         return new RawHttp(port);
+    }
+
+    /** Returns the body of a response, which must have the status 200. */
+    static JsonObject json(Response response) {
+        assertThat(response.statusCode()).as(response.asString()).isEqualTo(200);
+        return new JsonObject(response.asString());
+    }
+
+    static JsonObject assertProblem(Response response, int status, String code) {
+        assertThat(response.header("Content-Type")).isEqualTo("application/problem+json");
+        JsonObject problem = new JsonObject(response.asString());
+        assertThat(problem.getString("code")).as(response.asString()).isEqualTo(code);
+        assertThat(problem.getString("type")).isEqualTo("tag:paxoskv.dev,2026:" + code);
+        assertThat(response.statusCode()).isEqualTo(status);
+        assertThat(problem.getInteger("status")).isEqualTo(status);
+        assertThat(problem.getString("revision")).isNotEmpty();
+        return problem;
+    }
+
+    static int port() {
+        return port;
     }
 
     static String serverUrl() {

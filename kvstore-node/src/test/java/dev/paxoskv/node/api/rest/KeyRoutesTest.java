@@ -3,7 +3,6 @@ package dev.paxoskv.node.api.rest;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.paxoskv.node.api.rest.RawHttp.Answer;
 import dev.paxoskv.node.cluster.Await;
 import dev.paxoskv.node.replica.KeyValueService.Consistency;
 import dev.paxoskv.node.replica.request.RequestException.Kind;
@@ -13,11 +12,13 @@ import dev.paxoskv.node.statemachine.command.Operation.Range;
 import dev.paxoskv.node.statemachine.command.Operation.Txn;
 import io.quarkus.test.junit.QuarkusTest;
 import io.quarkus.test.junit.TestProfile;
+import io.restassured.response.Response;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
-import org.eclipse.microprofile.config.ConfigProvider;
+import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -32,20 +33,20 @@ class KeyRoutesTest extends HttpTestBase {
 
     @Test
     void aKeyIsWrittenReadAndDeleted() {
-        Answer created = http().send("PUT", KV + "a", "one");
+        Response created = request().body("one").put(KV + "a");
         assertMeta(created, 201, "2", "2", "1", "2");
-        Answer changed = http().send("PUT", KV + "a", "two");
+        Response changed = request().body("two").put(KV + "a");
         assertMeta(changed, 200, "3", "2", "2", "3");
-        http().send("PUT", KV + "other", "x");
-        Answer read = http().get(KV + "a");
+        request().body("x").put(KV + "other");
+        Response read = request().get(KV + "a");
         assertMeta(read, 200, "3", "2", "2", "4");
-        assertThat(read.text()).isEqualTo("two");
+        assertThat(read.asString()).isEqualTo("two");
         assertThat(read.header("Content-Type")).isEqualTo("application/octet-stream");
-        Answer deleted = http().send("DELETE", KV + "a", "");
-        assertThat(deleted.status()).isEqualTo(204);
+        Response deleted = request().delete(KV + "a");
+        assertThat(deleted.statusCode()).isEqualTo(204);
         assertThat(deleted.header("X-KV-Revision")).isEqualTo("5");
-        assertProblem(http().get(KV + "a"), 404, "key_not_found");
-        assertProblem(http().send("DELETE", KV + "a", ""), 404, "key_not_found");
+        assertProblem(request().get(KV + "a"), 404, "key_not_found");
+        assertProblem(request().delete(KV + "a"), 404, "key_not_found");
     }
 
     @ParameterizedTest
@@ -53,8 +54,7 @@ class KeyRoutesTest extends HttpTestBase {
     @Timeout(300)
     void requestsOfDisconnectedClientsAreCanceled(String request) throws IOException {
         store.holdAnswers();
-        int port = ConfigProvider.getConfig().getValue("quarkus.http.test-port", Integer.class);
-        try (Socket client = new Socket(InetAddress.getLoopbackAddress(), port)) {
+        try (Socket client = new Socket(InetAddress.getLoopbackAddress(), port())) {
             client.getOutputStream()
                     .write((request + " HTTP/1.1\r\nHost: x\r\nContent-Length: 0\r\n\r\n").getBytes(ISO_8859_1));
             awaitHeldAnswers(1);
@@ -74,17 +74,17 @@ class KeyRoutesTest extends HttpTestBase {
         put("a", "kept");
         String head = " HTTP/1.1\r\nHost: x\r\nContent-Length: 4\r\nTransfer-Encoding: chunked\r\n\r\n0\r\n\r\n";
         String hidden = "DELETE /api/v1/kv/a HTTP/1.1\r\nHost: x\r\n\r\n";
-        byte[] answer = http().exchange(("PUT /api/v1/kv/a" + head + hidden).getBytes(ISO_8859_1), false);
+        byte[] answer = raw().exchange(("PUT /api/v1/kv/a" + head + hidden).getBytes(ISO_8859_1), false);
         assertThat(new String(answer, ISO_8859_1)).startsWith("HTTP/1.1 400 ").doesNotContain("HTTP/1.1 2");
-        assertThat(http().get(KV + "a").text()).isEqualTo("kept");
+        assertThat(request().get(KV + "a").asString()).isEqualTo("kept");
     }
 
     /** Every member would have to read the value to apply the command. */
     @Test
     void aPutDoesNotRequestThePreviousValue() {
         put("a", "one");
-        for (String[] conditions : new String[][] {{}, {"If-Match: *"}}) {
-            assertThat(http().send("PUT", KV + "a", "two", conditions).status()).isEqualTo(200);
+        for (Map<String, String> conditions : List.of(Map.<String, String>of(), Map.of("If-Match", "*"))) {
+            request().headers(conditions).body("two").put(KV + "a").then().statusCode(200);
             assertThat(store.lastWrite())
                     .isInstanceOfSatisfying(
                             Txn.class,
@@ -99,36 +99,36 @@ class KeyRoutesTest extends HttpTestBase {
 
     @Test
     void anEmptyValueIsAValue() {
-        assertThat(http().send("PUT", KV + "a", "").status()).isEqualTo(201);
-        Answer read = http().get(KV + "a");
-        assertThat(read.status()).isEqualTo(200);
-        assertThat(read.body()).isEmpty();
+        request().put(KV + "a").then().statusCode(201);
+        Response read = request().get(KV + "a");
+        assertThat(read.statusCode()).isEqualTo(200);
+        assertThat(read.asByteArray()).isEmpty();
     }
 
     @Test
     void headIsGetWithoutTheBody() {
         put("a", "value");
-        Answer answer = http().send("HEAD", KV + "a", "");
+        Response answer = request().head(KV + "a");
         assertMeta(answer, 200, "2", "2", "1", "2");
         assertThat(answer.header("Content-Length")).isEqualTo("5");
-        assertThat(answer.body()).isEmpty();
-        assertThat(http().send("HEAD", KV + "b", "").status()).isEqualTo(404);
+        assertThat(answer.asByteArray()).isEmpty();
+        request().head(KV + "b").then().statusCode(404);
     }
 
     @Test
     void aReaderThatAsksForTextGetsText() {
         put("a", "value");
-        assertThat(http().get(KV + "a", "Accept: text/plain").header("Content-Type"))
+        assertThat(request().accept("text/plain").get(KV + "a").header("Content-Type"))
                 .isEqualTo("text/plain; charset=utf-8");
     }
 
     @Test
     void jsonHasTheValueAndItsRevisions() {
         put("a", "value");
-        Answer answer = http().get(KV + "a", "Accept: application/json");
+        Response answer = request().accept("application/json").get(KV + "a");
         assertMeta(answer, 200, "2", "2", "1", "2");
         assertThat(answer.header("Content-Type")).isEqualTo("application/json");
-        assertThat(answer.text())
+        assertThat(answer.asString())
                 .isEqualTo(
                         "{\"key\":\"a\",\"value\":\"value\",\"create_revision\":\"2\",\"mod_revision\":\"2\",\"version\":\"1\"}");
     }
@@ -137,35 +137,35 @@ class KeyRoutesTest extends HttpTestBase {
     void returnsNotModifiedForTheCurrentEntityTag() {
         put("a", "value");
         for (String tag : new String[] {"\"2\"", "W/\"2\"", "*", "\"1\", \"2\"", "\"other\", \"2\""}) {
-            Answer answer = http().get(KV + "a", "If-None-Match: " + tag);
+            Response answer = request().header("If-None-Match", tag).get(KV + "a");
             assertMeta(answer, 304, "2", "2", "1", "2");
             assertThat(answer.header("Vary")).isEqualToIgnoringCase("Accept");
-            assertThat(answer.body()).isEmpty();
+            assertThat(answer.asByteArray()).isEmpty();
         }
-        assertThat(http().get(KV + "a", "If-None-Match: \"1\"").status()).isEqualTo(200);
+        request().header("If-None-Match", "\"1\"").get(KV + "a").then().statusCode(200);
     }
 
     @Test
     void writesOnlyIfTheEntityTagMatches() {
         put("a", "one");
-        Answer stale = http().send("PUT", KV + "a", "x", "If-Match: \"1\"");
+        Response stale = request().header("If-Match", "\"1\"").body("x").put(KV + "a");
         assertProblem(stale, 412, "precondition_failed");
         assertThat(stale.header("ETag")).isEqualTo("\"2\"");
-        assertMeta(http().send("PUT", KV + "a", "two", "If-Match: \"2\""), 200, "3", "2", "2", "3");
-        assertProblem(http().send("DELETE", KV + "a", "", "If-Match: \"2\""), 412, "precondition_failed");
-        assertThat(http().send("DELETE", KV + "a", "", "If-Match: \"3\"").status())
-                .isEqualTo(204);
-        assertProblem(http().send("PUT", KV + "a", "x", "If-Match: *"), 412, "precondition_failed");
+        assertMeta(request().header("If-Match", "\"2\"").body("two").put(KV + "a"), 200, "3", "2", "2", "3");
+        assertProblem(request().header("If-Match", "\"2\"").delete(KV + "a"), 412, "precondition_failed");
+        request().header("If-Match", "\"3\"").delete(KV + "a").then().statusCode(204);
+        assertProblem(request().header("If-Match", "*").body("x").put(KV + "a"), 412, "precondition_failed");
     }
 
     @Test
     void aConditionMayListSeveralTags() {
         put("a", "one");
-        assertProblem(http().send("PUT", KV + "a", "x", "If-Match: \"1\", \"3\""), 412, "precondition_failed");
-        assertProblem(http().send("PUT", KV + "a", "x", "If-None-Match: \"1\", \"2\""), 412, "precondition_failed");
-        assertMeta(http().send("PUT", KV + "a", "two", "If-Match: \"1\", \"2\", \"9\""), 200, "3", "2", "2", "3");
-        assertThat(http().send("DELETE", KV + "a", "", "If-Match: \"2\", \"3\"").status())
-                .isEqualTo(204);
+        assertProblem(request().header("If-Match", "\"1\", \"3\"").body("x").put(KV + "a"), 412, "precondition_failed");
+        assertProblem(
+                request().header("If-None-Match", "\"1\", \"2\"").body("x").put(KV + "a"), 412, "precondition_failed");
+        assertMeta(
+                request().header("If-Match", "\"1\", \"2\", \"9\"").body("two").put(KV + "a"), 200, "3", "2", "2", "3");
+        request().header("If-Match", "\"2\", \"3\"").delete(KV + "a").then().statusCode(204);
     }
 
     @Test
@@ -173,26 +173,25 @@ class KeyRoutesTest extends HttpTestBase {
         put("a", "one");
         for (String target :
                 new String[] {KV + "a", KV + "missing", "/api/v1/kv?prefix=a", "/api/v1/leases/7", "/kvstore/a"}) {
-            assertThat(http().get(target).header("Cache-Control")).as(target).isEqualTo("no-cache");
+            assertThat(request().get(target).header("Cache-Control")).as(target).isEqualTo("no-cache");
         }
     }
 
     @Test
     void aKeyIsCreatedOnlyOnce() {
-        assertThat(http().send("PUT", KV + "a", "one", "If-None-Match: *").status())
-                .isEqualTo(201);
-        assertProblem(http().send("PUT", KV + "a", "two", "If-None-Match: *"), 412, "precondition_failed");
-        assertThat(http().get(KV + "a").text()).isEqualTo("one");
+        request().header("If-None-Match", "*").body("one").put(KV + "a").then().statusCode(201);
+        assertProblem(request().header("If-None-Match", "*").body("two").put(KV + "a"), 412, "precondition_failed");
+        assertThat(request().get(KV + "a").asString()).isEqualTo("one");
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"2", "\"x\"", "\"\"", "\"2\", x", "\"-1\""})
     void rejectsInvalidEntityTags(String tag) {
         put("a", "one");
-        Answer answer = http().send("PUT", KV + "a", "two", "If-Match: " + tag);
+        Response answer = request().header("If-Match", tag).body("two").put(KV + "a");
         assertThat(assertProblem(answer, 400, "bad_request").getString("detail"))
                 .contains("a revision in quotes");
-        assertThat(http().get(KV + "a").text()).isEqualTo("one");
+        assertThat(request().get(KV + "a").asString()).isEqualTo("one");
     }
 
     @Test
@@ -200,74 +199,73 @@ class KeyRoutesTest extends HttpTestBase {
         put("a", "one");
         put("a", "two");
         put("a", "three");
-        Answer old = http().get(KV + "a?revision=3");
-        assertThat(old.text()).isEqualTo("two");
+        Response old = request().get(KV + "a?revision=3");
+        assertThat(old.asString()).isEqualTo("two");
         assertMeta(old, 200, "3", "2", "2", "4");
         store.write(new Compact(3)).join();
-        assertProblem(http().get(KV + "a?revision=2"), 410, "compacted");
-        assertThat(http().get(KV + "a?revision=3").text()).isEqualTo("two");
-        assertProblem(http().get(KV + "a?revision=99"), 400, "future_revision");
+        assertProblem(request().get(KV + "a?revision=2"), 410, "compacted");
+        assertThat(request().get(KV + "a?revision=3").asString()).isEqualTo("two");
+        assertProblem(request().get(KV + "a?revision=99"), 400, "future_revision");
         for (String wrong : new String[] {"0", "-1", "x", ""}) {
-            assertProblem(http().get(KV + "a?revision=" + wrong), 400, "bad_request");
+            assertProblem(request().get(KV + "a?revision=" + wrong), 400, "bad_request");
         }
     }
 
     @Test
     void readsWithTheRequestedConsistency() {
         put("a", "one");
-        http().get(KV + "a");
-        http().get(KV + "a?consistency=linearizable");
-        http().get(KV + "a?consistency=stale");
+        request().get(KV + "a");
+        request().get(KV + "a?consistency=linearizable");
+        request().get(KV + "a?consistency=stale");
         assertThat(store.reads())
                 .containsExactly(Consistency.LINEARIZABLE, Consistency.LINEARIZABLE, Consistency.STALE);
-        assertProblem(http().get(KV + "a?consistency=strong"), 400, "bad_request");
+        assertProblem(request().get(KV + "a?consistency=strong"), 400, "bad_request");
     }
 
     @ParameterizedTest
     @CsvSource({"a//b, YS8vYg", "a/../b, YS8uLi9i", "a%2Fb, YS9i", "%00%FF, AP8=", "%FF%FE, //4", "%FB%FF, -_8"})
     void keysMayHaveAnyBytes(String path, String base64) {
-        assertThat(http().send("PUT", KV + path, "v").status()).isEqualTo(201);
-        assertThat(http().get(KV + "?key_base64=" + base64).text()).isEqualTo("v");
-        assertThat(http().get("/api/v1/kv?key_base64=" + base64).text()).isEqualTo("v");
-        assertThat(http().send("DELETE", KV + "?key_base64=" + base64, "").status())
+        assertThat(raw().send("PUT", KV + path, "v").statusCode()).isEqualTo(201);
+        assertThat(raw().get(KV + "?key_base64=" + base64).asString()).isEqualTo("v");
+        assertThat(raw().get("/api/v1/kv?key_base64=" + base64).asString()).isEqualTo("v");
+        assertThat(raw().send("DELETE", KV + "?key_base64=" + base64, "").statusCode())
                 .isEqualTo(204);
-        assertThat(http().get(KV + path).status()).isEqualTo(404);
+        assertThat(raw().get(KV + path).statusCode()).isEqualTo(404);
     }
 
     @Test
     void acceptsTheDeprecatedParameterForTheKey() {
-        assertThat(http().send("PUT", KV + "?key_b64=AP8=", "v").status()).isEqualTo(201);
-        assertThat(http().get(KV + "%00%FF").text()).isEqualTo("v");
-        assertThat(http().get("/api/v1/kv?key_b64=AP8=").text()).isEqualTo("v");
-        assertThat(http().send("DELETE", "/api/v1/kv?key_b64=AP8=", "").status())
-                .isEqualTo(204);
-        assertThat(http().get(KV + "%00%FF").status()).isEqualTo(404);
+        request().body("v").put(KV + "?key_b64=AP8=").then().statusCode(201);
+        assertThat(request().get(KV + "%00%FF").asString()).isEqualTo("v");
+        assertThat(request().get("/api/v1/kv?key_b64=AP8=").asString()).isEqualTo("v");
+        request().delete("/api/v1/kv?key_b64=AP8=").then().statusCode(204);
+        request().get(KV + "%00%FF").then().statusCode(404);
     }
 
     @Test
     void rejectsInvalidKeys() {
-        assertProblem(http().get(KV), 400, "bad_request");
-        assertProblem(http().get(KV + "%zz"), 400, "bad_request");
-        assertProblem(http().get(KV + "?key_base64=***"), 400, "bad_request");
-        assertProblem(http().get(KV + "a?key_base64=YQ"), 400, "bad_request");
-        assertProblem(http().get(KV + "a".repeat(4097)), 414, "uri_too_long");
-        assertThat(http().send("PUT", KV + "%61".repeat(4096), "v").status()).isEqualTo(201);
+        assertProblem(request().get(KV), 400, "bad_request");
+        assertProblem(raw().get(KV + "%zz"), 400, "bad_request");
+        assertProblem(request().get(KV + "?key_base64=***"), 400, "bad_request");
+        assertProblem(request().get(KV + "a?key_base64=YQ"), 400, "bad_request");
+        assertProblem(request().get(KV + "a".repeat(4097)), 414, "uri_too_long");
+        request().body("v").put(KV + "%61".repeat(4096)).then().statusCode(201);
     }
 
     @Test
     void unknownParametersAndMethodsAreRejected() {
-        assertThat(assertProblem(http().get(KV + "a?revison=3"), 400, "bad_request")
+        assertThat(assertProblem(request().get(KV + "a?revison=3"), 400, "bad_request")
                         .getString("detail"))
                 .contains("'revison'", "revision");
-        Answer answer = http().send("PATCH", KV + "a", "x");
+        Response answer = request().body("x").patch(KV + "a");
         assertProblem(answer, 405, "method_not_allowed");
         assertThat(answer.header("Allow")).isEqualTo("GET, HEAD, PUT, DELETE");
-        assertProblem(http().send("PUT", KV + "a", "x", "Idempotency-Key: 1"), 400, "bad_request");
+        assertProblem(request().header("Idempotency-Key", "1").body("x").put(KV + "a"), 400, "bad_request");
     }
 
     @Test
     void aValueOverTheLimitIsRejected() {
-        assertProblem(http().send("PUT", KV + "a", new byte[(3 << 19) + 1]), 413, "too_large");
+        assertProblem(request().body(new byte[(3 << 19) + 1]).put(KV + "a"), 413, "too_large");
         assertThat(store.status().revision()).isEqualTo(1);
     }
 
@@ -280,36 +278,25 @@ class KeyRoutesTest extends HttpTestBase {
     })
     void failedWriteReportsItsOutcome(Kind kind, int status, String code, String outcome) {
         store.failWith(kind);
-        Answer answer = http().send("PUT", KV + "a", "x");
+        Response answer = request().body("x").put(KV + "a");
         JsonObject problem = assertProblem(answer, status, code);
         assertThat(problem.getString("outcome")).isEqualTo(outcome);
         assertThat(problem.getString("detail")).contains("try again");
         assertThat(problem.getJsonObject("leader").getString("name")).isEqualTo("node-1");
-        assertThat(answer.header("Retry-After")).isEqualTo(status == 504 ? "" : "1");
+        assertThat(answer.header("Retry-After")).isEqualTo(status == 504 ? null : "1");
     }
 
     @Test
     void failedReadHasNoEffect() {
         store.failWith(Kind.UNKNOWN);
-        assertThat(assertProblem(http().get(KV + "a"), 504, "timed_out").getString("outcome"))
+        assertThat(assertProblem(request().get(KV + "a"), 504, "timed_out").getString("outcome"))
                 .isEqualTo("none");
-        assertProblem(http().get(KV + "a?consistency=stale"), 404, "key_not_found");
-    }
-
-    static JsonObject assertProblem(Answer answer, int status, String code) {
-        assertThat(answer.header("Content-Type")).isEqualTo("application/problem+json");
-        JsonObject problem = new JsonObject(answer.text());
-        assertThat(problem.getString("code")).as(answer.text()).isEqualTo(code);
-        assertThat(problem.getString("type")).isEqualTo("tag:paxoskv.dev,2026:" + code);
-        assertThat(answer.status()).isEqualTo(status);
-        assertThat(problem.getInteger("status")).isEqualTo(status);
-        assertThat(problem.getString("revision")).isNotEmpty();
-        return problem;
+        assertProblem(request().get(KV + "a?consistency=stale"), 404, "key_not_found");
     }
 
     private static void assertMeta(
-            Answer answer, int status, String modified, String created, String version, String revision) {
-        assertThat(answer.status()).isEqualTo(status);
+            Response answer, int status, String modified, String created, String version, String revision) {
+        assertThat(answer.statusCode()).isEqualTo(status);
         assertThat(answer.header("ETag")).isEqualTo('"' + modified + '"');
         assertThat(answer.header("X-KV-Create-Revision")).isEqualTo(created);
         assertThat(answer.header("X-KV-Version")).isEqualTo(version);

@@ -4,11 +4,11 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.paxoskv.node.api.rest.RawHttp.Answer;
 import dev.paxoskv.node.cli.CommandLineRun;
 import dev.paxoskv.node.cluster.Await;
 import io.quarkus.test.junit.QuarkusTest;
 import io.quarkus.test.junit.TestProfile;
+import io.restassured.response.Response;
 import io.vertx.core.json.JsonObject;
 import java.io.BufferedReader;
 import java.io.InputStreamReader;
@@ -30,41 +30,43 @@ class LeaseResourcesTest extends HttpTestBase {
     @Test
     void leaseLivesUntilItIsRevoked() {
         String id = grant("60");
-        assertThat(send("PUT", "/api/v1/kv/a?lease=" + id, "1").header("X-KV-Lease"))
+        assertThat(jsonRequest().body("1").put("/api/v1/kv/a?lease=" + id).header("X-KV-Lease"))
                 .isEqualTo(id);
-        JsonObject lease = json(http().get(LEASES + "/" + id));
+        JsonObject lease = succeeded(request().get(LEASES + "/" + id));
         assertThat(lease.getString("ttl")).isEqualTo("60");
         assertThat(lease.getString("remaining")).isBetween("1", "60");
         assertThat(lease.getJsonArray("keys").getJsonObject(0).getString("key")).isEqualTo("a");
-        assertThat(json(http().get(LEASES)).getJsonArray("leases")).containsExactly(id);
-        assertThat(json(send("POST", LEASES + "/" + id + "/keepalive", "")).getString("ttl"))
+        assertThat(succeeded(request().get(LEASES)).getJsonArray("leases")).containsExactly(id);
+        assertThat(succeeded(jsonRequest().post(LEASES + "/" + id + "/keepalive"))
+                        .getString("ttl"))
                 .isEqualTo("60");
-        assertThat(send("DELETE", LEASES + "/" + id, "").status()).isEqualTo(200);
-        assertThat(http().get("/api/v1/kv/a").status()).isEqualTo(404);
-        assertThat(http().get(LEASES + "/" + id).status()).isEqualTo(404);
-        assertThat(send("POST", LEASES + "/" + id + "/keepalive", "").status()).isEqualTo(404);
+        jsonRequest().delete(LEASES + "/" + id).then().statusCode(200);
+        request().get("/api/v1/kv/a").then().statusCode(404);
+        request().get(LEASES + "/" + id).then().statusCode(404);
+        jsonRequest().post(LEASES + "/" + id + "/keepalive").then().statusCode(404);
     }
 
     @Test
     void keyWithATtlHasALeaseOfItsOwn() {
-        String lease = send("PUT", "/api/v1/kv/a?ttl=30", "1").header("X-KV-Lease");
-        assertThat(json(http().get(LEASES + "/" + lease)).getString("ttl")).isEqualTo("30");
+        String lease = jsonRequest().body("1").put("/api/v1/kv/a?ttl=30").header("X-KV-Lease");
+        assertThat(succeeded(request().get(LEASES + "/" + lease)).getString("ttl"))
+                .isEqualTo("30");
     }
 
     @Test
     void invalidLeasesAreRejected() {
-        assertThat(send("POST", LEASES, "{\"ttl\":\"0\"}").status()).isEqualTo(400);
-        assertThat(send("POST", LEASES, "{\"ttl\":\"9000000001\"}").status()).isEqualTo(400);
-        assertThat(send("PUT", "/api/v1/kv/a?ttl=5&lease=7", "1").status()).isEqualTo(400);
-        assertThat(send("PUT", "/api/v1/kv/a?lease=7", "1").status()).isEqualTo(404);
-        assertThat(send("POST", LOCK, "{}").status()).isEqualTo(400);
+        jsonRequest().body("{\"ttl\":\"0\"}").post(LEASES).then().statusCode(400);
+        jsonRequest().body("{\"ttl\":\"9000000001\"}").post(LEASES).then().statusCode(400);
+        jsonRequest().body("1").put("/api/v1/kv/a?ttl=5&lease=7").then().statusCode(400);
+        jsonRequest().body("1").put("/api/v1/kv/a?lease=7").then().statusCode(404);
+        jsonRequest().body("{}").post(LOCK).then().statusCode(400);
     }
 
     @Test
     void nameOfALockMustBeUtf8() {
         String request = "{\"lease\":\"" + grant("60") + "\"}";
-        assertThat(send("POST", LOCK + "%E4", request).status()).isEqualTo(400);
-        assertThat(json(send("POST", LOCK + "%C3%A4", request)).getString("key"))
+        jsonRequest().body(request).post(LOCK + "%E4").then().statusCode(400);
+        assertThat(succeeded(jsonRequest().body(request).post(LOCK + "%C3%A4")).getString("key"))
                 .startsWith("mä/");
     }
 
@@ -72,16 +74,16 @@ class LeaseResourcesTest extends HttpTestBase {
     void lockHasOneOwnerAtATime() {
         String first = grant("60");
         String second = grant("60");
-        JsonObject owner = json(acquire(first, ""));
-        assertThat(json(acquire(first, ""))).isEqualTo(owner);
-        assertThat(acquire(second, "").status()).isEqualTo(409);
-        assertThat(json(http().get(LOCK)).getString("lease")).isEqualTo(first);
-        CompletableFuture<Answer> waits = CompletableFuture.supplyAsync(() -> acquire(second, "?wait=30"));
-        assertThat(send("DELETE", LOCK + "?lease=" + first, "").status()).isEqualTo(200);
-        JsonObject next = json(waits.join());
+        JsonObject owner = succeeded(acquire(first, ""));
+        assertThat(succeeded(acquire(first, ""))).isEqualTo(owner);
+        assertThat(acquire(second, "").statusCode()).isEqualTo(409);
+        assertThat(succeeded(request().get(LOCK)).getString("lease")).isEqualTo(first);
+        CompletableFuture<Response> waits = CompletableFuture.supplyAsync(() -> acquire(second, "?wait=30"));
+        jsonRequest().delete(LOCK + "?lease=" + first).then().statusCode(200);
+        JsonObject next = succeeded(waits.join());
         assertThat(Long.parseLong(next.getString("revision")))
                 .isGreaterThan(Long.parseLong(owner.getString("revision")));
-        assertThat(send("DELETE", LOCK + "?lease=" + first, "").status()).isEqualTo(404);
+        jsonRequest().delete(LOCK + "?lease=" + first).then().statusCode(404);
     }
 
     @Test
@@ -89,24 +91,25 @@ class LeaseResourcesTest extends HttpTestBase {
         put("m/last", "monday");
         String lease = grant("60");
         for (String query : new String[] {"", "?wait=1s"}) {
-            assertThat(KeyRoutesTest.assertProblem(acquire(lease, query), 409, "locked")
-                            .getString("detail"))
+            assertThat(assertProblem(acquire(lease, query), 409, "locked").getString("detail"))
                     .contains("the key m/last blocks the lock");
         }
-        assertThat(send("DELETE", "/api/v1/kv/m/last", "").status()).isEqualTo(204);
-        assertThat(json(acquire(lease, "")).getString("lease")).isEqualTo(lease);
-        assertThat(acquire(grant("60"), "").text()).contains("another lease owns the lock");
+        jsonRequest().delete("/api/v1/kv/m/last").then().statusCode(204);
+        assertThat(succeeded(acquire(lease, "")).getString("lease")).isEqualTo(lease);
+        assertThat(acquire(grant("60"), "").asString()).contains("another lease owns the lock");
     }
 
     @Test
     void aBodyIsReadInItsDeclaredCharsetOrRejected() {
-        String lease = json(send("POST", LEASES, "\uFEFF{\"ttl\": 60}")).getString("id");
+        String lease = succeeded(jsonRequest().body("\uFEFF{\"ttl\": 60}").post(LEASES))
+                .getString("id");
         byte[] latin = ("{\"lease\":\"" + lease + "\",\"value\":\"caf\u00e9\"}").getBytes(ISO_8859_1);
-        assertThat(http().send("POST", LOCK, latin, "Content-Type: application/json")
-                        .text())
-                .contains("not valid UTF-8");
-        json(http().send("POST", LOCK, latin, "Content-Type: application/json; charset=ISO-8859-1"));
-        assertThat(json(http().get(LOCK)).getString("value")).isEqualTo("caf\u00e9");
+        assertThat(jsonRequest().body(latin).post(LOCK).asString()).contains("not valid UTF-8");
+        succeeded(request()
+                .contentType("application/json; charset=ISO-8859-1")
+                .body(latin)
+                .post(LOCK));
+        assertThat(succeeded(request().get(LOCK)).getString("value")).isEqualTo("caf\u00e9");
     }
 
     @Test
@@ -126,7 +129,7 @@ class LeaseResourcesTest extends HttpTestBase {
         assertThat(run("lock", "m", "--", "sh", "-c", "test -n \"$PAXOSKV_LOCK_KEY\" && exit 7")
                         .exitCode())
                 .isEqualTo(7);
-        assertThat(http().get(LOCK).status()).isEqualTo(404);
+        request().get(LOCK).then().statusCode(404);
     }
 
     @Tag("full") // the program has to renew a short lease in time
@@ -134,10 +137,10 @@ class LeaseResourcesTest extends HttpTestBase {
     void programLeadsAnElectionUntilItsLeaseEnds() throws Exception {
         CompletableFuture<CommandLineRun> campaign =
                 CompletableFuture.supplyAsync(() -> run("elect", "m", "node-1", "--ttl", "1"));
-        while (http().get(LOCK).status() != 200) {
+        while (request().get(LOCK).statusCode() != 200) {
             Await.nextCheck();
         }
-        JsonObject leader = json(http().get(LOCK));
+        JsonObject leader = succeeded(request().get(LOCK));
         assertThat(leader.getString("value")).isEqualTo("node-1");
 
         PipedOutputStream output = new PipedOutputStream();
@@ -147,12 +150,14 @@ class LeaseResourcesTest extends HttpTestBase {
         try (BufferedReader lines = new BufferedReader(new InputStreamReader(new PipedInputStream(output), UTF_8))) {
             assertThat(lines.readLine()).isEqualTo("node-1");
             String next = grant("60");
-            CompletableFuture<Answer> waits = CompletableFuture.supplyAsync(
-                    () -> send("POST", LOCK + "?wait=30", "{\"lease\":\"" + next + "\",\"value\":\"node-2\"}"));
-            assertThat(send("DELETE", LEASES + "/" + leader.getString("lease"), "")
-                            .status())
-                    .isEqualTo(200);
-            assertThat(json(waits.join()).getString("key")).startsWith("m/");
+            CompletableFuture<Response> waits = CompletableFuture.supplyAsync(() -> jsonRequest()
+                    .body("{\"lease\":\"" + next + "\",\"value\":\"node-2\"}")
+                    .post(LOCK + "?wait=30"));
+            jsonRequest()
+                    .delete(LEASES + "/" + leader.getString("lease"))
+                    .then()
+                    .statusCode(200);
+            assertThat(succeeded(waits.join()).getString("key")).startsWith("m/");
             assertThat(lines.readLine()).isEqualTo("node-2");
         }
         observer.interrupt();
@@ -176,19 +181,16 @@ class LeaseResourcesTest extends HttpTestBase {
     }
 
     private static String grant(String ttl) {
-        return json(send("POST", LEASES, "{\"ttl\":\"" + ttl + "\"}")).getString("id");
+        return succeeded(jsonRequest().body("{\"ttl\":\"" + ttl + "\"}").post(LEASES))
+                .getString("id");
     }
 
-    private static Answer acquire(String lease, String query) {
-        return send("POST", LOCK + query, "{\"lease\":\"" + lease + "\"}");
+    private static Response acquire(String lease, String query) {
+        return jsonRequest().body("{\"lease\":\"" + lease + "\"}").post(LOCK + query);
     }
 
-    private static Answer send(String method, String target, String body) {
-        return http().send(method, target, body.getBytes(UTF_8), "Content-Type: application/json");
-    }
-
-    private static JsonObject json(Answer answer) {
-        assertThat(answer.status()).as(answer.text()).isBetween(200, 299);
-        return new JsonObject(answer.text());
+    private static JsonObject succeeded(Response answer) {
+        assertThat(answer.statusCode()).as(answer.asString()).isBetween(200, 299);
+        return new JsonObject(answer.asString());
     }
 }

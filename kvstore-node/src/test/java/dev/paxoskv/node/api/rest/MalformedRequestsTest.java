@@ -3,9 +3,9 @@ package dev.paxoskv.node.api.rest;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.paxoskv.node.api.rest.RawHttp.Answer;
 import io.quarkus.test.junit.QuarkusTest;
 import io.quarkus.test.junit.TestProfile;
+import io.restassured.response.Response;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -27,10 +27,10 @@ class MalformedRequestsTest extends HttpTestBase {
     void theNodeSaysWhatIsWrongAndClosesTheConnection(String request, String header, String advice) {
         String head = request + " HTTP/1.1\r\n" + header + "\r\n\r\n";
 
-        Answer answer = RawHttp.parse(http().exchange(head.getBytes(ISO_8859_1), false), false);
+        Response answer = RawHttp.parse(raw().exchange(head.getBytes(ISO_8859_1), false), false);
 
-        assertThat(answer.status()).isEqualTo(400);
+        assertThat(answer.statusCode()).isEqualTo(400);
         assertThat(answer.header("Connection")).isEqualTo("close");
-        assertThat(answer.text()).contains("\"bad_request\"", advice);
+        assertThat(answer.asString()).contains("\"bad_request\"", advice);
     }
 }

@@ -3,7 +3,6 @@ package dev.paxoskv.node.api.rest;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.paxoskv.node.api.LocalKeyValueService;
-import dev.paxoskv.node.api.rest.RawHttp.Answer;
 import dev.paxoskv.node.paxos.model.ChangeOutcome.Reason;
 import dev.paxoskv.node.paxos.model.ClusterId;
 import dev.paxoskv.node.paxos.model.MemberId;
@@ -11,6 +10,7 @@ import dev.paxoskv.node.replica.NodeAdmin.NodeIdentity;
 import dev.paxoskv.node.replica.request.RequestException.Kind;
 import io.quarkus.test.junit.QuarkusTest;
 import io.quarkus.test.junit.TestProfile;
+import io.restassured.response.Response;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.Optional;
@@ -26,28 +26,27 @@ class MembersTest extends HttpTestBase {
     private static final String MEMBERS = "/api/v1/cluster/members";
     private static final String FIRST = LocalKeyValueService.MEMBER.toString();
     private static final String SECOND = "8000000000000002";
-    private static final String JSON = "Content-Type: application/json";
 
     private void run(String peer, Optional<ClusterId> belongsTo) {
         cluster.running(
                 peer, new NodeIdentity(MemberId.parse(SECOND), "node-2", peer, "h2:4000", "h2:5000", belongsTo));
     }
 
-    private static Answer post(String path, String body) {
-        return http().send("POST", path, body, JSON);
+    private static Response post(String path, String body) {
+        return jsonRequest().body(body).post(path);
     }
 
-    private Answer addSecond() {
+    private Response addSecond() {
         run("h2:3000", Optional.empty());
         return post(MEMBERS + "?expected_epoch=1", "{\"peer_address\":\"h2:3000\"}");
     }
 
     @Test
     void aMemberIsAddedPromotedChangedAndRemoved() {
-        Answer added = addSecond();
-        assertThat(added.status()).as(added.text()).isEqualTo(201);
+        Response added = addSecond();
+        assertThat(added.statusCode()).as(added.asString()).isEqualTo(201);
         assertThat(added.header("Location")).isEqualTo(MEMBERS + "/" + SECOND);
-        assertThat(new JsonObject(added.text()))
+        assertThat(new JsonObject(added.asString()))
                 .isEqualTo(new JsonObject()
                         .put("config_epoch", "2")
                         .put("log_index", "102")
@@ -63,7 +62,7 @@ class MembersTest extends HttpTestBase {
                 .put("durable_slot", "1")
                 .put("lag", "0")
                 .put("protocol_version", 2);
-        assertThat(json(http().get(MEMBERS + "/" + SECOND)))
+        assertThat(json(request().get(MEMBERS + "/" + SECOND)))
                 .isEqualTo(new JsonObject()
                         .put("member_id", SECOND)
                         .put("name", "node-2")
@@ -73,40 +72,42 @@ class MembersTest extends HttpTestBase {
                         .put("grpc_address", "h2:5000")
                         .put("progress", progress));
 
-        JsonObject promoted = json(http().send("POST", MEMBERS + "/" + SECOND + "/promote?expected_epoch=2", ""));
+        JsonObject promoted = json(request().post(MEMBERS + "/" + SECOND + "/promote?expected_epoch=2"));
         assertThat(promoted.getString("config_epoch")).isEqualTo("3");
-        assertThat(json(http().get(MEMBERS + "/" + SECOND)).getString("role")).isEqualTo("voter");
+        assertThat(json(request().get(MEMBERS + "/" + SECOND)).getString("role"))
+                .isEqualTo("voter");
 
-        JsonObject changed = json(http().send(
-                        "PATCH", MEMBERS + "/" + SECOND + "?expected_epoch=3", "{\"http_address\":\"h2:4001\"}", JSON));
+        JsonObject changed = json(jsonRequest()
+                .body("{\"http_address\":\"h2:4001\"}")
+                .patch(MEMBERS + "/" + SECOND + "?expected_epoch=3"));
         assertThat(changed.getString("config_epoch")).isEqualTo("4");
-        JsonObject moved = json(http().get(MEMBERS + "/" + SECOND + "?confirmed=true"));
+        JsonObject moved = json(request().get(MEMBERS + "/" + SECOND + "?confirmed=true"));
         assertThat(moved.getString("http_address")).isEqualTo("h2:4001");
         assertThat(moved.getString("peer_address")).isEqualTo("h2:3000");
 
-        JsonObject removed = json(http().send("DELETE", MEMBERS + "/" + SECOND + "?expected_epoch=4", ""));
+        JsonObject removed = json(request().delete(MEMBERS + "/" + SECOND + "?expected_epoch=4"));
         assertThat(removed.getString("config_epoch")).isEqualTo("5");
-        JsonObject cluster = json(http().get("/api/v1/cluster?confirmed=true"));
+        JsonObject cluster = json(request().get("/api/v1/cluster?confirmed=true"));
         assertThat(cluster.getString("config_epoch")).isEqualTo("5");
         assertThat(cluster.getJsonArray("removed")).isEqualTo(new JsonArray().add(SECOND));
-        KeyRoutesTest.assertProblem(http().get(MEMBERS + "/" + SECOND), 404, "member_not_found");
+        assertProblem(request().get(MEMBERS + "/" + SECOND), 404, "member_not_found");
     }
 
     @Test
     void acceptsTheDeprecatedFieldsOfRequests() {
         run("h2:3000", Optional.empty());
-        Answer added = post(MEMBERS, """
+        Response added = post(MEMBERS, """
             {"expected_epoch":"1","peer":"h2:3000","http":"x:1","grpc":"x:2"}""");
-        assertThat(added.status()).as(added.text()).isEqualTo(201);
+        assertThat(added.statusCode()).as(added.asString()).isEqualTo(201);
         assertThat(cluster.requests()).containsExactly("1 AddLearner");
-        assertThat(json(http().get(MEMBERS + "/" + SECOND)).getMap())
+        assertThat(json(request().get(MEMBERS + "/" + SECOND)).getMap())
                 .containsEntry("peer_address", "h2:3000")
                 .containsEntry("http_address", "x:1")
                 .containsEntry("grpc_address", "x:2");
 
-        json(http().send("PATCH", MEMBERS + "/" + SECOND + "?expected_epoch=2", """
-            {"peer":"y:1","http":"y:2","grpc":"y:3"}""", JSON));
-        assertThat(json(http().get(MEMBERS + "/" + SECOND)).getMap())
+        json(jsonRequest().body("""
+            {"peer":"y:1","http":"y:2","grpc":"y:3"}""").patch(MEMBERS + "/" + SECOND + "?expected_epoch=2"));
+        assertThat(json(request().get(MEMBERS + "/" + SECOND)).getMap())
                 .containsEntry("peer_address", "y:1")
                 .containsEntry("http_address", "y:2")
                 .containsEntry("grpc_address", "y:3");
@@ -115,7 +116,7 @@ class MembersTest extends HttpTestBase {
     @Test
     void adminStatusHasTheDeprecatedFields() {
         put("a", "x");
-        assertThat(json(http().get("/api/v1/admin/status")).getMap())
+        assertThat(json(request().get("/api/v1/admin/status")).getMap())
                 .containsEntry("chosen_slot", "2")
                 .containsEntry("applied_slot", "2")
                 .containsEntry("settled", true);
@@ -128,7 +129,7 @@ class MembersTest extends HttpTestBase {
                 MEMBERS + "?expected_epoch=1",
                 "{\"member_id\":\"%s\",\"name\":\"b\",\"peer_address\":\"h2:3000\",\"grpc_address\":\"x:1\"}"
                         .formatted(SECOND));
-        JsonObject member = json(http().get(MEMBERS + "/" + SECOND));
+        JsonObject member = json(request().get(MEMBERS + "/" + SECOND));
         assertThat(member.getString("name")).isEqualTo("b");
         assertThat(member.getString("grpc_address")).isEqualTo("x:1");
         assertThat(member.getString("http_address")).isEqualTo("h2:4000");
@@ -136,18 +137,18 @@ class MembersTest extends HttpTestBase {
 
     @Test
     void rejectsUnreachableAndUnexpectedNodes() {
-        JsonObject silent = KeyRoutesTest.assertProblem(
+        JsonObject silent = assertProblem(
                 post(MEMBERS + "?expected_epoch=1", "{\"peer_address\":\"h9:3000\"}"), 503, "node_unreachable");
         assertThat(silent.getString("detail")).contains("h9:3000");
         assertThat(silent.getString("outcome")).isEqualTo("none");
         run("h2:3000", Optional.empty());
-        JsonObject other = KeyRoutesTest.assertProblem(
+        JsonObject other = assertProblem(
                 post(MEMBERS + "?expected_epoch=1", "{\"peer_address\":\"h2:3000\",\"member_id\":\"77\"}"),
                 409,
                 "node_mismatch");
         assertThat(other.getString("detail")).contains(SECOND, "0000000000000077");
         run("h2:3000", Optional.of(new ClusterId(99)));
-        JsonObject foreign = KeyRoutesTest.assertProblem(
+        JsonObject foreign = assertProblem(
                 post(MEMBERS + "?expected_epoch=1", "{\"peer_address\":\"h2:3000\"}"), 409, "node_mismatch");
         assertThat(foreign.getString("detail")).contains("another cluster", "0000000000000063", "empty data directory");
         assertThat(cluster.requests()).isEmpty();
@@ -156,16 +157,14 @@ class MembersTest extends HttpTestBase {
     @Test
     void membersCannotShareAnAddress() {
         run("127.0.0.1:3000", Optional.empty());
-        JsonObject taken = KeyRoutesTest.assertProblem(
+        JsonObject taken = assertProblem(
                 post(MEMBERS + "?expected_epoch=1", "{\"peer_address\":\"127.0.0.1:3000\"}"), 409, "already_member");
         assertThat(taken.getString("detail")).contains(FIRST, "node-1", "remove the member first");
         addSecond();
-        KeyRoutesTest.assertProblem(
-                http().send(
-                                "PATCH",
-                                MEMBERS + "/" + SECOND + "?expected_epoch=2",
-                                "{\"peer_address\":\"127.0.0.1:3000\"}",
-                                JSON),
+        assertProblem(
+                jsonRequest()
+                        .body("{\"peer_address\":\"127.0.0.1:3000\"}")
+                        .patch(MEMBERS + "/" + SECOND + "?expected_epoch=2"),
                 409,
                 "already_member");
     }
@@ -176,17 +175,16 @@ class MembersTest extends HttpTestBase {
         for (int i = 0; i < 4; i++) {
             cluster.nextIsRejected(Reason.EPOCH_MOVED);
         }
-        for (Answer answer : new Answer[] {
+        for (Response answer : new Response[] {
             post(
                     MEMBERS + "?expected_epoch=2",
                     "{\"peer_address\":\"h2:3001\",\"member_id\":\"3\",\"name\":\"c\","
                             + "\"http_address\":\"h:1\",\"grpc_address\":\"h:2\"}"),
-            http().send("POST", MEMBERS + "/" + SECOND + "/promote?expected_epoch=2", ""),
-            http().send("PATCH", MEMBERS + "/" + SECOND + "?expected_epoch=2", "{\"name\":\"x\"}", JSON),
-            http().send("DELETE", MEMBERS + "/" + SECOND + "?expected_epoch=2", "")
+            request().post(MEMBERS + "/" + SECOND + "/promote?expected_epoch=2"),
+            jsonRequest().body("{\"name\":\"x\"}").patch(MEMBERS + "/" + SECOND + "?expected_epoch=2"),
+            request().delete(MEMBERS + "/" + SECOND + "?expected_epoch=2")
         }) {
-            assertThat(KeyRoutesTest.assertProblem(answer, 409, "epoch_mismatch")
-                            .getString("outcome"))
+            assertThat(assertProblem(answer, 409, "epoch_mismatch").getString("outcome"))
                     .isEqualTo("none");
         }
         assertThat(cluster.requests()).endsWith("2 AddLearner", "2 Promote", "2 Update", "2 Remove");
@@ -195,9 +193,9 @@ class MembersTest extends HttpTestBase {
     @Test
     void transfersLeadershipBeforeItRemovesTheLeader() {
         addSecond();
-        http().send("POST", MEMBERS + "/" + SECOND + "/promote?expected_epoch=2", "");
+        request().post(MEMBERS + "/" + SECOND + "/promote?expected_epoch=2");
         cluster.nextIsRejected(Reason.IS_LEADER);
-        JsonObject removed = json(http().send("DELETE", MEMBERS + "/" + FIRST + "?expected_epoch=3", ""));
+        JsonObject removed = json(request().delete(MEMBERS + "/" + FIRST + "?expected_epoch=3"));
         assertThat(removed.getString("config_epoch")).isEqualTo("4");
         assertThat(cluster.requests()).endsWith("3 Remove", "transfer " + MemberId.NONE, "3 Remove");
     }
@@ -206,8 +204,7 @@ class MembersTest extends HttpTestBase {
     void keepsTheLeaderIfTheLeadershipTransferFails() {
         cluster.nextIsRejected(Reason.IS_LEADER);
         cluster.nextIsRejected(Reason.TIMED_OUT);
-        KeyRoutesTest.assertProblem(
-                http().send("DELETE", MEMBERS + "/" + FIRST + "?expected_epoch=1", ""), 503, "transfer_timed_out");
+        assertProblem(request().delete(MEMBERS + "/" + FIRST + "?expected_epoch=1"), 503, "transfer_timed_out");
         assertThat(cluster.requests()).hasSize(2);
     }
 
@@ -226,8 +223,8 @@ class MembersTest extends HttpTestBase {
     })
     void reportsRejectedChangesAsProblems(Reason reason, int status, String code) {
         cluster.nextIsRejected(reason);
-        JsonObject problem = KeyRoutesTest.assertProblem(
-                http().send("POST", MEMBERS + "/" + SECOND + "/promote?expected_epoch=1", ""), status, code);
+        JsonObject problem =
+                assertProblem(request().post(MEMBERS + "/" + SECOND + "/promote?expected_epoch=1"), status, code);
         assertThat(problem.getString("outcome")).isEqualTo("none");
         assertThat(problem.getString("detail")).isEqualTo("the test rejects: " + reason);
     }
@@ -236,8 +233,8 @@ class MembersTest extends HttpTestBase {
     void unknownOutcomeExplainsHowToCheck() {
         addSecond();
         cluster.nextIsLost();
-        JsonObject problem = KeyRoutesTest.assertProblem(
-                http().send("POST", MEMBERS + "/" + SECOND + "/promote?expected_epoch=2", ""), 504, "unknown_outcome");
+        JsonObject problem = assertProblem(
+                request().post(MEMBERS + "/" + SECOND + "/promote?expected_epoch=2"), 504, "unknown_outcome");
         assertThat(problem.getString("outcome")).isEqualTo("unknown");
         assertThat(problem.getString("detail")).contains("/api/v1/cluster?confirmed=true", "safe");
     }
@@ -245,13 +242,13 @@ class MembersTest extends HttpTestBase {
     @ParameterizedTest
     @ValueSource(strings = {"", "?expected_epoch=", "?expected_epoch=0", "?expected_epoch=x", "?expected_epoch=-1"})
     void everyChangeRequiresAnEpoch(String query) {
-        for (Answer answer : new Answer[] {
+        for (Response answer : new Response[] {
             post(MEMBERS + query, "{\"peer_address\":\"h:1\"}"),
-            http().send("POST", MEMBERS + "/" + SECOND + "/promote" + query, ""),
-            http().send("PATCH", MEMBERS + "/" + SECOND + query, "{}", JSON),
-            http().send("DELETE", MEMBERS + "/" + SECOND + query, "")
+            request().post(MEMBERS + "/" + SECOND + "/promote" + query),
+            jsonRequest().body("{}").patch(MEMBERS + "/" + SECOND + query),
+            request().delete(MEMBERS + "/" + SECOND + query)
         }) {
-            assertThat(KeyRoutesTest.assertProblem(answer, 400, "bad_request").getString("detail"))
+            assertThat(assertProblem(answer, 400, "bad_request").getString("detail"))
                     .contains("expected_epoch");
         }
         assertThat(cluster.requests()).isEmpty();
@@ -276,32 +273,29 @@ class MembersTest extends HttpTestBase {
                 "{\"peer_address\":\"h:1\",\"member_id\":\"12345678901234567\"}"
             })
     void rejectsInvalidMembers(String body) {
-        KeyRoutesTest.assertProblem(post(MEMBERS + "?expected_epoch=1", body), 400, "bad_request");
+        assertProblem(post(MEMBERS + "?expected_epoch=1", body), 400, "bad_request");
         assertThat(cluster.requests()).isEmpty();
     }
 
     @Test
     void acceptsOnlyJson() {
-        KeyRoutesTest.assertProblem(
-                http().send("POST", MEMBERS, "{}", "Content-Type: text/plain"), 415, "unsupported_media_type");
+        assertProblem(request().contentType("text/plain").body("{}").post(MEMBERS), 415, "unsupported_media_type");
     }
 
     @Test
     void transfersLeadership() {
         addSecond();
-        http().send("POST", MEMBERS + "/" + SECOND + "/promote?expected_epoch=2", "");
+        request().post(MEMBERS + "/" + SECOND + "/promote?expected_epoch=2");
         String body = "{\"member_id\":\"" + SECOND + "\"}";
-        assertThat(json(http().send("PUT", "/api/v1/cluster/leader", body, JSON))
-                        .getString("config_epoch"))
+        assertThat(json(jsonRequest().body(body).put("/api/v1/cluster/leader")).getString("config_epoch"))
                 .isEqualTo("3");
-        JsonObject leader = json(http().get("/api/v1/cluster")).getJsonObject("leader");
+        JsonObject leader = json(request().get("/api/v1/cluster")).getJsonObject("leader");
         assertThat(leader.getString("name")).isEqualTo("node-2");
-        assertThat(json(http().send("PUT", "/api/v1/cluster/leader", "{}", JSON))
-                        .getString("config_epoch"))
+        assertThat(json(jsonRequest().body("{}").put("/api/v1/cluster/leader")).getString("config_epoch"))
                 .isEqualTo("3");
         cluster.nextIsRejected(Reason.BAD_TARGET);
-        KeyRoutesTest.assertProblem(
-                http().send("PUT", "/api/v1/cluster/leader", "{\"member_id\":\"99\"}", JSON),
+        assertProblem(
+                jsonRequest().body("{\"member_id\":\"99\"}").put("/api/v1/cluster/leader"),
                 409,
                 "invalid_transfer_target");
     }
@@ -309,24 +303,24 @@ class MembersTest extends HttpTestBase {
     @Test
     void withoutQuorumOnlyUnconfirmedReadsWork() {
         cluster.failWith(Kind.NO_LEADER);
-        KeyRoutesTest.assertProblem(http().get("/api/v1/cluster?confirmed=true"), 503, "no_leader");
-        KeyRoutesTest.assertProblem(http().get(MEMBERS + "?confirmed=true"), 503, "no_leader");
-        assertThat(json(http().get(MEMBERS)).getJsonArray("members")).hasSize(1);
+        assertProblem(request().get("/api/v1/cluster?confirmed=true"), 503, "no_leader");
+        assertProblem(request().get(MEMBERS + "?confirmed=true"), 503, "no_leader");
+        assertThat(json(request().get(MEMBERS)).getJsonArray("members")).hasSize(1);
         cluster.failWith(Kind.UNKNOWN);
-        JsonObject late = KeyRoutesTest.assertProblem(http().get("/api/v1/cluster?confirmed=true"), 504, "timed_out");
+        JsonObject late = assertProblem(request().get("/api/v1/cluster?confirmed=true"), 504, "timed_out");
         assertThat(late.getString("outcome")).isEqualTo("none");
     }
 
     @Test
     void adminStatusIdentifiesTheNode() {
-        JsonObject status = json(http().get("/api/v1/admin/status"));
+        JsonObject status = json(request().get("/api/v1/admin/status"));
         assertThat(status.getString("cluster_id")).isEqualTo(LocalKeyValueService.CLUSTER.toString());
         assertThat(status.getString("membership")).isEqualTo("voter");
         assertThat(status.getString("peer_address")).isEqualTo("127.0.0.1:3000");
         assertThat(status.getString("http_address")).isEqualTo("127.0.0.1:4000");
         assertThat(status.getString("grpc_address")).isEqualTo("127.0.0.1:5000");
         cluster.unformed();
-        JsonObject unformed = json(http().get("/api/v1/admin/status"));
+        JsonObject unformed = json(request().get("/api/v1/admin/status"));
         assertThat(unformed.containsKey("cluster_id")).isTrue();
         assertThat(unformed.getValue("cluster_id")).isNull();
         assertThat(unformed.getString("member_id")).isEqualTo(FIRST);
@@ -339,7 +333,7 @@ class MembersTest extends HttpTestBase {
     @Test
     void aClusterIsFormedOnceAndOnlyWithBothIds() {
         String body = "{\"cluster_id\":\"ab\",\"member_id\":\"%s\"}".formatted(FIRST);
-        KeyRoutesTest.assertProblem(post("/api/v1/admin/bootstrap", body), 409, "bootstrap_rejected");
+        assertProblem(post("/api/v1/admin/bootstrap", body), 409, "bootstrap_rejected");
         cluster.unformed();
         assertThat(json(post("/api/v1/admin/bootstrap", body)))
                 .isEqualTo(new JsonObject()
@@ -347,19 +341,13 @@ class MembersTest extends HttpTestBase {
                         .put("member_id", FIRST)
                         .put("config_epoch", "1"));
         assertThat(cluster.requests()).last().isEqualTo("bootstrap 00000000000000ab " + FIRST);
-        KeyRoutesTest.assertProblem(
-                post("/api/v1/admin/bootstrap", "{\"member_id\":\"%s\"}".formatted(FIRST)), 400, "bad_request");
-        KeyRoutesTest.assertProblem(post("/api/v1/admin/bootstrap", "{\"cluster_id\":\"ab\"}"), 400, "bad_request");
+        assertProblem(post("/api/v1/admin/bootstrap", "{\"member_id\":\"%s\"}".formatted(FIRST)), 400, "bad_request");
+        assertProblem(post("/api/v1/admin/bootstrap", "{\"cluster_id\":\"ab\"}"), 400, "bad_request");
     }
 
     @Test
     void aScrubIsStarted() {
-        assertThat(post("/api/v1/admin/scrub", "").status()).isEqualTo(202);
+        assertThat(post("/api/v1/admin/scrub", "").statusCode()).isEqualTo(202);
         assertThat(cluster.requests()).last().isEqualTo("scrub");
-    }
-
-    private static JsonObject json(Answer answer) {
-        assertThat(answer.status()).as(answer.text()).isEqualTo(200);
-        return new JsonObject(answer.text());
     }
 }

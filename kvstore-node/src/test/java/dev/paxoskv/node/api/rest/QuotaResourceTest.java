@@ -2,12 +2,10 @@ package dev.paxoskv.node.api.rest;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.paxoskv.node.api.rest.RawHttp.Answer;
 import dev.paxoskv.node.cli.CommandLineRun;
 import io.quarkus.test.junit.QuarkusTest;
 import io.quarkus.test.junit.TestProfile;
 import java.util.Arrays;
-import org.eclipse.microprofile.config.ConfigProvider;
 import org.junit.jupiter.api.Test;
 
 /** Quotas over REST and on the command line. */
@@ -16,39 +14,32 @@ import org.junit.jupiter.api.Test;
 class QuotaResourceTest extends HttpTestBase {
     private static final String QUOTAS = "/api/v1/admin/quotas";
 
-    private static void assertProblem(Answer answer, int status, String code) {
-        assertThat(answer.status()).as(answer.text()).isEqualTo(status);
-        assertThat(answer.text()).contains("\"code\":\"" + code + "\"");
-    }
-
     @Test
     void aQuotaLimitsTheKeysWithItsPrefix() {
         put("app/a", "12345");
-        assertThat(http().send("PUT", QUOTAS + "?prefix=app/&max_keys=1", "").status())
-                .isEqualTo(200);
-        assertProblem(http().send("PUT", "/api/v1/kv/app/b", "x"), 507, "quota_exceeded");
-        assertThat(http().send("PUT", "/api/v1/kv/app/a", "x").status()).isEqualTo(200);
-        assertThat(http().get(QUOTAS).text())
+        request().put(QUOTAS + "?prefix=app/&max_keys=1").then().statusCode(200);
+        assertProblem(request().body("x").put("/api/v1/kv/app/b"), 507, "quota_exceeded");
+        request().body("x").put("/api/v1/kv/app/a").then().statusCode(200);
+        assertThat(request().get(QUOTAS).asString())
                 .isEqualTo("{\"quotas\":[{\"prefix\":\"app/\",\"max_keys\":\"1\",\"max_bytes\":\"0\",\"keys\":\"1\","
                         + "\"bytes\":\"6\",\"in_force\":true}]}");
-        assertThat(http().send("DELETE", QUOTAS + "?prefix=app/", "").status()).isEqualTo(200);
-        assertThat(http().send("PUT", "/api/v1/kv/app/b", "x").status()).isEqualTo(201);
+        request().delete(QUOTAS + "?prefix=app/").then().statusCode(200);
+        request().body("x").put("/api/v1/kv/app/b").then().statusCode(201);
     }
 
     @Test
     void invalidChangesAreRejected() {
-        assertProblem(http().send("PUT", QUOTAS + "?max_keys=1", ""), 400, "bad_request");
-        assertProblem(http().send("PUT", QUOTAS + "?prefix=a", ""), 400, "invalid_quota");
-        assertProblem(http().send("PUT", QUOTAS + "?prefix=a&max_keys=-1", ""), 400, "bad_request");
-        assertProblem(http().send("PUT", QUOTAS + "?prefix=a&keys=1", ""), 400, "bad_request");
-        assertProblem(http().send("DELETE", QUOTAS + "?prefix=a", ""), 404, "quota_not_found");
+        assertProblem(request().put(QUOTAS + "?max_keys=1"), 400, "bad_request");
+        assertProblem(request().put(QUOTAS + "?prefix=a"), 400, "invalid_quota");
+        assertProblem(request().put(QUOTAS + "?prefix=a&max_keys=-1"), 400, "bad_request");
+        assertProblem(request().put(QUOTAS + "?prefix=a&keys=1"), 400, "bad_request");
+        assertProblem(request().delete(QUOTAS + "?prefix=a"), 404, "quota_not_found");
     }
 
     private static CommandLineRun paxoskv(String... arguments) {
         String[] all = Arrays.copyOf(arguments, arguments.length + 2);
         all[arguments.length] = "--endpoints";
-        all[arguments.length + 1] =
-                "http://localhost:" + ConfigProvider.getConfig().getValue("quarkus.http.test-port", Integer.class);
+        all[arguments.length + 1] = serverUrl();
         return CommandLineRun.of(all);
     }
 

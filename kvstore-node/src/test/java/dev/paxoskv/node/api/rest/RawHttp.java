@@ -3,6 +3,8 @@ package dev.paxoskv.node.api.rest;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.restassured.builder.ResponseBuilder;
+import io.restassured.response.Response;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -13,7 +15,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Sends requests byte for byte. A library would correct paths and lengths. */
+/** Sends requests byte for byte, where REST Assured would correct paths and lengths, or hide the connection. */
 final class RawHttp {
 
     private static final int TIMEOUT_MILLIS = 120_000;
@@ -24,27 +26,15 @@ final class RawHttp {
         this.port = port;
     }
 
-    /** An answer; header names are in lower case. */
-    record Answer(int status, Map<String, String> headers, byte[] body) {
-
-        String text() {
-            return new String(body, UTF_8);
-        }
-
-        String header(String name) {
-            return headers.getOrDefault(name.toLowerCase(Locale.ROOT), "");
-        }
-    }
-
-    Answer get(String target, String... headers) {
+    Response get(String target, String... headers) {
         return send("GET", target, new byte[0], headers);
     }
 
-    Answer send(String method, String target, String body, String... headers) {
+    Response send(String method, String target, String body, String... headers) {
         return send(method, target, body.getBytes(UTF_8), headers);
     }
 
-    Answer send(String method, String target, byte[] body, String... headers) {
+    Response send(String method, String target, byte[] body, String... headers) {
         StringBuilder head = new StringBuilder(method + " " + target + " HTTP/1.1\r\nHost: x\r\nConnection: close\r\n");
         for (String header : headers) {
             head.append(header).append("\r\n");
@@ -74,7 +64,7 @@ final class RawHttp {
         }
     }
 
-    static Answer parse(byte[] bytes, boolean head) {
+    static Response parse(byte[] bytes, boolean head) {
         String all = new String(bytes, ISO_8859_1);
         int end = all.indexOf("\r\n\r\n");
         if (end < 0) {
@@ -90,10 +80,11 @@ final class RawHttp {
         }
         String body = all.substring(end + 4);
         boolean chunked = !head && "chunked".equals(headers.get("transfer-encoding"));
-        return new Answer(
-                Integer.parseInt(lines[0].split(" ", -1)[1]),
-                headers,
-                (chunked ? dechunked(body) : body).getBytes(ISO_8859_1));
+        ResponseBuilder response = new ResponseBuilder()
+                .setStatusCode(Integer.parseInt(lines[0].split(" ", -1)[1]))
+                .setBody((chunked ? dechunked(body) : body).getBytes(ISO_8859_1));
+        headers.forEach(response::setHeader);
+        return response.build();
     }
 
     private static String dechunked(String body) {

@@ -2,10 +2,10 @@ package dev.paxoskv.node.api.rest;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.paxoskv.node.api.rest.RawHttp.Answer;
 import dev.paxoskv.node.released.Release;
 import io.quarkus.test.junit.QuarkusTest;
 import io.quarkus.test.junit.TestProfile;
+import io.restassured.response.Response;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -59,11 +59,11 @@ class ReleasedRoutesTest extends HttpTestBase {
         if (place.equals("query")) {
             query.add(words[3] + "=1");
         }
-        Answer answer = http().send(
+        Response answer = jsonRequest()
+                .body(place.equals("request") ? "{\"" + words[3] + "\":\"1\"}" : "")
+                .request(
                         words[0],
-                        words[1].replaceAll("\\{\\w+}", "1") + (query.isEmpty() ? "" : "?" + String.join("&", query)),
-                        place.equals("request") ? "{\"" + words[3] + "\":\"1\"}" : "",
-                        "Content-Type: application/json");
-        return UNKNOWN.stream().noneMatch(answer.text()::contains);
+                        words[1].replaceAll("\\{\\w+}", "1") + (query.isEmpty() ? "" : "?" + String.join("&", query)));
+        return UNKNOWN.stream().noneMatch(answer.asString()::contains);
     }
 }

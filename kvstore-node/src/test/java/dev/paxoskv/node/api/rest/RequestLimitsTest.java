@@ -65,7 +65,7 @@ class RequestLimitsTest {
     }
 
     private int get() {
-        return new RawHttp(port).get("/").status();
+        return new RawHttp(port).get("/").statusCode();
     }
 
     /** Returns a connection with a served request. Repeats the request if a slow machine misses the time for its arrival. */

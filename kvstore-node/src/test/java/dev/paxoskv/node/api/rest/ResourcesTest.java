@@ -3,11 +3,11 @@ package dev.paxoskv.node.api.rest;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.paxoskv.node.api.LocalKeyValueService;
-import dev.paxoskv.node.api.rest.RawHttp.Answer;
 import dev.paxoskv.node.replica.request.RequestException.Kind;
 import dev.paxoskv.node.statemachine.command.Operation.Compact;
 import io.quarkus.test.junit.QuarkusTest;
 import io.quarkus.test.junit.TestProfile;
+import io.restassured.response.Response;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
@@ -27,17 +27,17 @@ class ResourcesTest extends HttpTestBase {
     void aListShowsKeysValuesAndRevisions() {
         put("a", "one");
         put(new byte[] {(byte) 0xff}, "two");
-        Answer answer = http().get(LIST);
-        assertThat(answer.status()).isEqualTo(200);
+        Response answer = request().get(LIST);
+        assertThat(answer.statusCode()).isEqualTo(200);
         assertThat(answer.header("Content-Type")).startsWith("application/json");
-        assertThat(answer.text())
+        assertThat(answer.asString())
                 .isEqualTo("{\"revision\":\"3\",\"items\":["
                         + "{\"key\":\"a\",\"value\":\"one\",\"create_revision\":\"2\",\"mod_revision\":\"2\",\"version\":\"1\"},"
                         + "{\"key_base64\":\"/w==\",\"value\":\"two\",\"create_revision\":\"3\",\"mod_revision\":\"3\",\"version\":\"1\"}"
                         + "]}");
-        assertThat(keys(http().get(LIST + "?keys_only=true"))).containsExactly("a", "/w==");
-        assertThat(http().get(LIST + "?keys_only").text()).doesNotContain("value");
-        assertThat(http().get(LIST + "?count_only").text()).isEqualTo("{\"revision\":\"3\",\"count\":2}");
+        assertThat(keys(request().get(LIST + "?keys_only=true"))).containsExactly("a", "/w==");
+        assertThat(request().get(LIST + "?keys_only").asString()).doesNotContain("value");
+        assertThat(request().get(LIST + "?count_only").asString()).isEqualTo("{\"revision\":\"3\",\"count\":2}");
     }
 
     @ParameterizedTest
@@ -60,8 +60,8 @@ class ResourcesTest extends HttpTestBase {
         for (String key : List.of("a", "b", "b/1", "b/2", "bb", "c")) {
             put(key, "x");
         }
-        assertThat(String.join(",", keys(http().get(LIST + "?" + query)))).isEqualTo(expected);
-        assertThat(json(http().get(LIST + "?count_only&" + query)).getInteger("count"))
+        assertThat(String.join(",", keys(request().get(LIST + "?" + query)))).isEqualTo(expected);
+        assertThat(json(request().get(LIST + "?count_only&" + query)).getInteger("count"))
                 .isEqualTo(expected.isEmpty() ? 0 : expected.split(",", -1).length);
     }
 
@@ -73,7 +73,7 @@ class ResourcesTest extends HttpTestBase {
         List<String> found = new ArrayList<>();
         String query = "?prefix=k&limit=10";
         for (int page = 0; page < 3; page++) {
-            JsonObject answer = json(http().get(LIST + query));
+            JsonObject answer = json(request().get(LIST + query));
             assertThat(answer.getString("revision")).isEqualTo("26");
             found.addAll(keys(answer));
             put("k00b", "later");
@@ -88,8 +88,8 @@ class ResourcesTest extends HttpTestBase {
     void lastPageHasNoCursor() {
         put("a", "x");
         put("b", "x");
-        assertThat(json(http().get(LIST + "?limit=2")).containsKey("cursor")).isFalse();
-        assertThat(json(http().get(LIST + "?limit=1")).containsKey("cursor")).isTrue();
+        assertThat(json(request().get(LIST + "?limit=2")).containsKey("cursor")).isFalse();
+        assertThat(json(request().get(LIST + "?limit=1")).containsKey("cursor")).isTrue();
     }
 
     @Test
@@ -99,11 +99,11 @@ class ResourcesTest extends HttpTestBase {
             put("k%02d".formatted(i), large);
         }
         List<String> found = new ArrayList<>();
-        JsonObject page = json(http().get(LIST));
+        JsonObject page = json(request().get(LIST));
         assertThat(keys(page)).hasSize(16);
         found.addAll(keys(page));
         while (page.containsKey("cursor")) {
-            page = json(http().get(LIST + "?cursor=" + page.getString("cursor")));
+            page = json(request().get(LIST + "?cursor=" + page.getString("cursor")));
             found.addAll(keys(page));
         }
         assertThat(found).hasSize(40).isSorted();
@@ -113,11 +113,11 @@ class ResourcesTest extends HttpTestBase {
     void rejectsCursorOfACompactedRevision() {
         put("a", "x");
         put("b", "x");
-        String cursor = json(http().get(LIST + "?limit=1")).getString("cursor");
+        String cursor = json(request().get(LIST + "?limit=1")).getString("cursor");
         put("c", "x");
         put("d", "x");
         store.write(new Compact(4)).join();
-        JsonObject problem = KeyRoutesTest.assertProblem(http().get(LIST + "?cursor=" + cursor), 410, "compacted");
+        JsonObject problem = assertProblem(request().get(LIST + "?cursor=" + cursor), 410, "compacted");
         assertThat(problem.getString("detail")).contains("restart the list without a cursor");
     }
 
@@ -127,11 +127,11 @@ class ResourcesTest extends HttpTestBase {
         put("b", "x");
         store.write(dev.paxoskv.node.statemachine.command.Operation.DeleteRange.of(new byte[] {'a'}))
                 .join();
-        assertThat(keys(http().get(LIST))).containsExactly("b");
-        assertThat(keys(http().get(LIST + "?revision=3"))).containsExactly("a", "b");
-        assertThat(json(http().get(LIST + "?revision=3&count_only")).getInteger("count"))
+        assertThat(keys(request().get(LIST))).containsExactly("b");
+        assertThat(keys(request().get(LIST + "?revision=3"))).containsExactly("a", "b");
+        assertThat(json(request().get(LIST + "?revision=3&count_only")).getInteger("count"))
                 .isEqualTo(2);
-        KeyRoutesTest.assertProblem(http().get(LIST + "?revision=99"), 400, "future_revision");
+        assertProblem(request().get(LIST + "?revision=99"), 400, "future_revision");
     }
 
     @ParameterizedTest
@@ -150,7 +150,7 @@ class ResourcesTest extends HttpTestBase {
                 "revision=1.5"
             })
     void badParametersAreRejected(String query) {
-        KeyRoutesTest.assertProblem(http().get(LIST + "?" + query), 400, "bad_request");
+        assertProblem(raw().get(LIST + "?" + query), 400, "bad_request");
     }
 
     @Test
@@ -158,13 +158,11 @@ class ResourcesTest extends HttpTestBase {
         for (String key : List.of("a", "b/1", "b/2", "c")) {
             put(key, "x");
         }
-        assertThat(http().send("DELETE", LIST + "?prefix=b/", "").text())
-                .isEqualTo("{\"deleted\":2,\"revision\":\"6\"}");
-        assertThat(http().send("DELETE", LIST + "?start=a&end=b", "").text())
+        assertThat(request().delete(LIST + "?prefix=b/").asString()).isEqualTo("{\"deleted\":2,\"revision\":\"6\"}");
+        assertThat(request().delete(LIST + "?start=a&end=b").asString())
                 .isEqualTo("{\"deleted\":1,\"revision\":\"7\"}");
-        assertThat(http().send("DELETE", LIST + "?prefix=none", "").text())
-                .isEqualTo("{\"deleted\":0,\"revision\":\"7\"}");
-        assertThat(keys(http().get(LIST))).containsExactly("c");
+        assertThat(request().delete(LIST + "?prefix=none").asString()).isEqualTo("{\"deleted\":0,\"revision\":\"7\"}");
+        assertThat(keys(request().get(LIST))).containsExactly("c");
     }
 
     @ParameterizedTest
@@ -182,14 +180,14 @@ class ResourcesTest extends HttpTestBase {
             })
     void deletionRequiresARange(String query) {
         put("a", "x");
-        KeyRoutesTest.assertProblem(http().send("DELETE", LIST + query, ""), 400, "bad_request");
-        assertThat(keys(http().get(LIST))).containsExactly("a");
+        assertProblem(raw().send("DELETE", LIST + query, ""), 400, "bad_request");
+        assertThat(keys(request().get(LIST))).containsExactly("a");
     }
 
     @Test
     void theClusterIsDescribed() {
         put("a", "x");
-        JsonObject cluster = json(http().get("/api/v1/cluster"));
+        JsonObject cluster = json(request().get("/api/v1/cluster"));
         JsonObject leader =
                 new JsonObject().put("member_id", "00c0ffee00000001").put("name", "node-1");
         JsonArray members = new JsonArray()
@@ -231,7 +229,7 @@ class ResourcesTest extends HttpTestBase {
                         .put("open_access", false)
                         .put("state", "serving")
                         .put("detail", ""));
-        assertThat(json(http().get("/api/v1/cluster/members")))
+        assertThat(json(request().get("/api/v1/cluster/members")))
                 .isEqualTo(new JsonObject()
                         .put("config_epoch", "1")
                         .put("config_committed", true)
@@ -239,7 +237,7 @@ class ResourcesTest extends HttpTestBase {
                         .put("members", members)
                         .put("removed", new JsonArray()));
         store.lead(false);
-        JsonObject alone = json(http().get("/api/v1/cluster"));
+        JsonObject alone = json(request().get("/api/v1/cluster"));
         assertThat(alone.containsKey("leader")).isFalse();
         assertThat(alone.getBoolean("ready")).isFalse();
     }
@@ -248,45 +246,44 @@ class ResourcesTest extends HttpTestBase {
     void reportsUnknownPathsAndMethodsAsProblems() {
         for (String path :
                 List.of("/api", "/api/", "/api/v1", "/api/v1/nothing", "/api/v2/kv/a", "/api/v1/cluster/x")) {
-            assertThat(KeyRoutesTest.assertProblem(http().get(path), 404, "path_not_found")
-                            .getString("detail"))
+            assertThat(assertProblem(request().get(path), 404, "path_not_found").getString("detail"))
                     .contains(path, "openapi");
         }
-        KeyRoutesTest.assertProblem(http().send("POST", LIST, "x"), 405, "method_not_allowed");
-        KeyRoutesTest.assertProblem(http().send("PUT", "/api/v1/cluster", "x"), 405, "method_not_allowed");
-        KeyRoutesTest.assertProblem(http().get("/api/v1/cluster", "Accept: text/html"), 406, "not_acceptable");
+        assertProblem(request().body("x").post(LIST), 405, "method_not_allowed");
+        assertProblem(request().body("x").put("/api/v1/cluster"), 405, "method_not_allowed");
+        assertProblem(request().accept("text/html").get("/api/v1/cluster"), 406, "not_acceptable");
     }
 
     @Test
     void livenessNeedsNoLeaderAndReadinessDoes() {
-        assertThat(http().get("/q/health/live").status()).isEqualTo(200);
-        assertThat(http().get("/q/health/ready").status()).isEqualTo(200);
-        assertThat(http().get("/q/health/started").status()).isEqualTo(200);
-        assertThat(http().get("/health").text()).isEqualTo("{\"health\":\"true\",\"reason\":\"\"}");
-        assertThat(http().get("/livez").text()).isEqualTo("ok\n");
-        assertThat(http().get("/readyz").text()).isEqualTo("ok\n");
+        request().get("/q/health/live").then().statusCode(200);
+        request().get("/q/health/ready").then().statusCode(200);
+        request().get("/q/health/started").then().statusCode(200);
+        assertThat(request().get("/health").asString()).isEqualTo("{\"health\":\"true\",\"reason\":\"\"}");
+        assertThat(request().get("/livez").asString()).isEqualTo("ok\n");
+        assertThat(request().get("/readyz").asString()).isEqualTo("ok\n");
         store.lead(false);
-        assertThat(http().get("/q/health/live").status()).isEqualTo(200);
-        assertThat(http().get("/q/health/started").status()).isEqualTo(200);
-        Answer notReady = http().get("/q/health/ready");
-        assertThat(notReady.status()).isEqualTo(503);
-        assertThat(notReady.text()).contains("no leader");
-        assertThat(http().get("/livez").status()).isEqualTo(200);
-        assertThat(http().get("/readyz").status()).isEqualTo(503);
-        assertThat(http().get("/health").status()).isEqualTo(503);
-        assertThat(http().get("/health").text()).contains("\"health\":\"false\"");
-        assertThat(json(http().get("/version")).getString("etcdserver")).startsWith("3.7.");
+        request().get("/q/health/live").then().statusCode(200);
+        request().get("/q/health/started").then().statusCode(200);
+        Response notReady = request().get("/q/health/ready");
+        assertThat(notReady.statusCode()).isEqualTo(503);
+        assertThat(notReady.asString()).contains("no leader");
+        request().get("/livez").then().statusCode(200);
+        request().get("/readyz").then().statusCode(503);
+        request().get("/health").then().statusCode(503);
+        assertThat(request().get("/health").asString()).contains("\"health\":\"false\"");
+        assertThat(json(request().get("/version")).getString("etcdserver")).startsWith("3.7.");
     }
 
     @Test
     void requestsAreCountedWithoutTheirKeys() {
         put("a-key-of-its-own", "x");
-        http().get("/api/v1/kv/a-key-of-its-own");
-        http().get("/kvstore/another-key");
-        http().get(LIST + "?prefix=third-key");
+        request().get("/api/v1/kv/a-key-of-its-own");
+        request().get("/kvstore/another-key");
+        request().get(LIST + "?prefix=third-key");
         store.failWith(Kind.UNKNOWN);
-        http().send("PUT", "/api/v1/kv/a-key-of-its-own", "x");
-        String metrics = http().get("/q/metrics").text();
+        request().body("x").put("/api/v1/kv/a-key-of-its-own");
+        String metrics = request().get("/q/metrics").asString();
         assertThat(metrics)
                 .containsPattern("paxoskv_requests_total\\{api=\"rest\",operation=\"get\",outcome=\"ok\"\\} [1-9]")
                 .containsPattern("paxoskv_requests_total\\{api=\"rest\",operation=\"put\",outcome=\"unknown\"\\} [1-9]")
@@ -300,7 +297,7 @@ class ResourcesTest extends HttpTestBase {
 
     @Test
     void openApiDocumentDescribesEveryRoute() {
-        String document = http().get("/q/openapi").text();
+        String document = request().get("/q/openapi").asString();
         assertThat(document)
                 .contains(
                         "/kvstore_keys:",
@@ -330,15 +327,10 @@ class ResourcesTest extends HttpTestBase {
                         "/version:",
                         "/livez:",
                         "/readyz:");
-        assertThat(http().get("/q/swagger-ui/").status()).isEqualTo(200);
+        request().get("/q/swagger-ui/").then().statusCode(200);
     }
 
-    private static JsonObject json(Answer answer) {
-        assertThat(answer.status()).as(answer.text()).isEqualTo(200);
-        return new JsonObject(answer.text());
-    }
-
-    private static List<String> keys(Answer answer) {
+    private static List<String> keys(Response answer) {
         return keys(json(answer));
     }
 

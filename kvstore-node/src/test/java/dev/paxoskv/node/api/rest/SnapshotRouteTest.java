@@ -5,7 +5,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.paxoskv.node.api.LocalKeyValueService;
-import dev.paxoskv.node.api.rest.RawHttp.Answer;
 import dev.paxoskv.node.replica.request.RequestException;
 import dev.paxoskv.node.snapshot.SnapshotFile;
 import dev.paxoskv.node.snapshot.SnapshotFormat;
@@ -15,6 +14,7 @@ import dev.paxoskv.node.statemachine.command.Operation.Put;
 import dev.paxoskv.node.statemachine.store.Version;
 import io.quarkus.test.junit.QuarkusTest;
 import io.quarkus.test.junit.TestProfile;
+import io.restassured.response.Response;
 import io.vertx.core.json.JsonObject;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -23,7 +23,6 @@ import java.net.Socket;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
-import org.eclipse.microprofile.config.ConfigProvider;
 import org.junit.jupiter.api.Test;
 
 /** Tests snapshots and hashes over HTTP. */
@@ -40,19 +39,20 @@ class SnapshotRouteTest extends HttpTestBase {
         put("a", "one");
         put("b", "two");
         put("a", "three");
-        Answer answer = http().get(SNAPSHOT);
-        assertThat(answer.status()).isEqualTo(200);
+        Response answer = request().get(SNAPSHOT);
+        assertThat(answer.statusCode()).isEqualTo(200);
         assertThat(answer.header("Content-Type")).isEqualTo("application/octet-stream");
         assertThat(answer.header("X-KV-Revision")).isEqualTo("4");
         assertThat(answer.header("Content-Disposition"))
                 .contains("paxoskv-" + LocalKeyValueService.CLUSTER + "-4.snapshot");
         Map<String, String> live = new TreeMap<>();
-        SnapshotFile.Verified verified = SnapshotFile.read(new ByteArrayInputStream(answer.body()), new SnapshotSink() {
-            @Override
-            public void version(byte[] key, Version version) {
-                live.putIfAbsent(new String(key, UTF_8), new String(version.value(), UTF_8));
-            }
-        });
+        SnapshotFile.Verified verified =
+                SnapshotFile.read(new ByteArrayInputStream(answer.asByteArray()), new SnapshotSink() {
+                    @Override
+                    public void version(byte[] key, Version version) {
+                        live.putIfAbsent(new String(key, UTF_8), new String(version.value(), UTF_8));
+                    }
+                });
         assertThat(live).isEqualTo(Map.of("a", "three", "b", "two"));
         assertThat(verified.header().historyEntries()).isEqualTo(1);
         store.lastSnapshotClosed().get(60, TimeUnit.SECONDS);
@@ -65,11 +65,11 @@ class SnapshotRouteTest extends HttpTestBase {
         assertThat(formatOf("?max_format=1")).isEqualTo(SnapshotFormat.BY_KEY);
         assertThat(formatOf("?max_format=2")).isEqualTo(SnapshotFormat.BY_REVISION);
         assertThat(formatOf("?max_format=99")).isEqualTo(SnapshotFormat.NEWEST);
-        assertThat(http().get(SNAPSHOT + "?max_format=new").status()).isEqualTo(400);
+        request().get(SNAPSHOT + "?max_format=new").then().statusCode(400);
     }
 
     private SnapshotFormat formatOf(String query) throws IOException {
-        byte[] body = http().get(SNAPSHOT + query).body();
+        byte[] body = request().get(SNAPSHOT + query).asByteArray();
         return SnapshotFile.read(new ByteArrayInputStream(body), SnapshotSink.NONE)
                 .header()
                 .format();
@@ -78,8 +78,9 @@ class SnapshotRouteTest extends HttpTestBase {
     @Test
     void largeSnapshotIsComplete() throws IOException {
         fill();
-        Answer answer = http().get(SNAPSHOT);
-        SnapshotFile.Verified verified = SnapshotFile.read(new ByteArrayInputStream(answer.body()), SnapshotSink.NONE);
+        Response answer = request().get(SNAPSHOT);
+        SnapshotFile.Verified verified =
+                SnapshotFile.read(new ByteArrayInputStream(answer.asByteArray()), SnapshotSink.NONE);
         assertThat(verified.header().liveEntries()).isEqualTo(LARGE_KEYS);
         assertThat(verified.bytes()).isGreaterThan((long) LARGE_KEYS * LARGE_VALUE);
     }
@@ -87,8 +88,7 @@ class SnapshotRouteTest extends HttpTestBase {
     @Test
     void closesTheSnapshotWhenTheClientDisconnects() throws Exception {
         fill();
-        int port = ConfigProvider.getConfig().getValue("quarkus.http.test-port", Integer.class);
-        try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
+        try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port())) {
             socket.getOutputStream().write(("GET " + SNAPSHOT + " HTTP/1.1\r\nHost: x\r\n\r\n").getBytes(ISO_8859_1));
             assertThat(socket.getInputStream().readNBytes(100_000)).hasSize(100_000);
             assertThat(store.lastSnapshotClosed()).isNotDone();
@@ -106,24 +106,25 @@ class SnapshotRouteTest extends HttpTestBase {
     @Test
     void reportsFailedSnapshotsAsProblems() {
         store.failWith(RequestException.Kind.OVERLOADED);
-        assertThat(http().get(SNAPSHOT).status()).isEqualTo(429);
+        request().get(SNAPSHOT).then().statusCode(429);
         store.failWith(RequestException.Kind.NO_LEADER);
-        Answer answer = http().get(SNAPSHOT);
-        assertThat(answer.status()).isEqualTo(503);
+        Response answer = request().get(SNAPSHOT);
+        assertThat(answer.statusCode()).isEqualTo(503);
         assertThat(answer.header("Content-Type")).startsWith("application/problem+json");
-        assertThat(http().send("POST", SNAPSHOT, "").status()).isEqualTo(405);
+        request().post(SNAPSHOT).then().statusCode(405);
     }
 
     @Test
     void laterWritesDoNotChangeTheHashOfARevision() {
         put("a", "one");
-        JsonObject first = new JsonObject(http().get(HASH).text());
+        JsonObject first = new JsonObject(request().get(HASH).asString());
         assertThat(first.getString("revision")).isEqualTo("2");
         assertThat(first.getString("hash")).matches("[0-9a-f]{16}");
         assertThat(first.getString("member_id")).isEqualTo(LocalKeyValueService.MEMBER.toString());
         put("a", "two");
-        JsonObject again = new JsonObject(http().get(HASH + "?revision=2").text());
-        JsonObject now = new JsonObject(http().get(HASH + "?consistency=stale").text());
+        JsonObject again = new JsonObject(request().get(HASH + "?revision=2").asString());
+        JsonObject now =
+                new JsonObject(request().get(HASH + "?consistency=stale").asString());
         assertThat(again.getString("hash")).isEqualTo(first.getString("hash"));
         assertThat(now.getString("hash")).isNotEqualTo(first.getString("hash"));
         assertThat(now.getString("revision")).isEqualTo("3");
@@ -134,8 +135,8 @@ class SnapshotRouteTest extends HttpTestBase {
         put("a", "one");
         put("a", "two");
         store.write(new Compact(3)).join();
-        assertThat(http().get(HASH + "?revision=2").status()).isEqualTo(410);
-        assertThat(http().get(HASH + "?revision=4").status()).isEqualTo(400);
-        assertThat(http().get(HASH + "?revision=x").status()).isEqualTo(400);
+        request().get(HASH + "?revision=2").then().statusCode(410);
+        request().get(HASH + "?revision=4").then().statusCode(400);
+        request().get(HASH + "?revision=x").then().statusCode(400);
     }
 }

@@ -4,11 +4,11 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.paxoskv.node.api.rest.RawHttp.Answer;
 import dev.paxoskv.node.api.rest.request.BodyBudget;
 import dev.paxoskv.node.replica.request.RequestException.Kind;
 import io.quarkus.test.junit.QuarkusTest;
 import io.quarkus.test.junit.TestProfile;
+import io.restassured.response.Response;
 import jakarta.inject.Inject;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -26,70 +26,70 @@ class TokenRoutesTest extends HttpTestBase {
 
     @Test
     void writesWithTheNextToken() {
-        assertThat(http().get("/kvstore_keys").text()).isEqualTo("[]");
-        assertAnswer(http().get("/kvstore_next"), 200, "2");
-        assertAnswer(http().send("PUT", "/kvstore/a?token=2", "one"), 200, "");
-        assertAnswer(http().send("POST", "/kvstore/b/c?token=3", "two"), 200, "");
-        assertAnswer(http().get("/kvstore/a"), 200, "one");
-        assertAnswer(http().get("/kvstore/b/c"), 200, "two");
-        Answer keys = http().get("/kvstore_keys");
-        assertThat(keys.text()).isEqualTo("[\"a\",\"b/c\"]");
+        assertThat(request().get("/kvstore_keys").asString()).isEqualTo("[]");
+        assertAnswer(request().get("/kvstore_next"), 200, "2");
+        assertAnswer(request().body("one").put("/kvstore/a?token=2"), 200, "");
+        assertAnswer(request().body("two").post("/kvstore/b/c?token=3"), 200, "");
+        assertAnswer(request().get("/kvstore/a"), 200, "one");
+        assertAnswer(request().get("/kvstore/b/c"), 200, "two");
+        Response keys = request().get("/kvstore_keys");
+        assertThat(keys.asString()).isEqualTo("[\"a\",\"b/c\"]");
         assertThat(keys.header("Content-Type")).isEqualTo("application/json");
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"1", "3", "-1", "0", "9223372036854775807", "-9223372036854775808"})
     void anyIntegerButTheNextTokenIsAConflict(String token) {
-        assertAnswer(http().send("PUT", "/kvstore/a?token=" + token, "x"), 409, "token conflict");
-        assertAnswer(http().get("/kvstore/a"), 404, "key not found");
+        assertAnswer(request().body("x").put("/kvstore/a?token=" + token), 409, "token conflict");
+        assertAnswer(request().get("/kvstore/a"), 404, "key not found");
     }
 
     @Test
     void aWriteWithoutATokenIsRejected() {
-        assertAnswer(http().send("PUT", "/kvstore/a", "x"), 400, "token is required");
-        assertAnswer(http().send("POST", "/kvstore/a?token=", "x"), 400, "token is required");
+        assertAnswer(request().body("x").put("/kvstore/a"), 400, "token is required");
+        assertAnswer(request().body("x").post("/kvstore/a?token="), 400, "token is required");
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"abc", "1.0", "9223372036854775808", "+2", "%2B2", "2%20", "0x2", "%D9%A2"})
     void rejectsTokensThatAreNotIntegers(String token) {
-        Answer answer = http().send("PUT", "/kvstore/a?token=" + token, "x");
-        assertThat(answer.status()).isEqualTo(400);
-        assertThat(answer.text()).startsWith("token must be a 64-bit integer");
+        Response answer = request().body("x").put("/kvstore/a?token=" + token);
+        assertThat(answer.statusCode()).isEqualTo(400);
+        assertThat(answer.asString()).startsWith("token must be a 64-bit integer");
     }
 
     @Test
     void emptyBodyDeletesTheKeyAndUsesTheToken() {
         put("a", "1");
-        assertAnswer(http().send("PUT", "/kvstore/a?token=3", ""), 200, "");
-        assertAnswer(http().get("/kvstore/a"), 404, "key not found");
-        assertAnswer(http().send("PUT", "/kvstore/missing?token=4", ""), 200, "");
-        assertAnswer(http().get("/kvstore_next"), 200, "5");
+        assertAnswer(request().put("/kvstore/a?token=3"), 200, "");
+        assertAnswer(request().get("/kvstore/a"), 404, "key not found");
+        assertAnswer(request().put("/kvstore/missing?token=4"), 200, "");
+        assertAnswer(request().get("/kvstore_next"), 200, "5");
     }
 
     @Test
     void anEmptyValueOfAnotherApiIsListedAndRead() {
         put("empty", "");
-        assertAnswer(http().get("/kvstore/empty"), 200, "");
-        assertThat(http().get("/kvstore_keys").text()).isEqualTo("[\"empty\"]");
+        assertAnswer(request().get("/kvstore/empty"), 200, "");
+        assertThat(request().get("/kvstore_keys").asString()).isEqualTo("[\"empty\"]");
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"HEAD", "OPTIONS", "DELETE", "PATCH", "TRACE", "PURGE"})
     void otherMethodsAreRejected(String method) {
-        Answer answer = http().send(method, "/kvstore/a", "");
-        assertThat(answer.status()).isEqualTo(400);
+        Response answer = request().request(method, "/kvstore/a");
+        assertThat(answer.statusCode()).isEqualTo(400);
         assertThat(answer.header("Content-Type")).isEqualTo(TEXT);
         if (!method.equals("HEAD")) {
-            assertThat(answer.text()).isEqualTo("method must be GET POST PUT");
+            assertThat(answer.asString()).isEqualTo("method must be GET POST PUT");
         }
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"GET", "POST", "DELETE", "OPTIONS"})
     void nextTokenAndKeyListAcceptAnyMethodAndSuffix(String method) {
-        assertAnswer(http().send(method, "/kvstore_next/or/so?x=1", ""), 200, "2");
-        assertThat(http().send(method, "/kvstore_keysandmore", "").text()).isEqualTo("[]");
+        assertAnswer(request().request(method, "/kvstore_next/or/so?x=1"), 200, "2");
+        assertThat(request().request(method, "/kvstore_keysandmore").asString()).isEqualTo("[]");
     }
 
     @ParameterizedTest
@@ -109,20 +109,20 @@ class TokenRoutesTest extends HttpTestBase {
         "/, /"
     })
     void aKeyIsTheRawPathDecodedOnce(String path, String key) {
-        assertAnswer(http().send("PUT", "/kvstore/" + path + "?token=2", "v"), 200, "");
+        assertAnswer(raw().send("PUT", "/kvstore/" + path + "?token=2", "v"), 200, "");
         assertThat(store.status().revision()).isEqualTo(2);
-        assertThat(http().get("/api/v1/kv?keys_only").text()).contains("\"key\":\"" + key + "\"");
-        assertAnswer(http().get("/kvstore/" + path), 200, "v");
+        assertThat(raw().get("/api/v1/kv?keys_only").asString()).contains("\"key\":\"" + key + "\"");
+        assertAnswer(raw().get("/kvstore/" + path), 200, "v");
     }
 
     @Test
     void keysThatAreNotUtf8AreLeftOutOfTheList() {
         put(new byte[] {(byte) 0xff}, "x");
         put("a\"\\\n", "y");
-        assertThat(http().get("/kvstore_keys").text()).isEqualTo("[\"a\\\"\\\\\\n\"]");
-        assertAnswer(http().get("/kvstore/%FF"), 200, "x");
+        assertThat(request().get("/kvstore_keys").asString()).isEqualTo("[\"a\\\"\\\\\\n\"]");
+        assertAnswer(request().get("/kvstore/%FF"), 200, "x");
         put(new byte[] {0}, "z");
-        assertThat(http().get("/kvstore_keys").text()).isEqualTo("[\"\\u0000\",\"a\\\"\\\\\\n\"]");
+        assertThat(request().get("/kvstore_keys").asString()).isEqualTo("[\"\\u0000\",\"a\\\"\\\\\\n\"]");
     }
 
     @Test
@@ -133,7 +133,7 @@ class TokenRoutesTest extends HttpTestBase {
             put(key, "");
             expected.append(i == 0 ? "[" : ",").append('"').append(key).append('"');
         }
-        assertThat(http().get("/kvstore_keys").text())
+        assertThat(request().get("/kvstore_keys").asString())
                 .isEqualTo(expected.append(']').toString());
     }
 
@@ -142,9 +142,9 @@ class TokenRoutesTest extends HttpTestBase {
         long memory = budget.left();
         assertThat(budget.take(memory)).isTrue();
         try {
-            Answer answer = http().send("PUT", "/kvstore/a?token=2", "x");
-            assertThat(answer.status()).isEqualTo(503);
-            assertThat(answer.text()).startsWith("too many bodies");
+            Response answer = request().body("x").put("/kvstore/a?token=2");
+            assertThat(answer.statusCode()).isEqualTo(503);
+            assertThat(answer.asString()).startsWith("too many bodies");
         } finally {
             budget.giveBack(memory);
         }
@@ -152,18 +152,18 @@ class TokenRoutesTest extends HttpTestBase {
 
     @Test
     void rejectsEmptyKey() {
-        assertAnswer(http().get("/kvstore/"), 404, "key not found");
-        assertThat(http().send("PUT", "/kvstore/?token=2", "x").status()).isEqualTo(400);
-        assertThat(http().get("/kvstore").status()).isEqualTo(404);
+        assertAnswer(request().get("/kvstore/"), 404, "key not found");
+        request().body("x").put("/kvstore/?token=2").then().statusCode(400);
+        request().get("/kvstore").then().statusCode(404);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"%", "%1", "%zz", "a%2", "%+1"})
     void brokenEscapesAreRejected(String path) {
-        Answer answer = http().get("/kvstore/" + path);
-        assertThat(answer.status()).isEqualTo(400);
-        assertThat(answer.text()).startsWith("bad percent-encoding").contains("%25");
-        assertThat(http().send("PUT", "/kvstore/" + path + "?token=2", "x").status())
+        Response answer = raw().get("/kvstore/" + path);
+        assertThat(answer.statusCode()).isEqualTo(400);
+        assertThat(answer.asString()).startsWith("bad percent-encoding").contains("%25");
+        assertThat(raw().send("PUT", "/kvstore/" + path + "?token=2", "x").statusCode())
                 .isEqualTo(400);
     }
 
@@ -176,8 +176,8 @@ class TokenRoutesTest extends HttpTestBase {
                 "nonsense"
             })
     void storesTheBodyUnchangedRegardlessOfItsType(String type) {
-        assertAnswer(http().send("PUT", "/kvstore/a?token=2", "a=1&b=%20+", "Content-Type: " + type), 200, "");
-        assertAnswer(http().get("/kvstore/a"), 200, "a=1&b=%20+");
+        assertAnswer(raw().send("PUT", "/kvstore/a?token=2", "a=1&b=%20+", "Content-Type: " + type), 200, "");
+        assertAnswer(raw().get("/kvstore/a"), 200, "a=1&b=%20+");
     }
 
     @Test
@@ -186,8 +186,8 @@ class TokenRoutesTest extends HttpTestBase {
         for (int i = 0; i < value.length; i++) {
             value[i] = (byte) i;
         }
-        http().send("PUT", "/kvstore/a?token=2", value);
-        assertThat(http().get("/kvstore/a").body()).isEqualTo(value);
+        request().body(value).put("/kvstore/a?token=2");
+        assertThat(request().get("/kvstore/a").asByteArray()).isEqualTo(value);
     }
 
     @Test
@@ -201,9 +201,9 @@ class TokenRoutesTest extends HttpTestBase {
             head + "Transfer-Encoding: chunked\r\n\r\n5\r\nabc",
             head + "Transfer-Encoding: chunked\r\n\r\n3\r\nabc\r\n"
         }) {
-            byte[] answer = http().exchange(request.getBytes(ISO_8859_1), true);
+            byte[] answer = raw().exchange(request.getBytes(ISO_8859_1), true);
             assertThat(new String(answer, UTF_8)).doesNotContain("200 OK");
-            assertThat(http().get("/kvstore/a").text()).isEqualTo("kept");
+            assertThat(request().get("/kvstore/a").asString()).isEqualTo("kept");
             assertThat(store.status().revision()).isEqualTo(2);
         }
     }
@@ -211,42 +211,40 @@ class TokenRoutesTest extends HttpTestBase {
     @Test
     void readsChunkedBody() {
         assertAnswer(putChunks(2, "3\r\nabc\r\n2\r\nde\r\n0\r\n\r\n"), 200, "");
-        assertAnswer(http().get("/kvstore/a"), 200, "abcde");
+        assertAnswer(request().get("/kvstore/a"), 200, "abcde");
         assertAnswer(putChunks(3, "0\r\n\r\n"), 200, "");
-        assertAnswer(http().get("/kvstore/a"), 404, "key not found");
+        assertAnswer(request().get("/kvstore/a"), 404, "key not found");
     }
 
-    private static Answer putChunks(int token, String chunks) {
+    private static Response putChunks(int token, String chunks) {
         String head = "PUT /kvstore/a?token=%d HTTP/1.1\r\nHost: x\r\nConnection: close\r\n".formatted(token);
         byte[] request = (head + "Transfer-Encoding: chunked\r\n\r\n" + chunks).getBytes(ISO_8859_1);
-        return RawHttp.parse(http().exchange(request, false), false);
+        return RawHttp.parse(raw().exchange(request, false), false);
     }
 
     @Test
     void aRejectionReachesAClientThatSendsItsWholeBodyFirst() {
-        Answer answer = http().send("PUT", "/kvstore/a?token=none", new byte[1 << 20]);
-        assertThat(answer.status()).isEqualTo(400);
-        assertThat(answer.text()).startsWith("token must be a 64-bit integer");
+        Response answer = raw().send("PUT", "/kvstore/a?token=none", new byte[1 << 20]);
+        assertThat(answer.statusCode()).isEqualTo(400);
+        assertThat(answer.asString()).startsWith("token must be a 64-bit integer");
     }
 
     @Test
     void aValueOverTheLimitIsRejected() {
         int limit = 3 << 19;
-        assertThat(http().send("PUT", "/kvstore/a?token=2", new byte[limit + 1]).status())
-                .isEqualTo(413);
-        assertThat(http().send("PUT", "/kvstore/a?token=2", new byte[12 << 20]).status())
-                .isEqualTo(413);
+        request().body(new byte[limit + 1]).put("/kvstore/a?token=2").then().statusCode(413);
+        request().body(new byte[12 << 20]).put("/kvstore/a?token=2").then().statusCode(413);
         assertThat(store.status().revision()).isEqualTo(1);
-        assertAnswer(http().send("PUT", "/kvstore/a?token=2", new byte[limit - 1]), 200, "");
+        assertAnswer(request().body(new byte[limit - 1]).put("/kvstore/a?token=2"), 200, "");
     }
 
     @Test
     void answersExpectContinueBeforeTheBody() {
         String head = "PUT /kvstore/a?token=2 HTTP/1.1\r\nHost: x\r\nConnection: close\r\nExpect: 100-continue\r\n";
         byte[] tooLarge = (head + "Content-Length: 9999999\r\n\r\n").getBytes(ISO_8859_1);
-        assertThat(new String(http().exchange(tooLarge, false), UTF_8)).startsWith("HTTP/1.1 413");
+        assertThat(new String(raw().exchange(tooLarge, false), UTF_8)).startsWith("HTTP/1.1 413");
         byte[] good = (head + "Content-Length: 2\r\n\r\nab").getBytes(ISO_8859_1);
-        assertThat(new String(http().exchange(good, false), UTF_8))
+        assertThat(new String(raw().exchange(good, false), UTF_8))
                 .startsWith("HTTP/1.1 100 Continue")
                 .contains("HTTP/1.1 200 OK");
     }
@@ -255,18 +253,18 @@ class TokenRoutesTest extends HttpTestBase {
     @CsvSource({"NO_LEADER, 503", "OVERLOADED, 503", "NOT_SERVING, 503", "UNKNOWN, 504"})
     void failedWriteReportsItsOutcome(Kind kind, int status) {
         store.failWith(kind);
-        Answer answer = http().send("PUT", "/kvstore/a?token=2", "x");
-        assertThat(answer.status()).isEqualTo(status);
+        Response answer = request().body("x").put("/kvstore/a?token=2");
+        assertThat(answer.statusCode()).isEqualTo(status);
         assertThat(answer.header("Content-Type")).isEqualTo(TEXT);
-        assertThat(answer.text()).contains("try again");
-        assertThat(http().get("/kvstore/a").status()).isEqualTo(status);
-        assertThat(http().get("/kvstore_next").status()).isEqualTo(status);
-        assertThat(http().get("/kvstore_keys").status()).isEqualTo(status);
+        assertThat(answer.asString()).contains("try again");
+        request().get("/kvstore/a").then().statusCode(status);
+        request().get("/kvstore_next").then().statusCode(status);
+        request().get("/kvstore_keys").then().statusCode(status);
     }
 
-    private static void assertAnswer(Answer answer, int status, String body) {
-        assertThat(answer.text()).isEqualTo(body);
-        assertThat(answer.status()).isEqualTo(status);
+    private static void assertAnswer(Response answer, int status, String body) {
+        assertThat(answer.asString()).isEqualTo(body);
+        assertThat(answer.statusCode()).isEqualTo(status);
         assertThat(answer.header("Content-Type")).isEqualTo(TEXT);
     }
 }

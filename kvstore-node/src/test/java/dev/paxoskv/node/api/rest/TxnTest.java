@@ -4,12 +4,12 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.paxoskv.node.api.limits.MemoryLimits;
-import dev.paxoskv.node.api.rest.RawHttp.Answer;
 import dev.paxoskv.node.replica.request.RequestException.Kind;
 import dev.paxoskv.node.statemachine.command.Operation.Compact;
 import dev.paxoskv.node.statemachine.command.Operation.DeleteRange;
 import io.quarkus.test.junit.QuarkusTest;
 import io.quarkus.test.junit.TestProfile;
+import io.restassured.response.Response;
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,12 +26,12 @@ class TxnTest extends HttpTestBase {
     private static final String HISTORY = "/api/v1/history";
     private static final String COMPACTIONS = "/api/v1/admin/compactions";
 
-    private static Answer txn(String json) {
-        return http().send("POST", TXN, json);
+    private static Response txn(String json) {
+        return request().body(json).post(TXN);
     }
 
-    private static Answer compact(String json) {
-        return http().send("POST", COMPACTIONS, json, "Content-Type: application/json");
+    private static Response compact(String json) {
+        return jsonRequest().body(json).post(COMPACTIONS);
     }
 
     @Test
@@ -44,13 +44,13 @@ class TxnTest extends HttpTestBase {
                              {"get": {"prefix": "c"}},
                              {"delete": {"prefix": "old/"}}],
                  "failure": [{"get": {"key": "color", "keys_only": true}}]}""";
-        assertThat(txn(json).text())
+        assertThat(txn(json).asString())
                 .isEqualTo("{\"succeeded\":true,\"revision\":\"3\",\"results\":["
                         + "{\"mod_revision\":\"3\"},{\"mod_revision\":\"3\"},"
                         + "{\"items\":[{\"key\":\"color\",\"value\":\"red\",\"create_revision\":\"2\","
                         + "\"mod_revision\":\"3\",\"version\":\"2\"}],\"more\":false},"
                         + "{\"deleted\":0}]}");
-        assertThat(txn(json).text())
+        assertThat(txn(json).asString())
                 .isEqualTo("{\"succeeded\":false,\"revision\":\"3\",\"results\":["
                         + "{\"items\":[{\"key\":\"color\",\"create_revision\":\"2\",\"mod_revision\":\"3\","
                         + "\"version\":\"2\"}],\"more\":false}]}");
@@ -76,7 +76,7 @@ class TxnTest extends HttpTestBase {
         put("a", "w");
         put("a", "x");
         assertThat(new JsonObject(txn("{\"compare\":[{\"key\":\"a\"," + condition + "}]}")
-                                .text())
+                                .asString())
                         .getBoolean("succeeded"))
                 .isEqualTo(holds);
     }
@@ -102,7 +102,7 @@ class TxnTest extends HttpTestBase {
                 "{\"compare\":[],\"compare\":[]} | the body is not valid JSON"
             })
     void reportsTheInvalidFieldAndChangesNothing(String json, String detail) {
-        assertThat(KeyRoutesTest.assertProblem(txn(json), 400, "bad_request").getString("detail"))
+        assertThat(assertProblem(txn(json), 400, "bad_request").getString("detail"))
                 .startsWith(detail);
         assertThat(store.status().revision()).isEqualTo(1);
     }
@@ -110,14 +110,14 @@ class TxnTest extends HttpTestBase {
     @Test
     void reportsRejectedTransactionsAsProblems() {
         String put = "{\"put\":{\"key\":\"a\",\"value\":\"x\"}}";
-        KeyRoutesTest.assertProblem(txn("{\"success\":[" + put + "," + put + "]}"), 400, "duplicate_key");
-        KeyRoutesTest.assertProblem(http().get(TXN), 405, "method_not_allowed");
-        KeyRoutesTest.assertProblem(txn("x".repeat((4 << 20) + 1)), 413, "too_large");
+        assertProblem(txn("{\"success\":[" + put + "," + put + "]}"), 400, "duplicate_key");
+        assertProblem(request().get(TXN), 405, "method_not_allowed");
+        assertProblem(txn("x".repeat((4 << 20) + 1)), 413, "too_large");
         store.failWith(Kind.UNKNOWN);
-        assertThat(KeyRoutesTest.assertProblem(txn("{\"success\":[" + put + "]}"), 504, "unknown_outcome")
+        assertThat(assertProblem(txn("{\"success\":[" + put + "]}"), 504, "unknown_outcome")
                         .getString("outcome"))
                 .isEqualTo("unknown");
-        KeyRoutesTest.assertProblem(txn("{\"success\":[{\"get\":{\"key\":\"a\"}}]}"), 504, "timed_out");
+        assertProblem(txn("{\"success\":[{\"get\":{\"key\":\"a\"}}]}"), 504, "timed_out");
     }
 
     @Test
@@ -126,9 +126,9 @@ class TxnTest extends HttpTestBase {
         for (int i = 0; i < values; i++) {
             put("a" + i, "x".repeat(VALUE_BYTES));
         }
-        KeyRoutesTest.assertProblem(txn("{\"success\":[{\"get\":{\"prefix\":\"a\"}}]}"), 400, "reply_too_large");
+        assertProblem(txn("{\"success\":[{\"get\":{\"prefix\":\"a\"}}]}"), 400, "reply_too_large");
         assertThat(txn("{\"success\":[{\"get\":{\"prefix\":\"a\",\"limit\":1}}]}")
-                        .body())
+                        .asByteArray())
                 .hasSizeGreaterThan(VALUE_BYTES);
     }
 
@@ -142,7 +142,7 @@ class TxnTest extends HttpTestBase {
         List<String> found = new ArrayList<>();
         String query = "?key=a&limit=3";
         while (query != null) {
-            JsonObject page = new JsonObject(http().get(HISTORY + query).text());
+            JsonObject page = new JsonObject(request().get(HISTORY + query).asString());
             page.getJsonArray("items").stream()
                     .map(JsonObject.class::cast)
                     .forEach(item -> found.add(item.getString("mod_revision") + item.getString("value", "-")));
@@ -150,8 +150,8 @@ class TxnTest extends HttpTestBase {
             query = cursor == null ? null : "?key=a&limit=3&cursor=" + cursor;
         }
         assertThat(found).containsExactly("6three", "5-", "4two", "2one");
-        assertThat(http().get(HISTORY + "?key_base64=YQ&limit=1").text()).contains("three");
-        assertThat(new JsonObject(http().get(HISTORY + "?key=none").text()).getJsonArray("items"))
+        assertThat(request().get(HISTORY + "?key_base64=YQ&limit=1").asString()).contains("three");
+        assertThat(new JsonObject(request().get(HISTORY + "?key=none").asString()).getJsonArray("items"))
                 .isEmpty();
     }
 
@@ -160,18 +160,19 @@ class TxnTest extends HttpTestBase {
         put("a", "one");
         put("a", "two");
         put("a", "three");
-        assertThat(compact("{\"revision\":\"3\"}").text()).isEqualTo("{\"compact_revision\":\"3\",\"revision\":\"4\"}");
-        assertThat(http().get(HISTORY + "?key=a").text())
+        assertThat(compact("{\"revision\":\"3\"}").asString())
+                .isEqualTo("{\"compact_revision\":\"3\",\"revision\":\"4\"}");
+        assertThat(request().get(HISTORY + "?key=a").asString())
                 .startsWith("{\"revision\":\"4\",\"compact_revision\":\"3\"")
                 .contains("three", "two")
                 .doesNotContain("one");
         store.write(DeleteRange.of("a".getBytes(UTF_8))).join();
         store.write(new Compact(5)).join();
-        assertThat(http().get(HISTORY + "?key=a").text()).endsWith("\"items\":[]}");
-        KeyRoutesTest.assertProblem(compact("{\"revision\":3}"), 410, "compacted");
-        KeyRoutesTest.assertProblem(compact("{\"revision\":99}"), 400, "future_revision");
-        KeyRoutesTest.assertProblem(compact("{\"revison\":3}"), 400, "bad_request");
-        KeyRoutesTest.assertProblem(compact(""), 400, "bad_request");
+        assertThat(request().get(HISTORY + "?key=a").asString()).endsWith("\"items\":[]}");
+        assertProblem(compact("{\"revision\":3}"), 410, "compacted");
+        assertProblem(compact("{\"revision\":99}"), 400, "future_revision");
+        assertProblem(compact("{\"revison\":3}"), 400, "bad_request");
+        assertProblem(compact(""), 400, "bad_request");
     }
 
     @ParameterizedTest
@@ -185,6 +186,6 @@ class TxnTest extends HttpTestBase {
         "?kex=a"
     })
     void badParametersOfTheHistoryAreRejected(String query) {
-        KeyRoutesTest.assertProblem(http().get(HISTORY + query), 400, "bad_request");
+        assertProblem(request().get(HISTORY + query), 400, "bad_request");
     }
 }

@@ -22,7 +22,6 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Scanner;
-import org.eclipse.microprofile.config.ConfigProvider;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -70,8 +69,7 @@ class WatchRouteTest extends HttpTestBase {
         for (int i = 0; i < keys; i++) {
             put("k" + i, value);
         }
-        int port = ConfigProvider.getConfig().getValue("quarkus.http.test-port", Integer.class);
-        URI uri = URI.create("http://localhost:" + port + WATCH + "?prefix=k&prev");
+        URI uri = URI.create("http://localhost:" + port() + WATCH + "?prefix=k&prev");
         try (HttpClient client = HttpClient.newHttpClient();
                 InputStream body = client.send(HttpRequest.newBuilder(uri).build(), BodyHandlers.ofInputStream())
                         .body()) {
@@ -110,14 +108,14 @@ class WatchRouteTest extends HttpTestBase {
             put("a", "v" + i);
         }
         store.write(new Compact(5)).join();
-        assertThat(http().get(WATCH + "?key=a&from_revision=3").status()).isEqualTo(410);
-        assertThat(http().get(WATCH + "?key=a", "Last-Event-ID: 3").status()).isEqualTo(410);
+        request().get(WATCH + "?key=a&from_revision=3").then().statusCode(410);
+        request().header("Last-Event-ID", "3").get(WATCH + "?key=a").then().statusCode(410);
     }
 
     @ParameterizedTest
     @CsvSource({"'', 400", "?key=a&prefix=b, 400", "?key=, 400", "?key=a&from_revision=x, 400", "?key=a&rev=1, 400"})
     void wrongRequestsAreRejected(String query, int status) {
-        assertThat(http().get(WATCH + query).status()).isEqualTo(status);
+        request().get(WATCH + query).then().statusCode(status);
     }
 
     @Test
@@ -139,8 +137,7 @@ class WatchRouteTest extends HttpTestBase {
         private final BufferedReader lines;
 
         Events(String target, String... headers) throws IOException {
-            int port = ConfigProvider.getConfig().getValue("quarkus.http.test-port", Integer.class);
-            socket = new Socket(InetAddress.getLoopbackAddress(), port);
+            socket = new Socket(InetAddress.getLoopbackAddress(), port());
             socket.setSoTimeout(120_000);
             String head = "GET " + target + " HTTP/1.1\r\nHost: x\r\n" + String.join("\r\n", headers)
                     + (headers.length == 0 ? "\r\n" : "\r\n\r\n");
