@@ -6,6 +6,7 @@ import dev.paxoskv.node.paxos.model.Configurations;
 import dev.paxoskv.node.paxos.model.Entry;
 import dev.paxoskv.node.paxos.model.Genesis;
 import dev.paxoskv.node.paxos.model.MemberId;
+import dev.paxoskv.node.paxos.model.Stamp;
 import dev.paxoskv.node.statemachine.StateMachine;
 import dev.paxoskv.node.statemachine.command.Operation;
 import dev.paxoskv.node.statemachine.command.Outcome;
@@ -60,15 +61,21 @@ public final class EntryApplier {
     public void apply(long slot, Entry entry, Listener listener) {
         switch (entry) {
             case Entry.NoOp _ -> {}
-            case Entry.Batch batch -> {
-                for (Command command : batch.commands()) {
-                    apply(command, listener);
-                }
-            }
+            case Entry.Batch batch -> apply(batch, listener);
             case Entry.Reconfiguration(Configuration configuration) -> apply(slot, configuration, listener);
             case Entry.Unknown unknown ->
                 throw new IllegalStateException(
                         "cannot apply log entry " + slot + " of the unknown kind " + unknown.kind());
+        }
+    }
+
+    private void apply(Entry.Batch batch, Listener listener) {
+        long before = machine.revision();
+        for (Command command : batch.commands()) {
+            apply(command, listener);
+        }
+        if (batch.stamp() instanceof Stamp(long millis, long jumpMillis)) {
+            machine.date(before, millis, jumpMillis);
         }
     }
 

@@ -2,11 +2,13 @@ package dev.paxoskv.node.paxos;
 
 import dev.paxoskv.node.paxos.model.Command;
 import dev.paxoskv.node.paxos.model.Entry;
+import dev.paxoskv.node.paxos.model.Stamp;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The commands that a leader has accepted: those that wait for a slot, and the <em>open</em> ones, which are not chosen yet.
@@ -19,6 +21,7 @@ final class CommandQueue {
     private final ArrayDeque<Command> waiting = new ArrayDeque<>();
     private final Set<Id> open = new HashSet<>();
     private long waitingBytes;
+    private @Nullable Stamp clock;
 
     private record Id(long session, long sequence) {
         static Id of(Command command) {
@@ -60,8 +63,16 @@ final class CommandQueue {
         return List.of();
     }
 
-    /** Removes the commands for the next slot: at least one, and as many as fit into an entry. */
-    Entry takeBatch() {
+    void onClock(Stamp stamp) {
+        clock = stamp;
+    }
+
+    /**
+     * Removes the commands for the next slot: at least one, and as many as fit into an entry.
+     *
+     * @param featureLevel that of a configuration which is known to be chosen
+     */
+    Entry takeBatch(int featureLevel) {
         List<Command> batch = new ArrayList<>();
         long bytes = 0;
         do {
@@ -70,7 +81,7 @@ final class CommandQueue {
             bytes += command.encodedSize();
         } while (!waiting.isEmpty() && bytes + waiting.getFirst().encodedSize() <= tuning.maxEntryBytes());
         waitingBytes -= bytes;
-        return Entry.Batch.of(batch);
+        return Entry.Batch.of(batch, featureLevel < Stamp.LEVEL ? null : clock);
     }
 
     /** This value is chosen: copies of its commands may be proposed again, in case the state machine could not apply them. */

@@ -6,6 +6,7 @@ import dev.paxoskv.node.paxos.model.Change;
 import dev.paxoskv.node.paxos.model.Command;
 import dev.paxoskv.node.paxos.model.Configuration;
 import dev.paxoskv.node.paxos.model.MemberId;
+import dev.paxoskv.node.paxos.model.Stamp;
 import java.util.List;
 import java.util.SortedMap;
 
@@ -106,4 +107,12 @@ public sealed interface Input {
      * @param hash the hash over everything applied up to that slot
      */
     record Digest(long slot, long hash) implements Report {}
+
+    /**
+     * The wall clock has a new time. The driver reads it after the inputs that follow have arrived, so no write is dated
+     * before its client sent it. Without this report, batches have no stamps.
+     *
+     * @param stamp the time
+     */
+    record Clock(Stamp stamp) implements Report {}
 }

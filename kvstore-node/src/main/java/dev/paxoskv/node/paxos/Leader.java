@@ -114,7 +114,7 @@ final class Leader {
         if (!commands.isEmpty() && !isLastBatchUnderWay()) {
             lastWrite = outbox.nextPersist();
             lastBatch = nextSlot;
-            return commands.takeBatch();
+            return commands.takeBatch(configurations.latest().featureLevel());
         }
         boolean changing = nextSlot <= configurations.lastSlotOfPreviousConfiguration();
         return changing ? Entry.NoOp.NO_OP : null; // so that the new configuration is in force immediately

@@ -129,6 +129,7 @@ public final class PaxosNode {
             case Input.Truncated(long upToSlot) -> learner.onTruncated(upToSlot);
             case Input.Damaged(long slot) -> learner.onDamaged(slot);
             case Input.ConnectionRefused(MemberId member) -> election.onConnectionRefused(member);
+            case Input.Clock(var stamp) -> proposer.onClock(stamp);
             case Input.Digest(long slot, long hash) -> audit.own(slot, hash, learner.chosenUpTo());
         }
         reportConfiguration();

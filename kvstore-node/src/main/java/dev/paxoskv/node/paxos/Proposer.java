@@ -11,6 +11,7 @@ import dev.paxoskv.node.paxos.model.Change;
 import dev.paxoskv.node.paxos.model.Command;
 import dev.paxoskv.node.paxos.model.Configurations;
 import dev.paxoskv.node.paxos.model.MemberId;
+import dev.paxoskv.node.paxos.model.Stamp;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -151,6 +152,10 @@ final class Proposer {
         } else if (leader != null) {
             leader.proposeMore(now);
         }
+    }
+
+    void onClock(Stamp stamp) {
+        commands.onClock(stamp);
     }
 
     /** This node's disk has completed writes: the next batch may have waited for them. */

@@ -15,6 +15,7 @@ import dev.paxoskv.node.replica.core.CoreLoop;
 import dev.paxoskv.node.replica.core.CoreLoop.NodeHaltedException;
 import dev.paxoskv.node.replica.core.DiskWriter;
 import dev.paxoskv.node.replica.core.PageServer;
+import dev.paxoskv.node.replica.core.WallClock;
 import dev.paxoskv.node.replica.request.Failures;
 import dev.paxoskv.node.replica.space.InstallSpaceCheck;
 import dev.paxoskv.node.replica.space.ReclaimPolicy;
@@ -126,6 +127,7 @@ final class ReplicaThreads {
                 new Wiring(chosen),
                 this::readableState,
                 System::nanoTime,
+                new WallClock(System::currentTimeMillis, System::nanoTime),
                 options.tick().toNanos(),
                 options.deadlineTicks());
         this.disk = new DiskWriter(storage, core);

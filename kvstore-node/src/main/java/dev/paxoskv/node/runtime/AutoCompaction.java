@@ -4,6 +4,7 @@ import dev.paxoskv.node.paxos.Effect.Role;
 import dev.paxoskv.node.replica.KeyValueService;
 import dev.paxoskv.node.replica.KeyValueService.Consistency;
 import dev.paxoskv.node.statemachine.ReadView;
+import dev.paxoskv.node.statemachine.RevisionTimes;
 import dev.paxoskv.node.statemachine.command.Operation;
 import dev.paxoskv.node.statemachine.command.Principal;
 import dev.paxoskv.node.storage.NodeStorage;
@@ -26,7 +27,9 @@ final class AutoCompaction implements AutoCloseable {
 
     private final KeyValueService service;
     private final NodeStorage storage;
+    private final Duration retention;
     private final LongSupplier nanoTime;
+    private final LongSupplier millis;
     private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor(
             Thread.ofPlatform().name("paxos-compaction").daemon(true).factory());
     private final CompactionPolicy policy;
@@ -39,13 +42,17 @@ final class AutoCompaction implements AutoCloseable {
      * @param retention how long an old revision stays readable; zero for no limit
      * @param maxRevisions the number of revisions that stay readable; 0 for no limit
      * @param nanoTime a monotonic clock
+     * @param millis the wall clock
      */
     AutoCompaction(
             KeyValueService service,
             NodeStorage storage,
             Duration retention,
             long maxRevisions,
-            LongSupplier nanoTime) {
+            LongSupplier nanoTime,
+            LongSupplier millis) {
+        this.retention = retention;
+        this.millis = millis;
         this.storage = storage;
         this.service = service;
         this.nanoTime = nanoTime;
@@ -67,7 +74,7 @@ final class AutoCompaction implements AutoCloseable {
     }
 
     private void compact(ReadView view) {
-        OptionalLong due = policy.due(nanoTime.getAsLong(), view.revision(), view.compactRevision());
+        OptionalLong due = policy.due(nanoTime.getAsLong(), view.revision(), view.compactRevision(), oldEnough(view));
         if (due.isPresent() && service.status().role() == Role.LEADER) {
             Operation compact = new Operation.Compact(due.getAsLong());
             boolean needsLogin = view.auth().isEnabled();
@@ -79,6 +86,14 @@ final class AutoCompaction implements AutoCloseable {
             });
         }
         storage.saveRevisionAges(policy.ages(nanoTime.getAsLong()));
+    }
+
+    /** The revision of the retention time ago; no limit if the times of the revisions do not tell. */
+    private long oldEnough(ReadView view) {
+        long now = millis.getAsLong();
+        return view.times().at(now - retention.toMillis(), now) instanceof RevisionTimes.Found(long revision)
+                ? revision
+                : Long.MAX_VALUE;
     }
 
     /** Stops and waits for the thread, which must not be interrupted: that would close the store file. */

@@ -214,8 +214,13 @@ final class ClusterMember implements RenewalBackup {
         started.hint(membership.latest());
         discovery = new ClusterDiscovery(identify, runner::introduction, () -> acquaintances(runner), started);
         service.serve(running);
-        AutoCompaction compacting =
-                new AutoCompaction(service, opened, config.retention(), config.maxRevisions(), System::nanoTime);
+        AutoCompaction compacting = new AutoCompaction(
+                service,
+                opened,
+                config.retention(),
+                config.maxRevisions(),
+                System::nanoTime,
+                System::currentTimeMillis);
         compaction = compacting;
         compacting.start();
         LOG.infof("%s: member %s of cluster %s", config.name(), opened.member(), genesis.cluster());

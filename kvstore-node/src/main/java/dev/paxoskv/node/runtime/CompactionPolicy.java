@@ -7,8 +7,9 @@ import java.util.OptionalLong;
 
 /**
  * Decides which revisions can be compacted: those replaced before the retention time, and those beyond the maximum number.
- * It knows the age of a revision only from its own observations. Across a restart, only the time in which the node was running
- * counts, so a wrong wall clock cannot make it compact early.
+ * A revision must be old by its recorded time, so that a read at any time within the retention finds its revision. It must
+ * also be old by the observations of this node. There, only the time in which the node was running counts, so neither a wrong
+ * wall clock nor an outage makes it compact early.
  *
  * <p>Not thread-safe.
  */
@@ -68,9 +69,10 @@ final class CompactionPolicy {
      * @param nowNanos the current time
      * @param current the store's revision
      * @param compacted the revision of the last compaction
+     * @param oldEnough the revision that the store had the retention time ago, by the times of its revisions
      */
-    OptionalLong due(long nowNanos, long current, long compacted) {
-        long target = Math.max(byAge(nowNanos, current), byNumber(current, compacted));
+    OptionalLong due(long nowNanos, long current, long compacted, long oldEnough) {
+        long target = Math.max(Math.min(oldEnough, byAge(nowNanos, current)), byNumber(current, compacted));
         if (target <= compacted || target > current) {
             return OptionalLong.empty();
         }

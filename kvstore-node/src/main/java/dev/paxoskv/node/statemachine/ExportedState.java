@@ -20,7 +20,8 @@ public record ExportedState(Collection<Lease> leases, AuthState auth, Collection
         QuotaTable quotas = new QuotaTable();
         AuthTable auth = new AuthTable();
         LeaseTable leases = new LeaseTable();
-        byte[] others = AuthTableCodec.decode(QuotaTableCodec.decode(tables, quotas), auth);
+        byte[] others = AuthTableCodec.decode(
+                QuotaTableCodec.decode(RevisionTimesCodec.decode(tables).others(), quotas), auth);
         LeaseTableCodec.decode(others, new SessionTable(Limits.DEFAULT), leases);
         return new ExportedState(leases.all(), auth.state(), quotas.all());
     }

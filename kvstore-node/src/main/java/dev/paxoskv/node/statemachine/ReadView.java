@@ -37,6 +37,7 @@ public final class ReadView {
     private final Limits limits;
     private final long revision;
     private final long compactRevision;
+    private final RevisionTimes times;
     private final long appliedSlot;
 
     ReadView(
@@ -49,6 +50,7 @@ public final class ReadView {
             Limits limits,
             long revision,
             long compactRevision,
+            RevisionTimes times,
             long appliedSlot) {
         this.store = store;
         this.view = view;
@@ -59,6 +61,7 @@ public final class ReadView {
         this.limits = limits;
         this.revision = revision;
         this.compactRevision = compactRevision;
+        this.times = times;
         this.appliedSlot = appliedSlot;
     }
 
@@ -69,7 +72,17 @@ public final class ReadView {
     public ReadView as(Principal reader) {
         return auth.isEnabled()
                 ? new ReadView(
-                        store, view, leases, auth, quotas, reader, limits, revision, compactRevision, appliedSlot)
+                        store,
+                        view,
+                        leases,
+                        auth,
+                        quotas,
+                        reader,
+                        limits,
+                        revision,
+                        compactRevision,
+                        times,
+                        appliedSlot)
                 : this;
     }
 
@@ -90,6 +103,7 @@ public final class ReadView {
                 limits,
                 revision,
                 Math.min(compactRevision, held.compactRevision),
+                times,
                 appliedSlot);
     }
 
@@ -120,6 +134,11 @@ public final class ReadView {
     /** The lowest revision that can be read, 0 if nothing was compacted yet. */
     public long compactRevision() {
         return Math.max(0, compactRevision);
+    }
+
+    /** The times of the revisions. It may still have some that are compacted. */
+    public RevisionTimes times() {
+        return times;
     }
 
     /** The last applied slot of this view. */

@@ -21,6 +21,7 @@ final class Revisions {
     private final QuotaTable quotas;
     private long revision = 1;
     private long compactRevision = NEVER;
+    private RevisionTimes times = RevisionTimes.NONE;
     private int changes;
     private int changesAtMark;
     private long chainAtMark;
@@ -32,7 +33,8 @@ final class Revisions {
         this.quotas = quotas;
     }
 
-    void restore(long storedRevision, long storedCompactRevision) {
+    void restore(long storedRevision, long storedCompactRevision, RevisionTimes storedTimes) {
+        times = storedTimes;
         revision = storedRevision;
         compactRevision = storedCompactRevision;
     }
@@ -53,6 +55,15 @@ final class Revisions {
 
     void compact(long newRevision) {
         compactRevision = newRevision;
+    }
+
+    RevisionTimes times() {
+        return times;
+    }
+
+    /** Gives the revisions after {@code before} a time, and forgets the times of compacted ones. */
+    void date(long before, long millis, long jumpMillis) {
+        times = times.retained(Math.min(compactRevision, before), millis).after(before, revision, millis, jumpMillis);
     }
 
     /** Ends a command: the next one gets a new revision if this one changed something. */

@@ -65,7 +65,7 @@ final class SavedState {
                 .toBytes();
     }
 
-    /** The sessions, the leases, the users and the quotas, in bytes. */
+    /** The sessions, the leases, the users, the quotas and the times of revisions, in bytes. */
     byte[] tables() {
         return tables(LeaseTableCodec.encode(sessions, leases));
     }
@@ -76,7 +76,9 @@ final class SavedState {
     }
 
     private byte[] tables(BinaryWriter sessionsAndLeases) {
-        return QuotaTableCodec.encode(quotas, AuthTableCodec.encode(auth.state(), sessionsAndLeases))
+        return RevisionTimesCodec.encode(
+                        revisions.times(),
+                        QuotaTableCodec.encode(quotas, AuthTableCodec.encode(auth.state(), sessionsAndLeases)))
                 .toBytes();
     }
 
@@ -89,9 +91,10 @@ final class SavedState {
             return 0;
         }
         Counters saved = Counters.of(counters);
-        revisions.restore(saved.revision, saved.compactRevision);
+        RevisionTimesCodec.Decoded dated = RevisionTimesCodec.decode(table);
+        revisions.restore(saved.revision, saved.compactRevision, dated.times());
         chain.reset(saved.chainHash);
-        byte[] withoutQuotas = QuotaTableCodec.decode(table, quotas);
+        byte[] withoutQuotas = QuotaTableCodec.decode(dated.others(), quotas);
         LeaseTableCodec.decode(AuthTableCodec.decode(withoutQuotas, auth), sessions, leases);
         leases.attachAll(store);
         return saved.appliedSlot;

@@ -125,6 +125,21 @@ public final class StateMachine {
                 : executor.execute(operation);
     }
 
+    /** The revision after the last command, even if its slot is not finished. */
+    public long revision() {
+        return revisions.current();
+    }
+
+    /**
+     * Records the time of a batch, after its commands: see {@link RevisionTimes#after}.
+     *
+     * @param before the {@link #revision()} before its commands
+     */
+    public void date(long before, long millis, long jumpMillis) {
+        revisions.date(before, millis, jumpMillis);
+        chain.add(millis).add(jumpMillis);
+    }
+
     /**
      * Processes a configuration of the cluster in the log: ends the sessions of removed members, which can never open
      * another one. Belongs to a slot of the log, like commands. Ignores a configuration whose epoch is not above that of the
@@ -188,6 +203,7 @@ public final class StateMachine {
                 limits,
                 revisions.current(),
                 revisions.compacted(),
+                revisions.times(),
                 slot);
     }
 

@@ -1,5 +1,6 @@
 package dev.paxoskv.node.statemachine;
 
+import dev.paxoskv.node.statemachine.store.BinaryWriter;
 import dev.paxoskv.node.statemachine.store.StateSink;
 import dev.paxoskv.node.statemachine.store.Version;
 
@@ -52,16 +53,17 @@ public final class StateRestorer {
     }
 
     /**
-     * Returns the leases, users and quotas of {@link CapturedState#sessions()}, without the sessions. This is for a
+     * Returns the leases, users, quotas and times of {@link CapturedState#sessions()}, without the sessions. This is for a
      * state that continues in another cluster. The members of the old cluster are not there, and the login tokens that
      * they issued are no longer valid.
      */
     public static byte[] withoutSessions(byte[] sessions) {
         QuotaTable quotas = new QuotaTable();
         AuthTable auth = new AuthTable();
-        byte[] others = AuthTableCodec.decode(QuotaTableCodec.decode(sessions, quotas), auth);
-        return QuotaTableCodec.encode(
-                        quotas, AuthTableCodec.withoutTokenKeys(auth.state(), LeaseTableCodec.withoutSessions(others)))
-                .toBytes();
+        RevisionTimesCodec.Decoded dated = RevisionTimesCodec.decode(sessions);
+        byte[] others = AuthTableCodec.decode(QuotaTableCodec.decode(dated.others(), quotas), auth);
+        BinaryWriter tables = QuotaTableCodec.encode(
+                quotas, AuthTableCodec.withoutTokenKeys(auth.state(), LeaseTableCodec.withoutSessions(others)));
+        return RevisionTimesCodec.encode(dated.times(), tables).toBytes();
     }
 }

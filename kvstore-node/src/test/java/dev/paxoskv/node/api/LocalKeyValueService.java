@@ -59,6 +59,7 @@ public final class LocalKeyValueService implements KeyValueService, SnapshotServ
     private final Watches watches = new Watches(() -> machine.view());
     private long slot;
     private long sequence;
+    private long millis;
     private RequestException.@Nullable Kind failure;
     private boolean led = true;
     private NodeStatus.State state = NodeStatus.State.SERVING;
@@ -97,6 +98,7 @@ public final class LocalKeyValueService implements KeyValueService, SnapshotServ
         machine = new StateMachine(versions, Limits.DEFAULT);
         slot = 0;
         sequence = 0;
+        millis = 0;
         space = SpaceStatus.UNLIMITED;
         failure = null;
         led = true;
@@ -130,6 +132,11 @@ public final class LocalKeyValueService implements KeyValueService, SnapshotServ
     /** Makes all later requests fail, except stale reads; null ends that. A write with an unknown outcome still takes effect. */
     public synchronized void failWith(RequestException.@Nullable Kind kind) {
         failure = kind;
+    }
+
+    /** Gives later writes this time, in milliseconds since 1970. Until then, they have none. */
+    public synchronized void dateWrites(long time) {
+        millis = time;
     }
 
     /** Sets the disk space that the node reports. */
@@ -203,7 +210,11 @@ public final class LocalKeyValueService implements KeyValueService, SnapshotServ
         if (failure != null && !failure.mayHaveTakenEffect()) {
             return failed(failure);
         }
+        long before = machine.revision();
         Outcome outcome = machine.apply(SESSION, sequence, sequence, operation);
+        if (millis != 0) {
+            machine.date(before, millis, 0);
+        }
         sequence++;
         finish();
         if (failure != null) {

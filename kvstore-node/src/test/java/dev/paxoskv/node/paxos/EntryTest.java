@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 
 import dev.paxoskv.node.paxos.model.Command;
 import dev.paxoskv.node.paxos.model.Entry;
+import dev.paxoskv.node.paxos.model.Stamp;
 import java.nio.ByteBuffer;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -14,6 +15,19 @@ class EntryTest {
             new Command(1, 2, 1, new byte[] {1, 2, 3}),
             new Command(-1, 0, 0, new byte[0]),
             new Command(1, 3, 1, new byte[] {4, 5}));
+
+    @Test
+    void aBatchKeepsItsStampInAKindOfItsOwn() {
+        Stamp stamp = new Stamp(1_800_000_000_123L, 1_700_000_000_000L);
+        Entry.Batch plain = Entry.Batch.of(COMMANDS);
+        Entry.Batch decoded =
+                (Entry.Batch) Entry.decode(Entry.Batch.of(COMMANDS, stamp).encoded());
+
+        assertThat(decoded.stamp()).isEqualTo(stamp);
+        assertThat(decoded.commands()).isEqualTo(COMMANDS);
+        assertThat(decoded.encoded()[0]).isNotEqualTo(plain.encoded()[0]);
+        assertThat(((Entry.Batch) Entry.decode(plain.encoded())).stamp()).isNull();
+    }
 
     @Test
     void decodesCommandsOfBatch() {

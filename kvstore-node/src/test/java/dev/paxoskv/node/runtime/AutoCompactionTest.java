@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.paxoskv.node.api.LocalKeyValueService;
 import dev.paxoskv.node.replica.KeyValueService.Consistency;
 import dev.paxoskv.node.statemachine.ReadView;
+import dev.paxoskv.node.statemachine.RevisionTimes;
 import dev.paxoskv.node.statemachine.command.Operation;
 import dev.paxoskv.node.storage.NodeStorage;
 import dev.paxoskv.node.storage.StorageEngines;
@@ -24,6 +25,7 @@ class AutoCompactionTest {
 
     private final LocalKeyValueService service = new LocalKeyValueService();
     private long nanoTime;
+    private long millis = 1_800_000_000_000L;
 
     @TempDir
     Path directory;
@@ -35,7 +37,8 @@ class AutoCompactionTest {
     void start() {
         storage = StorageEngines.named(StorageEngines.DEFAULT)
                 .open(directory, new StorageOptions(StorageOptions.MIN_SEGMENT_BYTES, 1, StorageListener.NONE));
-        compaction = new AutoCompaction(service, storage, Duration.ofMinutes(RETENTION_MINUTES), 0, () -> nanoTime);
+        compaction = new AutoCompaction(
+                service, storage, Duration.ofMinutes(RETENTION_MINUTES), 0, () -> nanoTime, () -> millis);
     }
 
     @AfterEach
@@ -78,6 +81,34 @@ class AutoCompactionTest {
         }
 
         assertThat(view().compactRevision()).isEqualTo(view().revision() - RETENTION_MINUTES);
+    }
+
+    /** The monotonic clock is twice as fast as the wall clock here. */
+    @Test
+    void keepsTheRevisionOfTheRetentionTimeAgo() {
+        for (int write = 0; write < 30; write++) {
+            millis += 30_000;
+            service.dateWrites(millis);
+            writeEachMinute(1);
+        }
+
+        long ago = millis - Duration.ofMinutes(RETENTION_MINUTES).toMillis();
+        assertThat(view().compactRevision()).isEqualTo(view().revision() - 2 * RETENTION_MINUTES - 1);
+        assertThat(view().times().at(ago)).isEqualTo(new RevisionTimes.Found(view().compactRevision()));
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {-3_600_000, 3_600_000})
+    void aWallClockThatJumpsNeitherHastensNorStopsIt(long jump) {
+        for (int minute = 0; minute < 20; minute++) {
+            millis += 60_000 + (minute == 3 ? jump : 0);
+            service.dateWrites(millis);
+            writeEachMinute(1);
+            assertThat(view().compactRevision())
+                    .isLessThanOrEqualTo(Math.max(0, view().revision() - RETENTION_MINUTES));
+        }
+
+        assertThat(view().compactRevision()).isGreaterThanOrEqualTo(view().revision() - RETENTION_MINUTES - 1);
     }
 
     private void writeEachMinute(int minutes) {

@@ -113,6 +113,7 @@ final class Describe {
             case SessionInput.Protocol<Reply>(Input.ConnectionRefused(var member)) ->
                 "connection refused by " + member(member);
             case SessionInput.Protocol<Reply>(Input.Digest(long slot, long hash)) -> "digest " + slot;
+            case SessionInput.Protocol<Reply>(Input.Clock(var stamp)) -> "clock " + stamp;
         };
     }
 

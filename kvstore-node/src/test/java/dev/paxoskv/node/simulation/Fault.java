@@ -26,7 +26,7 @@ record Fault(int at, Kind kind, int node, int other, int ticks) {
         PAUSE,
         /** The clock stops, but the process continues. */
         CLOCK_STOPS,
-        /** The clock jumps ahead by {@code other} ticks. */
+        /** The clock jumps ahead by {@code other} ticks. The wall clock is wrong by an hour for a while, either way. */
         CLOCK_JUMPS,
         /** The clock is too fast or too slow by {@code other} percent. */
         CLOCK_DRIFTS,

@@ -3,6 +3,7 @@ package dev.paxoskv.node.simulation;
 import dev.paxoskv.node.paxos.message.Envelope;
 import dev.paxoskv.node.paxos.model.ClusterId;
 import dev.paxoskv.node.paxos.model.MemberId;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiPredicate;
@@ -86,7 +87,12 @@ final class FaultInjector {
                 node.ticking(false);
                 later(fault, () -> node.ticking(true));
             }
-            case CLOCK_JUMPS -> node.tickMany(fault.other());
+            case CLOCK_JUMPS -> {
+                node.clockError(
+                        Duration.ofHours(fault.other() % 2 == 0 ? 1 : -1).toMillis());
+                later(fault, () -> node.clockError(0));
+                node.tickMany(fault.other());
+            }
             case CLOCK_DRIFTS -> world.conditions().tickRate(node.index(), 1 + fault.other() / 100.0);
             case SLOW_DISK -> {
                 world.conditions().slowDisk(node.index(), true);

@@ -29,6 +29,7 @@ final class Node {
     private boolean knowsRemoval;
     private boolean ticking = true;
     private boolean closed;
+    private long clockError;
 
     Node(World world, int index, int version, SeededRandom dice, Tamper.Factory tampers) {
         this.version = version;
@@ -189,6 +190,16 @@ final class Node {
     /** Starts or stops the clock. */
     void ticking(boolean ticks) {
         ticking = ticks;
+    }
+
+    /** The time of the wall clock, in milliseconds since 1970. */
+    long millis() {
+        return world.millis() + clockError;
+    }
+
+    /** Sets how far the wall clock is ahead of the true time. */
+    void clockError(long millis) {
+        clockError = millis;
     }
 
     /** Makes the clock jump ahead. */

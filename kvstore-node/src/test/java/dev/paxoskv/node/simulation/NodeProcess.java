@@ -11,9 +11,11 @@ import dev.paxoskv.node.paxos.model.Change;
 import dev.paxoskv.node.paxos.model.ChangeOutcome;
 import dev.paxoskv.node.paxos.model.Entry;
 import dev.paxoskv.node.paxos.model.MemberId;
+import dev.paxoskv.node.paxos.model.Stamp;
 import dev.paxoskv.node.paxos.session.SessionEffect;
 import dev.paxoskv.node.paxos.session.SessionInput;
 import dev.paxoskv.node.paxos.session.SessionNode;
+import dev.paxoskv.node.replica.core.WallClock;
 import dev.paxoskv.node.statemachine.command.Reply;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -21,6 +23,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
@@ -40,6 +43,8 @@ final class NodeProcess {
     private final Map<Long, Requester> requesters = new TreeMap<>();
     private final Map<Long, Consumer<ChangeOutcome>> administrators = new TreeMap<>();
     private final Deque<SessionInput<Reply>> inbox = new ArrayDeque<>();
+    private final WallClock wallClock;
+    private Stamp time = new Stamp(0, 0);
     private boolean alive = true;
     private boolean paused;
     private boolean fetching;
@@ -70,6 +75,7 @@ final class NodeProcess {
         this.dice = dice;
         recovered = tamper.recovered(node.disk().image().recover().chosenUpToAtLeast(state.appliedSlot()));
         world.oracles().restarted(node, recovered);
+        wallClock = new WallClock(node::millis, () -> TimeUnit.MILLISECONDS.toNanos(world.millis()));
         applier = new Applier(world, node, this, state);
         MemberId self = node.id();
         core = new SessionNode<>(
@@ -168,13 +174,15 @@ final class NodeProcess {
         }
         stepping = true;
         while (alive && !paused && !inbox.isEmpty()) {
-            step(inbox.removeFirst());
+            Stamp now = wallClock.read();
+            step(now.equals(time) ? inbox.removeFirst() : new SessionInput.Protocol<>(new Input.Clock(now)));
+            time = now;
         }
         stepping = false;
     }
 
     private void step(SessionInput<Reply> input) {
-        if (!(input instanceof SessionInput.Tick)) {
+        if (!(input instanceof SessionInput.Tick || input instanceof SessionInput.Protocol<Reply>(Input.Clock _))) {
             world.trace().event(node.name(), () -> "< " + world.describe().input(input));
         }
         note(input);

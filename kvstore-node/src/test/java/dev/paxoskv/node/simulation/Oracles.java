@@ -32,6 +32,7 @@ final class Oracles {
     private final DurabilityOracle durability;
     private final ApplyOracle apply;
     private final LimitOracle limits;
+    private final TimeOracle times;
     private final History history = new History();
     private final NoFaultOracle peace = new NoFaultOracle();
     private int transfers;
@@ -45,6 +46,7 @@ final class Oracles {
         agreement = new AgreementOracle(membership, describe);
         durability = new DurabilityOracle(world.cast(), membership, describe);
         apply = new ApplyOracle(operations);
+        times = new TimeOracle(world);
         limits = new LimitOracle(world.cast(), world.tuning(), describe);
     }
 
@@ -143,6 +145,7 @@ final class Oracles {
         Violation.require(envelope.from().equals(node.id()), "correct sender", () -> describe.envelope(envelope));
         if (envelope.message() instanceof Message.Accept accept) {
             agreement.proposed(accept);
+            times.proposed(node, accept.entry());
             checkPreviousIsSettled(node, accept.entry());
         }
         durability.sent(envelope);
@@ -297,6 +300,7 @@ final class Oracles {
     /** The core took a step. */
     void stepped(Node node, SessionInput<Reply> input, List<SessionEffect<Reply>> effects, SessionNode<Reply> core) {
         limits.stepped(node, core);
+        times.stepped(node, effects);
         if (input instanceof SessionInput.Received<Reply>(Envelope envelope) && isForeign(node, envelope)) {
             Violation.require(
                     effects.isEmpty(),
@@ -321,6 +325,7 @@ final class Oracles {
     void applied(Node node, long slot, Entry entry, List<CommandOutcome> outcomes, ReplicaState state) {
         agreement.claimed(node.name(), slot, entry);
         apply.applied(node.name(), slot, entry, outcomes, state);
+        times.applied(slot, entry, state);
     }
 
     /** Runs the checks that need the whole run. */

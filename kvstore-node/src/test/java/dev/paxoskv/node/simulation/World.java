@@ -121,6 +121,11 @@ final class World {
         return now;
     }
 
+    /** The true time of day, in milliseconds since 1970. A tick takes a tenth of a second. */
+    long millis() {
+        return 1_800_000_000_000L + now * 100 / TICK;
+    }
+
     /** Schedules an action. */
     void after(long delay, Runnable action) {
         events.add(new Event(now + delay, scheduled++, action));

@@ -5,7 +5,9 @@ import dev.paxoskv.node.codec.OperationCodec;
 import dev.paxoskv.node.codec.UnknownCommandException;
 import dev.paxoskv.node.paxos.model.Command;
 import dev.paxoskv.node.paxos.model.Entry;
+import dev.paxoskv.node.paxos.model.Stamp;
 import dev.paxoskv.node.statemachine.command.OperationText;
+import java.time.Instant;
 import java.util.stream.Collectors;
 
 /** Formats a log entry as one line of text. */
@@ -16,7 +18,8 @@ final class EntryText {
         return switch (entry) {
             case Entry.NoOp noOp -> "no-op";
             case Entry.Batch batch ->
-                batch.commands().stream().map(EntryText::of).collect(Collectors.joining("; "));
+                batch.commands().stream().map(EntryText::of).collect(Collectors.joining("; "))
+                        + (batch.stamp() instanceof Stamp stamp ? "; at " + Instant.ofEpochMilli(stamp.millis()) : "");
             case Entry.Reconfiguration change -> "members " + change.configuration();
             case Entry.Unknown unknown -> "kind " + unknown.kind() + ", unknown to this version";
         };

@@ -16,7 +16,7 @@ import dev.paxoskv.node.paxos.model.MemberId;
 public record Envelope(ClusterId cluster, MemberId from, MemberId to, int version, Message message) {
 
     /** The protocol version of this build. */
-    public static final int PROTOCOL_VERSION = 10;
+    public static final int PROTOCOL_VERSION = 11;
 
     /** The oldest supported protocol version. */
     public static final int OLDEST_VERSION = 1;

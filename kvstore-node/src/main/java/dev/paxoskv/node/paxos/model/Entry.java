@@ -2,6 +2,7 @@ package dev.paxoskv.node.paxos.model;
 
 import java.util.Arrays;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The value of a log slot.
@@ -55,10 +56,12 @@ public sealed interface Entry {
     /** Commands that share a slot: all that arrived during the previous write to the disk. */
     final class Batch implements Entry {
         private final List<Command> commands;
+        private final @Nullable Stamp stamp;
         private final byte[] encoded;
 
-        private Batch(List<Command> commands, byte[] encoded) {
+        private Batch(List<Command> commands, @Nullable Stamp stamp, byte[] encoded) {
             this.commands = commands;
+            this.stamp = stamp;
             this.encoded = encoded;
         }
 
@@ -68,20 +71,30 @@ public sealed interface Entry {
          * @throws IllegalArgumentException if there are none
          */
         public static Batch of(List<Command> commands) {
+            return of(commands, null);
+        }
+
+        /** The same with a stamp, which members know from feature level {@link Stamp#LEVEL} on. */
+        public static Batch of(List<Command> commands, @Nullable Stamp stamp) {
             if (commands.isEmpty()) {
                 throw new IllegalArgumentException("a batch needs at least one command");
             }
             List<Command> copy = List.copyOf(commands);
-            return new Batch(copy, EntryEncoding.encodeBatch(copy));
+            return new Batch(copy, stamp, EntryEncoding.encodeBatch(copy, stamp));
         }
 
-        static Batch decoded(List<Command> commands, byte[] encoded) {
-            return new Batch(commands, encoded);
+        static Batch decoded(List<Command> commands, @Nullable Stamp stamp, byte[] encoded) {
+            return new Batch(commands, stamp, encoded);
         }
 
         /** The commands, in execution order. */
         public List<Command> commands() {
             return commands;
+        }
+
+        /** The time at which the leader proposed the batch; null below feature level {@link Stamp#LEVEL}. */
+        public @Nullable Stamp stamp() {
+            return stamp;
         }
 
         @Override

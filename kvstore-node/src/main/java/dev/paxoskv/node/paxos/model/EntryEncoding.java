@@ -4,12 +4,14 @@ import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** The binary format of {@link Entry} and {@link Configuration}: big-endian, with a kind byte first. */
 final class EntryEncoding {
     static final byte KIND_NO_OP = 1;
     static final byte KIND_BATCH = 2;
     static final byte KIND_RECONFIGURATION = 3;
+    static final byte KIND_STAMPED_BATCH = 4;
 
     private EntryEncoding() {}
 
@@ -19,18 +21,24 @@ final class EntryEncoding {
         }
         return switch (encoded[0]) {
             case KIND_NO_OP -> Entry.NoOp.NO_OP;
-            case KIND_BATCH -> decodeBatch(encoded);
+            case KIND_BATCH, KIND_STAMPED_BATCH -> decodeBatch(encoded);
             case KIND_RECONFIGURATION -> decodeReconfiguration(encoded);
             default -> new Entry.Unknown(encoded);
         };
     }
 
-    static byte[] encodeBatch(List<Command> commands) {
-        int size = 1 + Integer.BYTES;
+    static byte[] encodeBatch(List<Command> commands, @Nullable Stamp stamp) {
+        int size = 1 + (stamp == null ? 0 : Stamp.BYTES) + Integer.BYTES;
         for (Command command : commands) {
             size = Math.addExact(size, command.encodedSize());
         }
-        ByteBuffer out = ByteBuffer.allocate(size).put(KIND_BATCH).putInt(commands.size());
+        ByteBuffer out = ByteBuffer.allocate(size);
+        if (stamp == null) {
+            out.put(KIND_BATCH);
+        } else {
+            out.put(KIND_STAMPED_BATCH).putLong(stamp.millis()).putLong(stamp.jumpMillis());
+        }
+        out.putInt(commands.size());
         for (Command command : commands) {
             out.putLong(command.session())
                     .putLong(command.sequence())
@@ -44,6 +52,7 @@ final class EntryEncoding {
     private static Entry.Batch decodeBatch(byte[] encoded) {
         ByteBuffer in = ByteBuffer.wrap(encoded, 1, encoded.length - 1);
         try {
+            Stamp stamp = encoded[0] == KIND_STAMPED_BATCH ? new Stamp(in.getLong(), in.getLong()) : null;
             int count = in.getInt();
             if (count <= 0 || count > in.remaining() / Command.HEADER_BYTES) {
                 throw new IllegalArgumentException("a batch cannot hold " + count + " commands");
@@ -53,7 +62,7 @@ final class EntryEncoding {
                 commands.add(new Command(in.getLong(), in.getLong(), in.getLong(), payload(encoded, in)));
             }
             requireEnd(in);
-            return Entry.Batch.decoded(List.copyOf(commands), encoded);
+            return Entry.Batch.decoded(List.copyOf(commands), stamp, encoded);
         } catch (BufferUnderflowException tooShort) {
             throw new IllegalArgumentException("a batch is cut short", tooShort);
         }

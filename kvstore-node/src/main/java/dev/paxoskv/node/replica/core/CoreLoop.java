@@ -5,6 +5,7 @@ import dev.paxoskv.node.paxos.Input;
 import dev.paxoskv.node.paxos.message.Envelope;
 import dev.paxoskv.node.paxos.model.ChangeOutcome;
 import dev.paxoskv.node.paxos.model.MemberId;
+import dev.paxoskv.node.paxos.model.Stamp;
 import dev.paxoskv.node.paxos.session.SessionEffect;
 import dev.paxoskv.node.paxos.session.SessionEffect.WriteOutcome;
 import dev.paxoskv.node.paxos.session.SessionInput;
@@ -38,6 +39,7 @@ public final class CoreLoop implements Worker.Task {
     private final Mailbox<CoreInput> mailbox = new Mailbox<>(CAPACITY);
     private final Outlets outlets;
     private final LongSupplier nanoTime;
+    private final WallClock wallClock;
     private final long tickNanos;
     private final int deadlineTicks;
     private final OpenRequests requests;
@@ -53,6 +55,7 @@ public final class CoreLoop implements Worker.Task {
     private List<CoreInput> round = List.of();
     private long nextTick;
     private volatile long ownSession;
+    private volatile Stamp time = new Stamp(0, 0);
 
     private record Committed(long slot, long nanos) {}
 
@@ -101,6 +104,7 @@ public final class CoreLoop implements Worker.Task {
      * @param outlets the receivers of the effects
      * @param state the published state, for readers
      * @param nanoTime a monotonic clock
+     * @param wallClock dates the batches that this node proposes
      * @param tickNanos the length of a tick
      * @param deadlineTicks the timeout of clients' requests
      */
@@ -110,6 +114,7 @@ public final class CoreLoop implements Worker.Task {
             Outlets outlets,
             Supplier<ReadView> state,
             LongSupplier nanoTime,
+            WallClock wallClock,
             long tickNanos,
             int deadlineTicks) {
         this.node = node;
@@ -117,6 +122,7 @@ public final class CoreLoop implements Worker.Task {
         this.outlets = outlets;
         this.requests = new OpenRequests(state, nanoTime);
         this.nanoTime = nanoTime;
+        this.wallClock = wallClock;
         this.tickNanos = tickNanos;
         this.deadlineTicks = deadlineTicks;
         this.nextTick = nanoTime.getAsLong();
@@ -171,6 +177,11 @@ public final class CoreLoop implements Worker.Task {
         return mailbox.offer(input);
     }
 
+    /** The last reading of the wall clock. */
+    public Stamp time() {
+        return time;
+    }
+
     /** The session of this node's commands. */
     public long ownSession() {
         return ownSession;
@@ -187,6 +198,7 @@ public final class CoreLoop implements Worker.Task {
     public void runOnce(long waitNanos) {
         long untilTick = nextTick - nanoTime.getAsLong();
         round = mailbox.take(Math.clamp(untilTick, 0, waitNanos));
+        readClock();
         takeAll(round);
         long now = nanoTime.getAsLong();
         if (now >= nextTick) {
@@ -195,6 +207,14 @@ public final class CoreLoop implements Worker.Task {
             outlets.statusDue(node);
         }
         finishRound();
+    }
+
+    private void readClock() {
+        Stamp now = wallClock.read();
+        if (!now.equals(time)) {
+            time = now;
+            step(new SessionInput.Protocol<>(new Input.Clock(now)));
+        }
     }
 
     private void takeAll(List<CoreInput> inputs) {

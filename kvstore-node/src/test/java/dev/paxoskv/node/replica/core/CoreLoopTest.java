@@ -45,7 +45,8 @@ class CoreLoopTest {
     private final Outlets outlets = new Outlets();
     private final StateMachine machine = new StateMachine(new MemoryStateStore(), Limits.DEFAULT);
     private long now;
-    private final CoreLoop loop = new CoreLoop(node(1), SELF, outlets, machine::view, () -> now, TICK, 250);
+    private final CoreLoop loop =
+            new CoreLoop(node(1), SELF, outlets, machine::view, () -> now, new WallClock(() -> 0, () -> 0), TICK, 250);
 
     private static SessionNode<Reply> node(int clusterSize) {
         List<Member> members = LongStream.rangeClosed(1, clusterSize)
@@ -110,7 +111,8 @@ class CoreLoopTest {
                 sent.add(envelope.message());
             }
         };
-        CoreLoop follower = new CoreLoop(node(3), SELF, network, machine::view, () -> now, TICK, 250);
+        CoreLoop follower = new CoreLoop(
+                node(3), SELF, network, machine::view, () -> now, new WallClock(() -> 0, () -> 0), TICK, 250);
         follower.received(fromLeader(new Message.Heartbeat(new Ballot(1, LEADER), 1, 0, 1)));
         follower.runOnce(0);
 

@@ -46,7 +46,7 @@ public final class Jdk {
     }
 
     public static long currentTimeMillis() {
-        return TimeUnit.NANOSECONDS.toMillis(scheduler().now());
+        return scheduler().millis();
     }
 
     public static long nextLong(SecureRandom replaced) {

@@ -16,8 +16,10 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
 /** Compares the final states of the nodes with each other, with the {@link ReferenceStore} and with the clients' history. */
@@ -29,7 +31,7 @@ final class Judge {
     private record Change(
             long revision, String key, @Nullable String value) {}
 
-    private record State(long revision, long hash, List<Change> changes) {}
+    private record State(long revision, long hash, List<Change> changes, List<OptionalLong> times) {}
 
     Judge(Clients clients) {
         this.clients = clients;
@@ -54,7 +56,10 @@ final class Judge {
                                 : Operations.text(cursor.version().value())));
             }
         }
-        states.put(host.index(), new State(view.revision(), view.hash(view.revision()), changes));
+        List<OptionalLong> times = LongStream.rangeClosed(1, view.revision())
+                .mapToObj(view.times()::timeOf)
+                .toList();
+        states.put(host.index(), new State(view.revision(), view.hash(view.revision()), changes, times));
     }
 
     boolean hasAll() {

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.PriorityQueue;
 import java.util.SplittableRandom;
 import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
@@ -141,6 +142,14 @@ final class Scheduler {
     /** The value of {@link System#nanoTime} for the current thread. */
     long nanoTime() {
         return now + (current == null ? 0 : current.clockOffset);
+    }
+
+    /** The wall clock of the current thread. In a third of the processes, it is an hour off in every fifth second. */
+    long millis() {
+        long millis = TimeUnit.NANOSECONDS.toMillis(now);
+        long own = current == null ? 1 : current.clockOffset;
+        boolean isWrong = own % 3 == 0 && millis / 1000 % 5 == 4;
+        return 1_800_000_000_000L + millis + (isWrong ? TimeUnit.HOURS.toMillis(own % 2 == 0 ? 1 : -1) : 0);
     }
 
     /** A random number for the current process. */
