@@ -1,4 +1,4 @@
-/** The choice of Netty's transport for all gRPC ports and connections. */
+/** Netty's sockets and channels below the gRPC and HTTP servers. */
 @NullMarked
 package dev.paxoskv.node.network;
 

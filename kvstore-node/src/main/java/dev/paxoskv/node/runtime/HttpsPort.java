@@ -2,6 +2,8 @@ package dev.paxoskv.node.runtime;
 
 import dev.paxoskv.node.tls.NodeTls;
 import dev.paxoskv.node.tls.TlsIdentity;
+import io.netty.channel.socket.SocketChannel;
+import io.netty.handler.ssl.OptionalSslHandler;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslProvider;
 import io.quarkus.vertx.http.HttpServerOptionsCustomizer;
@@ -12,23 +14,40 @@ import io.vertx.core.net.KeyCertOptions;
 import io.vertx.core.net.TrustOptions;
 import io.vertx.core.spi.tls.DefaultSslContextFactory;
 import io.vertx.core.spi.tls.SslContextFactory;
+import jakarta.annotation.Priority;
+import jakarta.enterprise.event.Observes;
 import jakarta.inject.Singleton;
+import jakarta.interceptor.Interceptor;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLException;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Turns the HTTP port into an HTTPS port if the node has a certificate. The handshake verifies a client certificate if there
- * is one, and {@code CertificateGuard} decides whether a request needs one.
+ * is one, and {@code CertificateGuard} decides whether a request needs one. While a running cluster switches to TLS, the
+ * port accepts both HTTP and HTTPS.
  */
 @Singleton
 final class HttpsPort implements HttpServerOptionsCustomizer {
     private static final int HANDSHAKE_SECONDS = 10;
 
     private final NodeTls tls;
+    private final @Nullable SslContext optional;
 
     HttpsPort(NodeTls tls) {
         this.tls = tls;
+        optional = tls.optionalHttps().orElse(null);
+    }
+
+    /**
+     * Vert.x has no mode for both. So a handler decrypts a connection if it begins with a TLS handshake. It is added after
+     * the handlers of other observers, and so runs before them.
+     */
+    void accept(@Observes @Priority(Interceptor.Priority.LIBRARY_AFTER) SocketChannel connection) {
+        if (optional != null) {
+            connection.pipeline().addFirst(new OptionalSslHandler(optional));
+        }
     }
 
     @Override

@@ -47,7 +47,7 @@ final class PackageTable {
             entry("codec", Set.of("paxos.model", "paxos.message", "paxos.formation", "statemachine")),
             entry("input", Set.of()),
             entry("memory", Set.of()),
-            entry("tls", Set.of("input")),
+            entry("tls", Set.of("input", "network")),
             entry("network", Set.of()),
             entry(
                     "transport",
@@ -86,6 +86,7 @@ final class PackageTable {
             entry(
                     "api.rest",
                     Set.of(
+                            "network",
                             "input",
                             "memory",
                             "api.metrics",
@@ -186,10 +187,10 @@ final class PackageTable {
             entry("dev.paxoskv.command.", Set.of("codec")),
             entry("dev.paxoskv.peer.", Set.of("codec", "transport")),
             entry("com.google.protobuf.", Set.of("codec", "transport", "api.etcd", "cli", "snapshot.etcd")),
-            entry("io.grpc.", Set.of("codec", "tls", "transport", "api.etcd", "cli")),
+            entry("io.grpc.", Set.of("codec", "network", "tls", "transport", "api.etcd", "cli")),
             entry("dev.paxoskv.etcd.", Set.of("api.etcd", "cli", "snapshot.etcd")),
-            entry("io.quarkus.", Set.of("runtime", "api.limits", "api.rest", "api.etcd", "cli")),
-            entry("jakarta.", Set.of("runtime", "api.metrics", "api.rest", "api.etcd", "api.admin", "cli")),
+            entry("io.quarkus.", Set.of("runtime", "network", "api.limits", "api.rest", "api.etcd", "cli")),
+            entry("jakarta.", Set.of("runtime", "network", "api.metrics", "api.rest", "api.etcd", "api.admin", "cli")),
             entry("org.h2.", Set.of("storage.mvstore")),
             entry("org.jline.", Set.of("cli")),
             entry("picocli.", Set.of("cli")));

@@ -2,22 +2,24 @@ package dev.paxoskv.node.api.rest;
 
 import dev.paxoskv.node.api.limits.UnreadAnswers;
 import dev.paxoskv.node.api.limits.UnreadBytes;
+import dev.paxoskv.node.network.HttpChannels;
 import io.netty.channel.Channel;
-import io.netty.channel.ChannelFuture;
+import io.netty.channel.ServerChannel;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpHeaderValues;
 import io.quarkus.runtime.LaunchMode;
 import io.vertx.core.http.HttpConnection;
 import io.vertx.core.http.HttpVersion;
-import io.vertx.core.net.impl.ConnectionBase;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
 import jakarta.enterprise.event.Observes;
 import jakarta.inject.Singleton;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -43,7 +45,13 @@ public final class HttpDrain {
     private final Map<HttpConnection, Client> clients = new ConcurrentHashMap<>();
     private final UnreadAnswers answers = new UnreadAnswers();
     private final CompletableFuture<Void> allGone = new CompletableFuture<>();
+    private final List<ServerChannel> ports = new CopyOnWriteArrayList<>();
     private volatile boolean draining;
+
+    /** Observes {@link HttpChannels}, because Vert.x cannot close a port without its connections. */
+    void opened(@Observes ServerChannel port) {
+        ports.add(port);
+    }
 
     void register(@Observes Router router) {
         router.route().order(BEFORE_ALL).handler(this::track);
@@ -66,7 +74,7 @@ public final class HttpDrain {
     private Client add(HttpConnection connection, HttpVersion version) {
         Client client = new Client(connection, version);
         clients.put(connection, client);
-        Channel channel = ((ConnectionBase) connection).channel();
+        Channel channel = HttpChannels.of(connection);
         UnreadBytes.count(channel, answers);
         var _ = channel.closeFuture().addListener(_ -> {
             clients.remove(connection);
@@ -83,7 +91,7 @@ public final class HttpDrain {
         if (LaunchMode.current() == LaunchMode.DEVELOPMENT) {
             return;
         }
-        clients.keySet().stream().findAny().ifPresent(any -> closeListener(any).syncUninterruptibly());
+        ports.forEach(port -> port.close().syncUninterruptibly());
         draining = true;
         clients.values().forEach(Client::askToLeave);
         checkGone();
@@ -91,13 +99,6 @@ public final class HttpDrain {
             clients.values().forEach(Client::closeIfQuiet);
             awaitGone(patience.minus(LINGER));
         }
-    }
-
-    /** Vert.x cannot close only the port, but every connection knows its parent channel. */
-    private static ChannelFuture closeListener(HttpConnection connection) {
-        Channel channel = ((ConnectionBase) connection).channel();
-        Channel listener = channel.parent();
-        return listener == null ? channel.newSucceededFuture() : listener.close();
     }
 
     private boolean awaitGone(Duration limit) {
@@ -148,9 +149,8 @@ public final class HttpDrain {
             });
         }
 
-        /** Asks the client to disconnect, without a response. Also closes the port to which it is connected. */
+        /** Asks the client to disconnect, without a response. */
         void askToLeave() {
-            var _ = closeListener(connection);
             if (multiplexed) {
                 connection.shutdown();
             }
@@ -158,7 +158,7 @@ public final class HttpDrain {
 
         /** Runs on the thread that receives requests, so that no received request is missed. */
         void closeIfQuiet() {
-            ((ConnectionBase) connection).channel().eventLoop().execute(() -> {
+            HttpChannels.of(connection).eventLoop().execute(() -> {
                 if (requests.get() == 0) {
                     connection.close();
                 }

@@ -7,29 +7,26 @@ import dev.paxoskv.node.api.rest.request.BodyBudget;
 import dev.paxoskv.node.api.rest.request.Exchange;
 import dev.paxoskv.node.api.rest.request.Problem;
 import dev.paxoskv.node.memory.MemoryPlan;
+import dev.paxoskv.node.network.HttpChannels;
 import dev.paxoskv.node.replica.KeyValueService;
 import io.netty.channel.Channel;
-import io.netty.channel.ChannelHandlerContext;
-import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.channel.socket.SocketChannel;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.util.AttributeKey;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.HttpVersion;
-import io.vertx.core.net.impl.ConnectionBase;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
 import jakarta.enterprise.event.Observes;
 import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
  * Limits the number of requests that the HTTP port serves at the same time. A connection can have as many as the port has left, so
  * that a few clients cannot use all.
  *
- * <p>It also gives a {@link HeadLimit} to each connection. Vert.x does not give out its port, but every connection knows it: the
- * first request adds the limit to the port, for all later connections.
+ * <p>It also gives a {@link HeadLimit} to each connection.
  */
 @Singleton
 public final class RequestLimits {
@@ -43,7 +40,6 @@ public final class RequestLimits {
     private final int limit;
     private final Recorder rejected;
     private final AtomicInteger requests = new AtomicInteger();
-    private final AtomicBoolean limitsHeads = new AtomicBoolean();
 
     @Inject
     RequestLimits(KeyValueService service, BodyBudget arriving, RequestMetrics metrics) {
@@ -61,11 +57,13 @@ public final class RequestLimits {
         router.route().order(ORDER).handler(this::begin);
     }
 
+    /** Observes {@link HttpChannels}. */
+    void accept(@Observes SocketChannel connection) {
+        connection.pipeline().addFirst(new HeadLimit(arriving, arriving.arrival()));
+    }
+
     private void begin(RoutingContext routing) {
-        Channel connection = ((ConnectionBase) routing.request().connection()).channel();
-        if (limitsHeads.compareAndSet(false, true)) {
-            connection.parent().pipeline().addFirst(new HeadLimits());
-        }
+        Channel connection = HttpChannels.of(routing.request().connection());
         headIsComplete(routing, connection);
         AtomicInteger ofConnection = requestsOf(connection);
         routing.addEndHandler(_ -> {
@@ -106,15 +104,6 @@ public final class RequestLimits {
             head.complete(request.headers().contains(HttpHeaderNames.CONTENT_LENGTH)
                     || request.headers().contains(HttpHeaderNames.TRANSFER_ENCODING));
             routing.addEndHandler(_ -> head.requestEnded());
-        }
-    }
-
-    /** Sees each connection before Vert.x does. */
-    private final class HeadLimits extends ChannelInboundHandlerAdapter {
-        @Override
-        public void channelRead(ChannelHandlerContext port, Object connection) {
-            ((Channel) connection).pipeline().addFirst(new HeadLimit(arriving, arriving.arrival()));
-            port.fireChannelRead(connection);
         }
     }
 }

@@ -7,9 +7,12 @@ import dev.paxoskv.node.api.LocalKeyValueService;
 import dev.paxoskv.node.api.metrics.RequestMetrics;
 import dev.paxoskv.node.api.rest.request.BodyBudget;
 import dev.paxoskv.node.cluster.Await;
+import dev.paxoskv.node.network.HttpChannels;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import io.netty.channel.socket.SocketChannel;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServerOptions;
+import io.vertx.core.impl.VertxBuilder;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
 import java.io.IOException;
@@ -18,9 +21,11 @@ import java.net.Socket;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -31,7 +36,15 @@ class RequestLimitsTest {
     private static final int REQUESTS = 4;
     private static final int MEMORY = 50_000;
 
-    private final Vertx vertx = Vertx.vertx();
+    private final AtomicReference<RequestLimits> limits = new AtomicReference<>();
+    private final Vertx vertx = new VertxBuilder()
+            .findTransport(new HttpChannels(channel -> {
+                if (channel instanceof SocketChannel connection) {
+                    Objects.requireNonNull(limits.get()).accept(connection);
+                }
+            }))
+            .init()
+            .vertx();
     private final BlockingQueue<RoutingContext> waiting = new LinkedBlockingQueue<>();
     private final List<Socket> clients = new ArrayList<>();
     private int port;
@@ -39,8 +52,10 @@ class RequestLimitsTest {
     private BodyBudget start(Duration arrival) throws Exception {
         BodyBudget arriving = new BodyBudget(MEMORY, arrival);
         Router router = Router.router(vertx);
-        new RequestLimits(new LocalKeyValueService(), arriving, new RequestMetrics(new SimpleMeterRegistry()), REQUESTS)
-                .register(router);
+        RequestLimits tested = new RequestLimits(
+                new LocalKeyValueService(), arriving, new RequestMetrics(new SimpleMeterRegistry()), REQUESTS);
+        limits.set(tested);
+        tested.register(router);
         router.route("/wait").handler(waiting::add);
         router.route("/cut").handler(routing -> routing.response().reset());
         router.route().handler(routing -> routing.response().end("served"));
@@ -51,8 +66,6 @@ class RequestLimitsTest {
                 .toCompletableFuture()
                 .get(1, TimeUnit.MINUTES)
                 .actualPort();
-        var _ = served(); // a node sends the first request itself
-        var _ = served(); // after it, the port has the handler that the first request has added
         return arriving;
     }
 
@@ -92,7 +105,7 @@ class RequestLimitsTest {
     }
 
     @Test
-    void aHeadThatDoesNotArriveInTimeEndsTheConnection() throws Exception {
+    void aHeadThatDoesNotArriveInTimeEndsEvenTheFirstConnection() throws Exception {
         start(Duration.ofSeconds(1));
         assertThat(send("GET / HTTP/1.1\r\nHost: unfinished").getInputStream().read())
                 .isNegative();

@@ -1,0 +1,105 @@
+package dev.paxoskv.node.network;
+
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelFactory;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.channel.EventLoopGroup;
+import io.netty.channel.ServerChannel;
+import io.netty.channel.nio.NioEventLoopGroup;
+import io.netty.channel.socket.DatagramChannel;
+import io.netty.channel.socket.InternetProtocolFamily;
+import io.netty.channel.socket.SocketChannel;
+import io.netty.channel.socket.nio.NioDatagramChannel;
+import io.netty.channel.socket.nio.NioServerSocketChannel;
+import io.netty.channel.socket.nio.NioSocketChannel;
+import io.quarkus.arc.Arc;
+import io.quarkus.arc.ArcContainer;
+import io.vertx.core.http.HttpConnection;
+import io.vertx.core.net.impl.ConnectionBase;
+import io.vertx.core.spi.transport.Transport;
+import java.util.concurrent.ThreadFactory;
+import java.util.function.Consumer;
+
+/**
+ * Netty's channels below the HTTP server, which the API of Vert.x hides.
+ *
+ * <p>Vert.x gets its sockets from a transport, and loads this one as a service if it is told to prefer native transports. The
+ * sockets are Java's, as by default, but the port announces its channels as CDI events, on the thread that accepts connections:
+ *
+ * <ul>
+ *   <li>itself as a {@link ServerChannel}, before it accepts a connection;
+ *   <li>each connection as a {@link SocketChannel}, before Vert.x sees it and before its first byte is read.
+ * </ul>
+ */
+public final class HttpChannels implements Transport {
+    private final Consumer<Channel> observer;
+
+    /** The transport that Vert.x loads. */
+    public HttpChannels() {
+        this(HttpChannels::fire);
+    }
+
+    /** A transport that announces the channels to this observer instead of the beans. */
+    public HttpChannels(Consumer<Channel> observer) {
+        this.observer = observer;
+    }
+
+    /** The channel of a connection. */
+    public static Channel of(HttpConnection connection) {
+        return ((ConnectionBase) connection).channel();
+    }
+
+    /** In dev mode, the port outlives the beans, and there are none during a reload. */
+    private static void fire(Channel channel) {
+        ArcContainer beans = Arc.container();
+        if (beans != null) {
+            beans.beanManager().getEvent().fire(channel);
+        }
+    }
+
+    @Override
+    public ChannelFactory<ServerChannel> serverChannelFactory(boolean domainSocket) {
+        return () -> {
+            ServerChannel port = new NioServerSocketChannel();
+            port.pipeline().addFirst(new Announcer());
+            return port;
+        };
+    }
+
+    @Override
+    public EventLoopGroup eventLoopGroup(int type, int threads, ThreadFactory factory, int ioRatio) {
+        NioEventLoopGroup loops = new NioEventLoopGroup(threads, factory);
+        loops.setIoRatio(ioRatio);
+        return loops;
+    }
+
+    @Override
+    public ChannelFactory<Channel> channelFactory(boolean domainSocket) {
+        return NioSocketChannel::new;
+    }
+
+    @Override
+    public DatagramChannel datagramChannel() {
+        return new NioDatagramChannel();
+    }
+
+    @Override
+    public DatagramChannel datagramChannel(InternetProtocolFamily family) {
+        return new NioDatagramChannel(family);
+    }
+
+    private final class Announcer extends ChannelInboundHandlerAdapter {
+        @Override
+        public void channelActive(ChannelHandlerContext port) {
+            observer.accept(port.channel());
+            port.fireChannelActive();
+        }
+
+        @Override
+        public void channelRead(ChannelHandlerContext port, Object connection) {
+            observer.accept((Channel) connection);
+            port.fireChannelRead(connection);
+        }
+    }
+}
