@@ -1,11 +1,10 @@
 package dev.paxoskv.node.tls;
 
+import dev.paxoskv.node.network.PortProtocols;
 import io.grpc.Grpc;
 import io.grpc.ManagedChannel;
 import io.grpc.ServerInterceptor;
 import io.grpc.netty.GrpcSslContexts;
-import io.grpc.netty.InternalProtocolNegotiator.ProtocolNegotiator;
-import io.grpc.netty.InternalProtocolNegotiators;
 import io.grpc.netty.NettyChannelBuilder;
 import io.grpc.netty.NettyServerBuilder;
 import io.netty.handler.ssl.ApplicationProtocolConfig;
@@ -16,7 +15,6 @@ import io.netty.handler.ssl.SslProvider;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
 import java.util.Optional;
-import java.util.function.Function;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLSession;
 import org.jspecify.annotations.Nullable;
@@ -124,27 +122,22 @@ public final class NodeTls implements AutoCloseable {
         server.addTransportFilter(new MemberVerification(identity.trustManager()))
                 .intercept(new CallGuard(MemberVerification::rejectionOf));
         return optional
-                ? server.protocolNegotiator(new TlsOrPlaintext(
-                        InternalProtocolNegotiators.serverTls(context), InternalProtocolNegotiators.serverPlaintext()))
+                ? PortProtocols.grpc(context).orPlaintext(PortProtocols.grpc()).serve(server)
                 : server.sslContext(context);
     }
 
     /**
      * Secures the gRPC server for clients. The handshake needs no client certificate: see {@link #clientGuard}.
      *
-     * @param protocols the protocols that TLS clients can choose
-     * @param secured serves TLS connections
-     * @param plaintext serves plain text connections
+     * @param choices the protocols that TLS clients can choose
+     * @param plaintext what the port speaks inside TLS, or without it
      */
-    public ProtocolNegotiator negotiator(
-            ApplicationProtocolConfig protocols,
-            Function<SslContext, ProtocolNegotiator> secured,
-            ProtocolNegotiator plaintext) {
+    public PortProtocols secure(PortProtocols plaintext, ApplicationProtocolConfig choices) {
         if (identity == null) {
             return plaintext;
         }
-        ProtocolNegotiator tls = secured.apply(forClients(identity, protocols));
-        return optional ? new TlsOrPlaintext(tls, plaintext) : tls;
+        PortProtocols tls = plaintext.inside(forClients(identity, choices));
+        return optional ? tls.orPlaintext(plaintext) : tls;
     }
 
     /** Returns the certificate of a client, if it is valid now; else null. */

@@ -287,8 +287,9 @@ public final class EtcdServer {
                     largeReads,
                     limits.callsOfConnection(),
                     limits.memory());
-            NettyServerBuilder builder = NettyServerBuilder.forAddress(address)
-                    .protocolNegotiator(its.tls.negotiator(HttpPort.PROTOCOLS, http::negotiator, http.negotiator()))
+            NettyServerBuilder builder = its.tls
+                    .secure(http.protocols(), HttpPort.PROTOCOLS)
+                    .serve(NettyServerBuilder.forAddress(address))
                     .channelFactory(() -> port(limits.connections()))
                     .bossEventLoopGroup(acceptor)
                     .workerEventLoopGroup(workers)

@@ -64,8 +64,8 @@ class WatchServiceTest {
                 Runnable::run,
                 10,
                 ClientLimits.ofNode().memory());
-        server = NettyServerBuilder.forAddress(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))
-                .protocolNegotiator(http.negotiator())
+        server = http.protocols()
+                .serve(NettyServerBuilder.forAddress(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0)))
                 .channelFactory(Sockets::newPort)
                 .bossEventLoopGroup(loops)
                 .workerEventLoopGroup(loops)

@@ -3,9 +3,9 @@ package dev.paxoskv.node.api.etcd.http;
 import dev.paxoskv.node.api.limits.HeadLimit;
 import dev.paxoskv.node.api.limits.MemoryLimits;
 import dev.paxoskv.node.api.limits.UnreadBytes;
+import dev.paxoskv.node.network.PortProtocols;
 import dev.paxoskv.node.replica.NodeStatus;
 import io.grpc.ServerServiceDefinition;
-import io.grpc.netty.InternalProtocolNegotiator.ProtocolNegotiator;
 import io.netty.channel.Channel;
 import io.netty.channel.group.ChannelGroup;
 import io.netty.channel.group.DefaultChannelGroup;
@@ -16,7 +16,6 @@ import io.netty.handler.ssl.ApplicationProtocolConfig.Protocol;
 import io.netty.handler.ssl.ApplicationProtocolConfig.SelectedListenerFailureBehavior;
 import io.netty.handler.ssl.ApplicationProtocolConfig.SelectorFailureBehavior;
 import io.netty.handler.ssl.ApplicationProtocolNames;
-import io.netty.handler.ssl.SslContext;
 import io.netty.handler.timeout.IdleStateHandler;
 import io.netty.util.concurrent.GlobalEventExecutor;
 import java.time.Duration;
@@ -78,21 +77,9 @@ public final class HttpPort {
                 guard, new Gateway(services, limits.json()), status, metrics, worker, limits.requests());
     }
 
-    /**
-     * Decides for each connection of the gRPC server which protocol it speaks. It is for the builder of the server, which must
-     * not get an {@code sslContext} too: that would take its place.
-     */
-    public ProtocolNegotiator negotiator() {
-        return new GrpcOrHttp(calls, this::serve);
-    }
-
-    /**
-     * The same below TLS.
-     *
-     * @param tls a context with {@link #PROTOCOLS}
-     */
-    public ProtocolNegotiator negotiator(SslContext tls) {
-        return new TlsFirst(tls, negotiator());
+    /** Decides for each connection of the gRPC server which protocol it speaks. With TLS, it needs {@link #PROTOCOLS}. */
+    public PortProtocols protocols() {
+        return PortProtocols.grpcOrHttp(calls, ClientConnection::addTo, this::serve);
     }
 
     private void serve(Channel channel) {

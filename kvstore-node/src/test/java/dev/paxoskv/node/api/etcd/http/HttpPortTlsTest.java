@@ -92,8 +92,9 @@ class HttpPortTlsTest {
         SslContext tls = SslContextBuilder.forServer(keyManagers)
                 .applicationProtocolConfig(HttpPort.PROTOCOLS)
                 .build();
-        Server server = NettyServerBuilder.forAddress(new InetSocketAddress("localhost", 0))
-                .protocolNegotiator(port.negotiator(tls))
+        Server server = port.protocols()
+                .inside(tls)
+                .serve(NettyServerBuilder.forAddress(new InetSocketAddress("localhost", 0)))
                 .addService(definition)
                 .build()
                 .start();

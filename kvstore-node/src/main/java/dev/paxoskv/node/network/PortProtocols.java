@@ -1,0 +1,219 @@
+package dev.paxoskv.node.network;
+
+import io.grpc.Attributes;
+import io.grpc.Grpc;
+import io.grpc.InternalChannelz;
+import io.grpc.netty.GrpcHttp2ConnectionHandler;
+import io.grpc.netty.InternalProtocolNegotiationEvent;
+import io.grpc.netty.InternalProtocolNegotiator.ProtocolNegotiator;
+import io.grpc.netty.InternalProtocolNegotiators;
+import io.grpc.netty.InternalWriteBufferingAndExceptionHandlerUtils;
+import io.grpc.netty.NettyServerBuilder;
+import io.grpc.netty.ProtocolNegotiationEvent;
+import io.netty.buffer.ByteBuf;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelHandler;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.handler.codec.ByteToMessageDecoder;
+import io.netty.handler.ssl.SslContext;
+import io.netty.handler.ssl.SslHandler;
+import io.netty.handler.ssl.SslHandshakeCompletionEvent;
+import io.netty.util.AsciiString;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BiFunction;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import javax.net.ssl.SSLSession;
+
+/**
+ * What the port of a gRPC server speaks. The API of grpc-java offers either plain text or TLS, and only HTTP/2. Everything
+ * else needs its internal protocol negotiation: a chain of handlers, each of which passes an event to the next and leaves.
+ */
+public final class PortProtocols {
+    /** The type of the first record of a TLS connection. */
+    private static final byte[] TLS = {22};
+
+    /** The start of the preface of HTTP/2, which is no request of HTTP/1.1. */
+    private static final byte[] HTTP_2 = {'P', 'R', 'I', ' '};
+
+    /** The timeouts for the first bytes from a client. The first is that of a TLS handshake. */
+    private static final int TLS_SILENCE_SECONDS = 10;
+
+    private static final int HTTP_SILENCE_SECONDS = 20;
+
+    /** Creates the handler for a new connection. */
+    private final Function<GrpcHttp2ConnectionHandler, ChannelHandler> first;
+
+    private PortProtocols(Function<GrpcHttp2ConnectionHandler, ChannelHandler> first) {
+        this.first = first;
+    }
+
+    /** Only gRPC, in plain text. */
+    public static PortProtocols grpc() {
+        return new PortProtocols(InternalProtocolNegotiators.serverPlaintext()::newHandler);
+    }
+
+    /** Only gRPC, with TLS. */
+    public static PortProtocols grpc(SslContext tls) {
+        return new PortProtocols(InternalProtocolNegotiators.serverTls(tls)::newHandler);
+    }
+
+    /**
+     * Both gRPC and HTTP/1.1, in plain text.
+     *
+     * @param calls the number of concurrent calls of a gRPC connection
+     * @param attributes adds to the attributes that the calls of a gRPC connection share
+     * @param http takes over a connection that speaks HTTP/1.1, before its first byte is read
+     */
+    public static PortProtocols grpcOrHttp(
+            int calls, BiFunction<Attributes, Channel, Attributes> attributes, Consumer<Channel> http) {
+        PortProtocols grpc = grpc();
+        return new PortProtocols(connection ->
+                new FirstBytes(HTTP_2, HTTP_SILENCE_SECONDS, (context, begun, isGrpc) -> {
+                    if (isGrpc) {
+                        // gRPC enforces its limit only if the client confirms the settings
+                        connection.connection().remote().maxActiveStreams(calls);
+                        Attributes shared = attributes.apply(
+                                InternalProtocolNegotiationEvent.getAttributes(begun), context.channel());
+                        grpc.follow(
+                                context, connection, InternalProtocolNegotiationEvent.withAttributes(begun, shared));
+                    } else {
+                        connection.notifyUnused();
+                        InternalWriteBufferingAndExceptionHandlerUtils.writeBufferingAndRemove(context.channel());
+                        http.accept(context.channel());
+                    }
+                }));
+    }
+
+    /** These protocols inside TLS. gRPC's own negotiation would accept only clients that choose HTTP/2. */
+    public PortProtocols inside(SslContext tls) {
+        return new PortProtocols(connection -> new Handshake(tls, connection));
+    }
+
+    /** These protocols for a connection that begins with a TLS handshake, and the given ones for all others. */
+    public PortProtocols orPlaintext(PortProtocols plaintext) {
+        return new PortProtocols(connection -> new FirstBytes(
+                TLS,
+                TLS_SILENCE_SECONDS,
+                (context, begun, isTls) -> (isTls ? this : plaintext).follow(context, connection, begun)));
+    }
+
+    /** Lets a server speak these protocols. It must not get an {@code sslContext} too: that would take their place. */
+    public NettyServerBuilder serve(NettyServerBuilder server) {
+        return server.protocolNegotiator(new ProtocolNegotiator() {
+            @Override
+            public AsciiString scheme() {
+                return AsciiString.EMPTY_STRING; // only clients need one
+            }
+
+            @Override
+            public ChannelHandler newHandler(GrpcHttp2ConnectionHandler connection) {
+                return first.apply(connection);
+            }
+
+            @Override
+            public void close() {}
+        });
+    }
+
+    /** Continues the negotiation with these protocols, after the handler of the context. */
+    private void follow(
+            ChannelHandlerContext context, GrpcHttp2ConnectionHandler connection, ProtocolNegotiationEvent event) {
+        context.pipeline().addAfter(context.name(), null, first.apply(connection));
+        context.fireUserEventTriggered(event);
+    }
+
+    private interface Choice {
+        void make(ChannelHandlerContext context, ProtocolNegotiationEvent begun, boolean matches);
+    }
+
+    /** Waits until it knows whether a connection begins with the expected bytes, and leaves them to the next handler. */
+    private static final class FirstBytes extends ByteToMessageDecoder {
+        private final byte[] expected;
+        private final int silenceSeconds;
+        private final Choice choice;
+        private ProtocolNegotiationEvent begun = InternalProtocolNegotiationEvent.getDefault();
+
+        FirstBytes(byte[] expected, int silenceSeconds, Choice choice) {
+            this.expected = expected;
+            this.silenceSeconds = silenceSeconds;
+            this.choice = choice;
+        }
+
+        @Override
+        public void handlerAdded(ChannelHandlerContext context) {
+            Runnable timeout = () -> {
+                if (!context.isRemoved()) {
+                    var _ = context.close();
+                }
+            };
+            var _ = context.executor().schedule(timeout, silenceSeconds, TimeUnit.SECONDS);
+        }
+
+        @Override
+        public void userEventTriggered(ChannelHandlerContext context, Object event) {
+            if (event instanceof ProtocolNegotiationEvent negotiation) {
+                begun = negotiation;
+            }
+        }
+
+        @Override
+        protected void decode(ChannelHandlerContext context, ByteBuf in, List<Object> out) {
+            int known = Math.min(in.readableBytes(), expected.length);
+            int equal = 0;
+            while (equal < known && in.getByte(in.readerIndex() + equal) == expected[equal]) {
+                equal++;
+            }
+            if (equal < known || equal == expected.length) {
+                choice.make(context, begun, equal == expected.length);
+                context.pipeline().remove(this);
+            }
+        }
+    }
+
+    private final class Handshake extends ChannelInboundHandlerAdapter {
+        private final SslContext tls;
+        private final GrpcHttp2ConnectionHandler connection;
+        private ProtocolNegotiationEvent begun = InternalProtocolNegotiationEvent.getDefault();
+
+        Handshake(SslContext tls, GrpcHttp2ConnectionHandler connection) {
+            this.tls = tls;
+            this.connection = connection;
+        }
+
+        @Override
+        public void handlerAdded(ChannelHandlerContext context) {
+            context.pipeline().addBefore(context.name(), null, tls.newHandler(context.alloc()));
+        }
+
+        @Override
+        public void userEventTriggered(ChannelHandlerContext context, Object event) {
+            switch (event) {
+                case ProtocolNegotiationEvent negotiation -> begun = negotiation;
+                case SslHandshakeCompletionEvent handshake
+                when handshake.isSuccess() -> {
+                    follow(context, connection, secured(context));
+                    context.pipeline().remove(this);
+                }
+                case SslHandshakeCompletionEvent _ -> {
+                    var _ = context.close();
+                }
+                default -> context.fireUserEventTriggered(event);
+            }
+        }
+
+        /** The services read the client's certificate from the session. */
+        private ProtocolNegotiationEvent secured(ChannelHandlerContext context) {
+            SSLSession session =
+                    context.pipeline().get(SslHandler.class).engine().getSession();
+            Attributes attributes = InternalProtocolNegotiationEvent.getAttributes(begun).toBuilder()
+                    .set(Grpc.TRANSPORT_ATTR_SSL_SESSION, session)
+                    .build();
+            return InternalProtocolNegotiationEvent.withSecurity(
+                    InternalProtocolNegotiationEvent.withAttributes(begun, attributes),
+                    new InternalChannelz.Security(new InternalChannelz.Tls(session)));
+        }
+    }
+}
