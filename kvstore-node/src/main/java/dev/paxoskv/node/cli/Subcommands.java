@@ -25,6 +25,8 @@ import dev.paxoskv.node.cli.node.LocalCommand;
 import dev.paxoskv.node.cli.node.NodeCommand;
 import dev.paxoskv.node.cli.offline.RecoverCommand;
 import dev.paxoskv.node.cli.offline.SnapshotCommand;
+import dev.paxoskv.node.cli.revert.DiffCommand;
+import dev.paxoskv.node.cli.revert.RevertCommand;
 import dev.paxoskv.node.cli.shell.Commands;
 import dev.paxoskv.node.cli.shell.CompleteCommand;
 import dev.paxoskv.node.cli.shell.CompletionCommand;
@@ -56,6 +58,8 @@ final class Subcommands {
             "compact",
             "export",
             "import",
+            "diff",
+            "revert",
             "lease",
             "lock",
             "elect",
@@ -109,6 +113,8 @@ final class Subcommands {
             case "compact" -> new CompactCommand(console);
             case "export" -> new ExportCommand(console);
             case "import" -> new ImportCommand(console);
+            case "diff" -> new DiffCommand(console);
+            case "revert" -> new RevertCommand(console);
             case "lease" -> LeaseCommand.commandLine(console);
             case "lock" -> new LockCommand(console);
             case "elect" -> new ElectCommand(console);

@@ -1,0 +1,145 @@
+package dev.paxoskv.node.cli.revert;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.paxoskv.node.cli.client.Answer;
+import dev.paxoskv.node.cli.client.EndpointOptions;
+import dev.paxoskv.node.cli.client.Json;
+import dev.paxoskv.node.cli.client.Problem;
+import dev.paxoskv.node.cli.client.RestClient;
+import dev.paxoskv.node.cli.client.RestPaths;
+import dev.paxoskv.node.cli.client.Waiting;
+import dev.paxoskv.node.cli.console.CommandFailure;
+import dev.paxoskv.node.cli.console.Console;
+import dev.paxoskv.node.cli.console.ExitCode;
+import dev.paxoskv.node.revert.Batches;
+import dev.paxoskv.node.revert.Difference;
+import dev.paxoskv.node.revert.Step;
+import dev.paxoskv.node.statemachine.command.KeyValue;
+import java.time.Duration;
+import java.util.Base64;
+import java.util.Collections;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** The requests of {@code diff} and {@code revert}. They need permissions only for the prefix. Used by one thread. */
+final class RevertClient implements Batches.Store, AutoCloseable {
+    private static final Duration PATIENCE = Duration.ofMinutes(2);
+    private static final Map<String, String> JSON = Map.of("Content-Type", "application/json");
+
+    private final RestClient client;
+    private final Console console;
+
+    RevertClient(EndpointOptions endpoints, Console console) {
+        this.client = endpoints.connect();
+        this.console = console;
+    }
+
+    String clusterId() {
+        return Json.objectOf(client.read(RestPaths.CLUSTER + "?confirmed=true"))
+                .path("cluster_id")
+                .asText();
+    }
+
+    /** Compares the keys of a prefix at a revision with the current ones, in key order. */
+    void compare(String prefix, long revision, Consumer<Difference> receiver) {
+        if (revision < 1) {
+            throw new CommandFailure(ExitCode.USAGE, "invalid revision " + revision + ": expected 1 or more");
+        }
+        Difference.between(new Pages(prefix, revision), new Pages(prefix, null), receiver);
+    }
+
+    /** The keys of a prefix at one revision, with one page in memory. */
+    private final class Pages implements Iterator<KeyValue> {
+        private Iterator<JsonNode> items = Collections.emptyIterator();
+        private RestPaths.@Nullable Query next;
+
+        Pages(String prefix, @Nullable Long revision) {
+            next = new RestPaths.Query().with("prefix", prefix).with("revision", revision);
+        }
+
+        @Override
+        public boolean hasNext() {
+            while (!items.hasNext() && next != null) {
+                JsonNode page = Json.objectOf(client.read(RestPaths.ofRange() + next));
+                String cursor = page.path("cursor").asText("");
+                items = page.path("items").iterator();
+                next = cursor.isEmpty() ? null : new RestPaths.Query().with("cursor", cursor);
+            }
+            return items.hasNext();
+        }
+
+        @Override
+        public KeyValue next() {
+            var _ = hasNext();
+            return entry(items.next());
+        }
+    }
+
+    private static KeyValue entry(JsonNode item) {
+        return new KeyValue(
+                Json.bytesOf(item, "key"),
+                Json.bytesOf(item, "value"),
+                item.path("create_revision").asLong(),
+                item.path("mod_revision").asLong(),
+                item.path("version").asLong(),
+                Long.parseUnsignedLong(item.path("lease").asText("0"), 16));
+    }
+
+    @Override
+    public boolean write(List<Step> steps) {
+        ObjectNode transaction = Json.object();
+        ArrayNode conditions = transaction.putArray("compare");
+        ArrayNode operations = transaction.putArray("success");
+        for (Step step : steps) {
+            put(conditions.addObject(), "key", step.key()).put("mod_revision", Long.toString(step.seenRevision()));
+            byte[] value = step.value();
+            ObjectNode operation = operations.addObject().putObject(value == null ? "delete" : "put");
+            put(operation, "key", step.key());
+            if (value != null) {
+                put(operation, "value", value);
+            }
+        }
+        return send(transaction).path("succeeded").asBoolean();
+    }
+
+    @Override
+    public @Nullable KeyValue read(byte[] key) {
+        ObjectNode transaction = Json.object();
+        put(transaction.putArray("success").addObject().putObject("get"), "key", key);
+        JsonNode items = send(transaction).path("results").path(0).path("items");
+        return items.isEmpty() ? null : entry(items.get(0));
+    }
+
+    private static ObjectNode put(ObjectNode target, String name, byte[] bytes) {
+        return target.put(name + "_base64", Base64.getEncoder().encodeToString(bytes));
+    }
+
+    /** Retries also after an unknown outcome: if the transaction was executed, its conditions fail. */
+    private JsonNode send(ObjectNode transaction) {
+        byte[] body = Json.bytes(transaction);
+        Waiting waiting = new Waiting(console, PATIENCE);
+        while (true) {
+            RestClient.Attempt attempt = client.repeat("POST", RestPaths.TXN, body, JSON);
+            try {
+                return Json.objectOf(RestClient.successOf(attempt));
+            } catch (CommandFailure failure) {
+                boolean lasting = attempt instanceof RestClient.Attempt.Answered(Answer answer)
+                        && !Problem.of(answer).isPassing();
+                if (lasting || waiting.isOver()) {
+                    throw failure;
+                }
+                waiting.pause("waiting for the cluster: " + failure.getMessage());
+            }
+        }
+    }
+
+    @Override
+    public void close() {
+        client.close();
+    }
+}

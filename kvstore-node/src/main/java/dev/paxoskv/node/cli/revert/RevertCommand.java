@@ -1,0 +1,235 @@
+package dev.paxoskv.node.cli.revert;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.paxoskv.node.cli.client.EndpointOptions;
+import dev.paxoskv.node.cli.client.Json;
+import dev.paxoskv.node.cli.client.OneLine;
+import dev.paxoskv.node.cli.console.Causes;
+import dev.paxoskv.node.cli.console.CommandFailure;
+import dev.paxoskv.node.cli.console.Console;
+import dev.paxoskv.node.cli.console.ExitCode;
+import dev.paxoskv.node.cli.console.ProgressBar;
+import dev.paxoskv.node.revert.Batches;
+import dev.paxoskv.node.revert.Difference;
+import dev.paxoskv.node.revert.PlanFile;
+import dev.paxoskv.node.revert.PlanFile.Progress;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.EnumMap;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** {@code paxoskv revert}: writes a plan to a file, shows it, asks, and executes it. */
+@Command(
+        name = "revert",
+        description = "Put the keys of a prefix back as they were at a revision. Shows the plan and asks first.",
+        footer = {
+            "",
+            "Keys that change after the plan are left alone; the exit code is 4 then.",
+            "",
+            "Examples:",
+            "  paxoskv revert --prefix app/ --to 41",
+            "  paxoskv revert --prefix app/ --to 41 --dry-run   # only show the plan",
+            "  paxoskv revert --resume /tmp/paxoskv-revert-1.plan"
+        })
+public final class RevertCommand implements Callable<Integer> {
+    /** The keys of a plan that are shown before the question. A dry run shows all. */
+    private static final int SHOWN_KEYS = 20;
+
+    private static final int LONGEST_ANSWER = 100;
+
+    private final Console console;
+
+    @Mixin
+    private EndpointOptions endpoints = new EndpointOptions();
+
+    @Option(names = "--prefix", paramLabel = "TEXT", description = "Revert the keys with this prefix; '' for all.")
+    private @Nullable String prefix;
+
+    @Option(names = "--to", paramLabel = "POINT", description = "The revision to go back to.")
+    private @Nullable Long to;
+
+    @Option(names = "--dry-run", description = "Show the whole plan, and change nothing.")
+    private boolean dryRun;
+
+    @Option(names = "--yes", description = "Do not ask.")
+    private boolean yes;
+
+    @Option(
+            names = "--include-leased",
+            description = "Also revert keys that had or have a lease. They are written without one, and never expire.")
+    private boolean includeLeased;
+
+    @Option(names = "--resume", paramLabel = "FILE", description = "Continue the plan of an interrupted revert.")
+    private @Nullable Path resume;
+
+    private final Map<Difference.Kind, Long> planned = new EnumMap<>(Difference.Kind.class);
+    private long skipped;
+    private long seen;
+
+    public RevertCommand(Console console) {
+        this.console = console;
+    }
+
+    @Override
+    public Integer call() {
+        if (resume != null && (prefix != null || to != null || dryRun || includeLeased)) {
+            throw new CommandFailure(
+                    ExitCode.USAGE, "--resume continues a plan: omit --prefix, --to, --dry-run and --include-leased");
+        }
+        if (resume == null && (prefix == null || to == null)) {
+            throw new CommandFailure(ExitCode.USAGE, "give --prefix and --to; use --prefix '' for all keys");
+        }
+        try (RevertClient client = new RevertClient(endpoints, console)) {
+            return resume != null ? execute(client, resume) : planAndExecute(client);
+        } catch (IOException e) {
+            throw unusable(e);
+        } catch (UncheckedIOException e) {
+            throw unusable(Objects.requireNonNull(e.getCause()));
+        }
+    }
+
+    private static CommandFailure unusable(IOException failure) {
+        return new CommandFailure(ExitCode.ERROR, "cannot use the file of the plan: " + Causes.of(failure));
+    }
+
+    private int planAndExecute(RevertClient client) throws IOException {
+        Path file = Files.createTempFile("paxoskv-revert-", ".plan"); // only its owner can read it
+        boolean confirmed = false;
+        try {
+            plan(client, file);
+            confirmed = !dryRun && seen > skipped && confirm();
+        } finally {
+            if (!confirmed) {
+                Files.delete(file);
+            }
+        }
+        if (!confirmed) {
+            return ExitCode.OK;
+        }
+        console.err().println("if this is interrupted, continue with: paxoskv revert --resume " + file);
+        return execute(client, file);
+    }
+
+    private void plan(RevertClient client, Path file) throws IOException {
+        try (PlanFile.Writer plan = new PlanFile.Writer(file, client.clusterId())) {
+            client.compare(Objects.requireNonNull(prefix), Objects.requireNonNull(to), each -> add(plan, each));
+            plan.finish();
+        }
+        if (!dryRun && seen > SHOWN_KEYS) {
+            console.out().println("... and " + (seen - SHOWN_KEYS) + " more; --dry-run shows all");
+        }
+        console.out()
+                .println("back to revision " + to + ": " + planned.getOrDefault(Difference.Kind.DELETED, 0L)
+                        + " to restore, "
+                        + planned.getOrDefault(Difference.Kind.CHANGED, 0L) + " to reset, "
+                        + planned.getOrDefault(Difference.Kind.CREATED, 0L) + " to delete"
+                        + (skipped == 0 ? "" : ", " + skipped + " with a lease to skip (see --include-leased)"));
+        console.out().flush();
+    }
+
+    private void add(PlanFile.Writer plan, Difference difference) {
+        boolean skip = difference.hasLease() && !includeLeased;
+        if (++seen <= SHOWN_KEYS || dryRun) {
+            console.out().println((skip ? "skip" : action(difference)) + "\t" + oneLine(difference.key()));
+        }
+        if (skip) {
+            skipped++;
+            return;
+        }
+        planned.merge(difference.kind(), 1L, Long::sum);
+        try {
+            if (!dryRun) {
+                plan.add(difference.undo());
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private static String action(Difference difference) {
+        return switch (difference.kind()) {
+            case CREATED -> "delete";
+            case CHANGED -> "reset";
+            case DELETED -> "restore";
+        };
+    }
+
+    private static String oneLine(byte[] key) {
+        ObjectNode item = Json.object();
+        Json.putBytes(item, "key", key);
+        return OneLine.of(item, "key");
+    }
+
+    /** Returns true, or fails: a script must not take an unanswered question for a revert. */
+    private boolean confirm() throws IOException {
+        if (yes) {
+            return true;
+        }
+        console.err().print("Revert " + (seen - skipped) + " keys? [y/N] ");
+        console.err().flush();
+        StringBuilder answer = new StringBuilder();
+        // byte by byte, because the rest of the input may belong to the shell
+        for (int c = console.in().read(); c >= 0 && c != '\n' && answer.length() < LONGEST_ANSWER; ) {
+            answer.append((char) c);
+            c = console.in().read();
+        }
+        if (!Set.of("y", "yes").contains(answer.toString().strip().toLowerCase(Locale.ROOT))) {
+            throw new CommandFailure(ExitCode.ERROR, "nothing was changed; answer y, or add --yes");
+        }
+        return true;
+    }
+
+    private int execute(RevertClient client, Path file) throws IOException {
+        Progress end;
+        try (PlanFile plan = PlanFile.open(file)) {
+            String cluster = client.clusterId();
+            if (!plan.cluster().equals(cluster)) {
+                throw new CommandFailure(
+                        ExitCode.ERROR,
+                        "the plan is for cluster " + plan.cluster() + ", not for " + cluster + "; check --endpoints");
+            }
+            run(client, plan, file);
+            end = plan.progress();
+        }
+        Files.delete(file);
+        console.out()
+                .println("reverted " + (end.done() - end.left()) + " keys"
+                        + (end.left() == 0 ? "" : ", left " + end.left() + " alone"));
+        return end.left() == 0 ? ExitCode.OK : ExitCode.CONFLICT;
+    }
+
+    private void run(RevertClient client, PlanFile plan, Path file) throws IOException {
+        try (ProgressBar bar = new ProgressBar(console, "keys", plan.steps())) {
+            plan.execute(client, new Batches.Listener() {
+                @Override
+                public void left(byte[] key, Batches.Reason reason) {
+                    String why = switch (reason) {
+                        case CHANGED -> "changed after the plan";
+                        case TOO_LARGE -> "too large for a conditional write";
+                    };
+                    console.out().println("left\t" + oneLine(key) + "\t" + why);
+                }
+
+                @Override
+                public void reverted(int keys) {
+                    bar.show(plan.progress().done());
+                }
+            });
+        } catch (CommandFailure failure) {
+            throw new CommandFailure(
+                    failure.exitCode(),
+                    failure.getMessage() + "\n" + plan.progress().done() + " of " + plan.steps()
+                            + " keys are done; to continue, run: paxoskv revert --resume " + file);
+        }
+    }
+}

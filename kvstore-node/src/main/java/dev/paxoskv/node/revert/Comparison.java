@@ -1,0 +1,134 @@
+package dev.paxoskv.node.revert;
+
+import dev.paxoskv.node.statemachine.command.KeyValue;
+import dev.paxoskv.node.statemachine.command.Operation.Range;
+import dev.paxoskv.node.statemachine.command.Reply.RangeReply;
+import dev.paxoskv.node.statemachine.store.Keys;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The rest of a comparison of a range at two revisions of the store. A node reads it page by page, and keeps nothing in
+ * between. Immutable.
+ */
+public final class Comparison {
+    /** The smallest key, and as an end of a range, no end. */
+    private static final byte[] ZERO = {0};
+    /** A page takes no more keys of a state that has reached this size. */
+    private static final int ENOUGH_BYTES = 2 << 20;
+
+    private static final int ENTRIES_AT_ONCE = 8;
+
+    private final long older;
+    private final long newer;
+    private final byte[] start;
+    private final byte[] end;
+
+    /** @param end as in a {@link Range} */
+    public Comparison(long older, long newer, byte[] start, byte[] end) {
+        this.older = older;
+        this.newer = newer;
+        this.start = start;
+        this.end = end;
+    }
+
+    /** Compares all keys with a prefix. */
+    public static Comparison of(long older, long newer, byte[] prefix) {
+        return new Comparison(older, newer, prefix.length == 0 ? ZERO : prefix, Keys.prefixEnd(prefix));
+    }
+
+    /** The same comparison without the keys before this one. */
+    public Comparison from(byte[] key) {
+        return Keys.compare(key, start) > 0 ? new Comparison(older, newer, key, end) : this;
+    }
+
+    public long older() {
+        return older;
+    }
+
+    public long newer() {
+        return newer;
+    }
+
+    /** The first remaining key. */
+    public byte[] start() {
+        return start;
+    }
+
+    /**
+     * A part of a comparison.
+     *
+     * @param differences in key order; may be empty although more follow
+     * @param rest null after the last page
+     */
+    public record Page(
+            List<Difference> differences, @Nullable Comparison rest) {
+
+        /** Executes the steps that grow, or the others. Returns how many keys it skipped for their lease. */
+        public int revert(boolean growing, boolean includeLeased, Batches.Store store, Batches.Listener listener) {
+            Batches batches = new Batches(store, listener);
+            int skipped = 0;
+            for (Difference difference : differences) {
+                Step step = difference.undo();
+                if (step.grows() == growing && difference.hasLease() && !includeLeased) {
+                    skipped++;
+                } else if (step.grows() == growing) {
+                    batches.add(step);
+                }
+            }
+            batches.flush();
+            return skipped;
+        }
+    }
+
+    /**
+     * Compares the next keys.
+     *
+     * @param store answers reads, or throws
+     * @param limit the most keys to read of each state
+     */
+    public Page page(Function<Range, RangeReply> store, int limit) {
+        // A read of an old state passes over all keys that it lacks. So the current keys, which are cheap, limit the
+        // page.
+        RangeReply current = store.apply(Range.of(start, end).withKeysOnly().withLimit(limit));
+        byte[] pageEnd = current.more() ? after(current.kvs()) : end;
+        List<KeyValue> before = new ArrayList<>();
+        List<KeyValue> after = new ArrayList<>();
+        pageEnd = read(store, older, pageEnd, limit, before);
+        pageEnd = read(store, newer, pageEnd, limit, after);
+        boolean last = Arrays.equals(pageEnd, end);
+        while (!last && !before.isEmpty() && Keys.compare(before.getLast().key(), pageEnd) >= 0) {
+            before.removeLast();
+        }
+        List<Difference> differences = new ArrayList<>();
+        Difference.between(before.iterator(), after.iterator(), differences::add);
+        return new Page(differences, last ? null : from(pageEnd));
+    }
+
+    /** Reads keys of one state, and returns the end of the range that they cover. */
+    private byte[] read(Function<Range, RangeReply> store, long revision, byte[] to, int limit, List<KeyValue> keys) {
+        byte[] next = start;
+        long bytes = 0;
+        while (keys.size() < limit && bytes < ENOUGH_BYTES) {
+            RangeReply reply = store.apply(Range.of(next, to)
+                    .withRevision(revision)
+                    .withLimit(Math.min(ENTRIES_AT_ONCE, limit - keys.size())));
+            keys.addAll(reply.kvs());
+            if (!reply.more()) {
+                return to;
+            }
+            for (KeyValue entry : reply.kvs()) {
+                bytes += (long) entry.key().length + entry.value().length;
+            }
+            next = after(keys);
+        }
+        return next;
+    }
+
+    private static byte[] after(List<KeyValue> keys) {
+        return Keys.successor(keys.getLast().key());
+    }
+}

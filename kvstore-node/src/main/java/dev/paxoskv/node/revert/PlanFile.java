@@ -1,0 +1,248 @@
+package dev.paxoskv.node.revert;
+
+import java.io.BufferedInputStream;
+import java.io.BufferedOutputStream;
+import java.io.Closeable;
+import java.io.DataInputStream;
+import java.io.DataOutputStream;
+import java.io.EOFException;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.Channels;
+import java.nio.channels.FileChannel;
+import java.nio.channels.OverlappingFileLockException;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.zip.CRC32C;
+import java.util.zip.CheckedInputStream;
+import java.util.zip.CheckedOutputStream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The steps of a revert with their values, and how far it got. So a revert needs neither memory for its keys, nor the
+ * history of the store, which may be compacted meanwhile. Used by one thread.
+ *
+ * <p>The file has the {@link Progress} with a checksum, which is overwritten in place. Then follow a magic number, the
+ * cluster, the steps, an end mark, and the checksum of these.
+ */
+public final class PlanFile implements Closeable {
+    private static final long MAGIC = 0x504b56504c414e31L; // PKVPLAN1
+    private static final int PROGRESS_BYTES = 3 * Long.BYTES;
+    private static final int BUFFER_BYTES = 1 << 16;
+    /** More than a key or value has. A damaged length must not exhaust the memory. */
+    private static final int MAX_BYTES = 4 << 20;
+
+    /**
+     * How far a revert got.
+     *
+     * @param done the number of finished steps, in the order of execution
+     * @param left how many of those left their key alone
+     */
+    public record Progress(long done, long left) {}
+
+    private final FileChannel file;
+    private String cluster = "";
+    private long steps;
+    private Progress progress = new Progress(0, 0);
+
+    private PlanFile(FileChannel file) {
+        this.file = file;
+    }
+
+    /** Writes a plan into an existing, empty file. The plan is valid only after {@link #finish()}. */
+    public static final class Writer implements Closeable {
+        private final FileChannel file;
+        private final CRC32C checksum = new CRC32C();
+        private final DataOutputStream out;
+
+        /** @param cluster the id of the cluster whose revisions the steps name */
+        public Writer(Path path, String cluster) throws IOException {
+            file = FileChannel.open(path, StandardOpenOption.WRITE).position(PROGRESS_BYTES);
+            out = new DataOutputStream(new CheckedOutputStream(
+                    new BufferedOutputStream(Channels.newOutputStream(file), BUFFER_BYTES), checksum));
+            out.writeLong(MAGIC);
+            out.writeUTF(cluster);
+        }
+
+        public void add(Step step) throws IOException {
+            write(step.key());
+            write(step.value());
+            out.writeLong(step.seenRevision());
+            out.writeBoolean(step.grows());
+        }
+
+        private void write(byte @Nullable [] bytes) throws IOException {
+            out.writeInt(bytes == null ? -1 : bytes.length);
+            if (bytes != null) {
+                out.write(bytes);
+            }
+        }
+
+        /** Ends the plan, and makes it durable. */
+        public void finish() throws IOException {
+            write(null);
+            out.writeLong(checksum.getValue());
+            out.flush();
+            writeProgress(file, new Progress(0, 0));
+            file.force(true);
+        }
+
+        @Override
+        public void close() throws IOException {
+            file.close();
+        }
+    }
+
+    /** Opens and locks a plan, and checks all of it. */
+    public static PlanFile open(Path path) throws IOException {
+        PlanFile plan = new PlanFile(FileChannel.open(path, StandardOpenOption.READ, StandardOpenOption.WRITE));
+        try {
+            plan.lock();
+            plan.check();
+            return plan;
+        } catch (IOException e) {
+            plan.close();
+            throw e instanceof EOFException ? damaged() : e;
+        }
+    }
+
+    private void lock() throws IOException {
+        try {
+            if (file.tryLock() != null) {
+                return;
+            }
+        } catch (OverlappingFileLockException _) {
+            // reported below
+        }
+        throw new IOException("another revert uses this plan");
+    }
+
+    private void check() throws IOException {
+        DataInputStream in = new DataInputStream(Channels.newInputStream(file));
+        progress = new Progress(in.readLong(), in.readLong());
+        if (in.readLong() != encoded(progress).getLong(2 * Long.BYTES)) {
+            throw damaged();
+        }
+        Reader reader = new Reader();
+        while (reader.next() != null) {
+            steps++;
+        }
+    }
+
+    /** Reads the steps from the first one. Only the newest reader of a file works. */
+    private final class Reader {
+        private final CRC32C checksum = new CRC32C();
+        private final DataInputStream in;
+
+        private Reader() throws IOException {
+            in = new DataInputStream(new CheckedInputStream(
+                    new BufferedInputStream(Channels.newInputStream(file.position(PROGRESS_BYTES)), BUFFER_BYTES),
+                    checksum));
+            if (in.readLong() != MAGIC) {
+                throw damaged();
+            }
+            cluster = in.readUTF();
+        }
+
+        /** Returns null after the last step. */
+        @Nullable Step next() throws IOException {
+            byte[] key = bytes();
+            if (key != null) {
+                return new Step(key, bytes(), in.readLong(), in.readBoolean());
+            }
+            long expected = checksum.getValue();
+            if (in.readLong() != expected) {
+                throw damaged();
+            }
+            return null;
+        }
+
+        private byte @Nullable [] bytes() throws IOException {
+            int length = in.readInt();
+            if (length > MAX_BYTES) {
+                throw damaged();
+            }
+            if (length < 0) {
+                return null;
+            }
+            byte[] bytes = new byte[length];
+            in.readFully(bytes);
+            return bytes;
+        }
+    }
+
+    /** Executes the steps that are not recorded as done. {@link #progress()} includes what the listener is told. */
+    public void execute(Batches.Store store, Batches.Listener listener) throws IOException {
+        Batches batches = new Batches(store, new Batches.Listener() {
+            @Override
+            public void reverted(int keys) {
+                advance(keys, 0);
+                listener.reverted(keys);
+            }
+
+            @Override
+            public void left(byte[] key, Batches.Reason reason) {
+                advance(1, 1);
+                listener.left(key, reason);
+            }
+        });
+        long toSkip = progress.done();
+        for (boolean growing : new boolean[] {false, true}) {
+            Reader reader = new Reader();
+            for (Step step = reader.next(); step != null; step = reader.next()) {
+                if (step.grows() == growing && toSkip-- <= 0) {
+                    batches.add(step);
+                }
+            }
+            batches.flush();
+        }
+    }
+
+    /** The id of the cluster for which the plan was made. */
+    public String cluster() {
+        return cluster;
+    }
+
+    public long steps() {
+        return steps;
+    }
+
+    public Progress progress() {
+        return progress;
+    }
+
+    /** Records the progress without a sync: if it is lost, the conditions of the repeated steps fail. */
+    private void advance(int done, int left) {
+        progress = new Progress(progress.done() + done, progress.left() + left);
+        try {
+            writeProgress(file, progress);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private static void writeProgress(FileChannel file, Progress progress) throws IOException {
+        ByteBuffer bytes = encoded(progress);
+        while (bytes.hasRemaining()) {
+            file.write(bytes, bytes.position());
+        }
+    }
+
+    private static ByteBuffer encoded(Progress progress) {
+        ByteBuffer bytes =
+                ByteBuffer.allocate(PROGRESS_BYTES).putLong(progress.done()).putLong(progress.left());
+        CRC32C checksum = new CRC32C();
+        checksum.update(bytes.array(), 0, bytes.position());
+        return bytes.putLong(checksum.getValue()).flip();
+    }
+
+    private static IOException damaged() {
+        return new IOException("the file is not a complete plan of a revert, or it is damaged");
+    }
+
+    @Override
+    public void close() throws IOException {
+        file.close();
+    }
+}

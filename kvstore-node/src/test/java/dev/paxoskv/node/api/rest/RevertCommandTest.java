@@ -1,0 +1,160 @@
+package dev.paxoskv.node.api.rest;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.paxoskv.node.cli.CommandLineRun;
+import dev.paxoskv.node.cli.console.ExitCode;
+import dev.paxoskv.node.statemachine.command.Operation;
+import io.quarkus.test.junit.QuarkusTest;
+import io.quarkus.test.junit.TestProfile;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** {@code paxoskv diff} and {@code paxoskv revert} against the REST API. */
+@QuarkusTest
+@TestProfile(LocalStoreProfile.class)
+class RevertCommandTest extends HttpTestBase {
+    private static final List<String> DIFFERENCES = List.of("changed\tapp/a", "deleted\tapp/b", "created\tapp/c");
+
+    private static CommandLineRun answering(String input, String command) {
+        return CommandLineRun.withInput(
+                input.getBytes(UTF_8), (command + " --endpoints " + serverUrl()).split(" ", -1));
+    }
+
+    private static CommandLineRun paxoskv(String command) {
+        return answering("", command);
+    }
+
+    private static String done(String command) {
+        CommandLineRun run = paxoskv(command);
+        assertThat(run.exitCode()).as(run.errors()).isZero();
+        return run.text();
+    }
+
+    /** Revision 3 is the last good one. */
+    private void makeMistakes() {
+        put("app/a", "1");
+        put("app/b", "2");
+        put("app/a", "wrong");
+        done("del app/b");
+        put("app/c", "3");
+        put("other", "4");
+    }
+
+    @Test
+    void diffShowsTheChangesOfAPrefix() {
+        makeMistakes();
+
+        assertThat(done("diff --prefix app/ --from 3").lines()).isEqualTo(DIFFERENCES);
+        assertThat(done("diff --prefix app/a --from 3 -o wide")).isEqualTo("changed\tapp/a\t1\twrong\n");
+        assertThat(done("diff --prefix app/b --from 3 -o json").strip()).isEqualTo("""
+                {"change":"deleted","key":"app/b","before":{"value":"2","mod_revision":"3"}}""");
+    }
+
+    @Test
+    void revertChangesKeysOnlyAfterAYes() {
+        makeMistakes();
+
+        assertThat(done("revert --prefix app/ --to 3 --dry-run"))
+                .startsWith("reset\tapp/a\nrestore\tapp/b\ndelete\tapp/c\n")
+                .contains("1 to restore, 1 to reset, 1 to delete");
+        for (String answer : List.of("", "\n", "n\n")) {
+            assertThat(answering(answer, "revert --prefix app/ --to 3").exitCode())
+                    .isEqualTo(ExitCode.ERROR);
+        }
+        assertThat(done("diff --prefix app/ --from 3").lines()).isEqualTo(DIFFERENCES);
+
+        assertThat(answering("y\n", "revert --prefix app/ --to 3").text()).endsWith("reverted 3 keys\n");
+        assertThat(done("diff --from 3")).isEqualTo("created\tother\n");
+    }
+
+    @Test
+    void restoresBinaryKeysOfSeveralPages() {
+        for (int i = 0; i < 1100; i++) {
+            put(new byte[] {'b', (byte) i, (byte) (i >> 8)}, "v" + i);
+        }
+        String before = done("export");
+        done("del --prefix b");
+
+        assertThat(done("revert --prefix b --to 1101 --yes")).contains("... and 1080 more", "reverted 1100 keys");
+        assertThat(done("export")).isEqualTo(before);
+    }
+
+    @Test
+    void skipsKeysWithALeaseUnlessAsked() {
+        store.write(new Operation.GrantLease(7, 600)).join();
+        done("put lock/a owner --lease 0000000000000007");
+        done("del lock/a");
+
+        assertThat(done("revert --prefix lock/ --to 2 --yes")).contains("skip\tlock/a", "1 with a lease");
+        assertThat(paxoskv("get lock/a").exitCode()).isEqualTo(ExitCode.NOT_FOUND);
+
+        done("revert --prefix lock/ --to 2 --yes --include-leased");
+        assertThat(request().get("/api/v1/kv?prefix=lock/").asString())
+                .contains("owner")
+                .doesNotContain("lease");
+    }
+
+    @Test
+    void resumesAfterCompactionAndKeepsLaterWrites() throws IOException {
+        put("app/a", "1");
+        put("app/b", "2");
+        done("del --prefix app/");
+        done("quota set app/ --max-keys 1");
+        CommandLineRun stopped = paxoskv("revert --prefix app/ --to 3 --yes");
+        assertThat(stopped.errors()).contains("quota", "0 of 2 keys are done");
+        Path plan = Path.of(List.of(stopped.errors().strip().split(" ", -1)).getLast());
+        try {
+            done("quota remove app/");
+            put("app/b", "later");
+            done("compact 5");
+
+            CommandLineRun resumed = paxoskv("revert --resume " + plan);
+
+            assertThat(resumed.exitCode()).as(resumed.errors()).isEqualTo(ExitCode.CONFLICT);
+            assertThat(resumed.text())
+                    .isEqualTo("left\tapp/b\tchanged after the plan\nreverted 1 keys, left 1 alone\n");
+            assertThat(request().get("/api/v1/kv/app/a").asString()).isEqualTo("1");
+            assertThat(request().get("/api/v1/kv/app/b").asString()).isEqualTo("later");
+            assertThat(plan).doesNotExist();
+        } finally {
+            Files.deleteIfExists(plan);
+        }
+    }
+
+    @Test
+    void needsPermissionsOnlyForThePrefix() {
+        makeMistakes();
+        json(jsonRequest().body("{\"name\":\"root\",\"password\":\"secret\"}").post("/api/v1/auth/users"));
+        json(jsonRequest().body("{\"name\":\"alice\",\"password\":\"wonder\"}").post("/api/v1/auth/users"));
+        json(jsonRequest().body("{\"name\":\"app\"}").post("/api/v1/auth/roles"));
+        json(jsonRequest().put("/api/v1/auth/users/root/roles/root"));
+        json(jsonRequest().put("/api/v1/auth/roles/app/permissions?access=readwrite&prefix=app/"));
+        json(jsonRequest().put("/api/v1/auth/users/alice/roles/app"));
+        json(jsonRequest().post("/api/v1/auth/enable"));
+        String alice = " --to 3 --yes --user alice --password-file -";
+
+        assertThat(answering("wonder\n", "revert --prefix other" + alice).errors())
+                .contains("HTTP 403");
+        assertThat(answering("wonder\n", "revert --prefix app/" + alice).text()).endsWith("reverted 3 keys\n");
+    }
+
+    @Test
+    void rejectsWhatItCannotRevert() {
+        makeMistakes();
+        done("compact 4");
+
+        assertThat(paxoskv("revert --prefix app/ --to 3 --yes").errors()).contains("compacted");
+        assertThat(paxoskv("revert --prefix app/ --to 99 --yes").errors()).contains("HTTP 400");
+        for (String options : List.of("--to 4", "--prefix app/", "--prefix app/ --to 0", "--resume x --to 4")) {
+            assertThat(paxoskv("revert --yes " + options).exitCode())
+                    .as(options)
+                    .isEqualTo(ExitCode.USAGE);
+        }
+        assertThat(request().get("/api/v1/kv/app/a").asString()).isEqualTo("wrong");
+    }
+}
