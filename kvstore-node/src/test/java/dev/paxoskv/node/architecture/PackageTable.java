@@ -83,11 +83,27 @@ final class PackageTable {
             // only to create files that other users cannot read
             entry("api.audit", Set.of("storage")),
             entry("api.auth", Set.of("api.audit", "statemachine", "replica", "tls", "input")),
+            entry(
+                    "service",
+                    Set.of(
+                            "api.admin",
+                            "api.audit",
+                            "api.auth",
+                            "api.lock",
+                            "api.metrics",
+                            "input",
+                            "paxos.model",
+                            "statemachine",
+                            "snapshot",
+                            "watch",
+                            "replica",
+                            "tls")),
             // responses contain IDs of the model and the node's role in the core
             entry(
                     "api.rest",
                     Set.of(
                             "network",
+                            "service",
                             "input",
                             "memory",
                             "api.metrics",
@@ -108,6 +124,7 @@ final class PackageTable {
             entry(
                     "api.etcd",
                     Set.of(
+                            "service",
                             "input",
                             "memory",
                             "codec",
@@ -143,6 +160,7 @@ final class PackageTable {
             entry(
                     "runtime",
                     Set.of(
+                            "service",
                             "input",
                             "memory",
                             "paxos.model",

@@ -7,7 +7,8 @@ package dev.paxoskv.node.api.auth;
 public final class ProtectedAdministrationException extends IllegalStateException {
     private static final long serialVersionUID = 1L;
 
-    ProtectedAdministrationException() {
+    /** Creates the rejection. */
+    public ProtectedAdministrationException() {
         super("changes of the members, the leader, the users and the quotas need a client certificate with the common"
                 + " name root (--cert, --key). To permit them to all clients, set paxoskv.tls.protect-administration to"
                 + " false on all nodes");

@@ -183,8 +183,7 @@ public final class Queues {
     }
 
     private static TxnReply done(Reply reply) {
-        requireDone(reply);
-        return (TxnReply) reply;
+        return StoreException.unlessFailed(reply, TxnReply.class);
     }
 
     /**

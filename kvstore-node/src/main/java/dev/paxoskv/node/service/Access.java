@@ -1,0 +1,64 @@
+package dev.paxoskv.node.service;
+
+import java.util.concurrent.CompletableFuture;
+import dev.paxoskv.node.replica.KeyValueService.Consistency;
+import java.util.function.Function;
+import dev.paxoskv.node.replica.KeyValueService;
+import dev.paxoskv.node.statemachine.command.Operation;
+import dev.paxoskv.node.statemachine.ReadView;
+import dev.paxoskv.node.statemachine.command.Reply;
+import dev.paxoskv.node.api.lock.StoreException;
+
+/** How services reach the store: with the rights of a request, and on the right thread. */
+final class Access {
+    private final KeyValueService node;
+    private final boolean protectsAdministration;
+    private final ReadPool reads = new ReadPool("client-read-", Math.clamp(Runtime.getRuntime().availableProcessors(), 2, 4));
+
+    /** A hash reads the whole store, and must not delay other reads. */
+    private final ReadPool hashes = new ReadPool("client-hash-", 1);
+
+    Access(KeyValueService node, boolean protectsAdministration) {
+        this.node = node;
+        this.protectsAdministration = protectsAdministration;
+    }
+
+    /** The store with all rights. */
+    KeyValueService node() {
+        return node;
+    }
+
+    ReadPool reads() {
+        return reads;
+    }
+
+    ReadPool hashes() {
+        return hashes;
+    }
+
+    AuthorizedStore store(RequestContext request) {
+        return new AuthorizedStore(node, request, protectsAdministration);
+    }
+
+    /** Executes an operation, and continues on the thread of the request. */
+    <R extends Reply> CompletableFuture<R> write(RequestContext request, Operation operation, Class<R> type) {
+        return store(request)
+                .write(operation)
+                .thenApplyAsync(reply -> StoreException.unlessFailed(reply, type), request.thread());
+    }
+
+    /** Runs a read of a few keys on the thread of the request. */
+    <T> CompletableFuture<T> read(RequestContext request, Consistency consistency, Function<ReadView, T> reader) {
+        return store(request).read(consistency).thenApplyAsync(reader, request.thread());
+    }
+
+    /** Runs a read of many keys on the threads for long reads. */
+    <T> CompletableFuture<T> readLong(RequestContext request, Consistency consistency, Function<ReadView, T> reader) {
+        return store(request).read(consistency).thenCompose(view -> reads.run(request, () -> reader.apply(view)));
+    }
+
+    void close() {
+        reads.stop();
+        hashes.stop();
+    }
+}

@@ -1,0 +1,93 @@
+package dev.paxoskv.node.service;
+
+import java.util.Comparator;
+import java.util.concurrent.CompletableFuture;
+import dev.paxoskv.node.replica.KeyValueService.Consistency;
+import java.util.function.Function;
+import dev.paxoskv.node.statemachine.command.Operation.GrantLease;
+import dev.paxoskv.node.statemachine.command.Operation.KeepLeases;
+import dev.paxoskv.node.statemachine.Lease;
+import dev.paxoskv.node.replica.lease.LeaseKeeper;
+import dev.paxoskv.node.statemachine.command.Reply.LeaseReply;
+import java.util.List;
+import java.util.Optional;
+import dev.paxoskv.node.statemachine.ReadView;
+import dev.paxoskv.node.statemachine.command.Reply;
+import dev.paxoskv.node.statemachine.command.Operation.RevokeLease;
+import java.util.concurrent.ThreadLocalRandom;
+
+/** Leases: the keys of a lease are deleted when its clients stop renewing it. */
+public final class Leases {
+    private final Access access;
+    private final LeaseKeeper keeper;
+
+    Leases(Access access, LeaseKeeper keeper) {
+        this.access = access;
+        this.keeper = keeper;
+    }
+
+    /** A new lease, and its TTL in seconds. */
+    public record Granted(long id, long ttl, long revision) {}
+
+    /** A lease with its TTL and its remaining time in seconds, and its keys if they were requested. */
+    public record Details(long ttl, long remaining, List<byte[]> keys) {}
+
+    /** Grants a lease. For the id 0, it chooses one. */
+    public CompletableFuture<Granted> grant(RequestContext request, long wantedId, long ttl) {
+        long id = wantedId == 0 ? ThreadLocalRandom.current().nextLong(1, Long.MAX_VALUE) : wantedId;
+        return access.write(request, new GrantLease(id, ttl), LeaseReply.class)
+                .thenApply(reply -> new Granted(id, reply.ttls().getFirst(), reply.revision()));
+    }
+
+    /** Revokes a lease and deletes its keys. Completes with the revision of the store. */
+    public CompletableFuture<Long> revoke(RequestContext request, long id) {
+        return access.write(request, new RevokeLease(id), Reply.class).thenApply(Reply::revision);
+    }
+
+    /** Renews a lease. Completes with its whole life in seconds, or 0 if it does not exist. */
+    public CompletableFuture<Long> renew(RequestContext request, long id) {
+        if (!access.node().auth().isEnabled()) {
+            return keeper.renew(id);
+        }
+        return access.store(request).read(Consistency.STALE).thenCompose(view -> {
+            view.authorization().require(new KeepLeases(List.of(id)));
+            return keeper.renew(id);
+        });
+    }
+
+    /** Looks up a lease. Its keys need the right to read them. */
+    public CompletableFuture<AtRevision<Optional<Details>>> find(RequestContext request, long id, boolean withKeys) {
+        Function<ReadView, AtRevision<Optional<Details>>> reader = view -> {
+            view.authorization().requireLogin();
+            Optional<Lease> found = Optional.ofNullable(view.leases().find(id));
+            return new AtRevision<>(view.revision(), found.map(lease -> details(view, lease, withKeys)));
+        };
+        return withKeys
+                ? access.readLong(request, Consistency.LINEARIZABLE, reader)
+                : access.read(request, Consistency.LINEARIZABLE, reader);
+    }
+
+    private Details details(ReadView view, Lease lease, boolean withKeys) {
+        if (withKeys) {
+            view.authorization().requireRead(List.of(lease));
+        }
+        return new Details(lease.ttl(), keeper.remaining(lease), withKeys ? List.copyOf(lease.keys()) : List.of());
+    }
+
+    /** Lists the ids of all leases, ordered by expiration. Needs the right to read the keys of all. */
+    public CompletableFuture<AtRevision<List<Long>>> list(RequestContext request) {
+        // sorting needs constant values, but leases can be renewed at any time
+        record Remaining(long id, long millis, long renewal) {}
+        return access.readLong(request, Consistency.LINEARIZABLE, view -> {
+            view.authorization().requireRead(view.leases().all());
+            long time = view.leases().time();
+            return new AtRevision<>(
+                    view.revision(),
+                    view.leases().all().stream()
+                            .map(lease -> new Remaining(lease.id(), lease.remaining(time), lease.renewal()))
+                            .sorted(Comparator.comparingLong(Remaining::millis).thenComparingLong(Remaining::renewal))
+                            .map(Remaining::id)
+                            .toList());
+        });
+    }
+}

@@ -1,0 +1,164 @@
+package dev.paxoskv.node.service;
+
+import java.util.Arrays;
+import java.util.concurrent.CancellationException;
+import dev.paxoskv.node.api.lock.Claim;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import dev.paxoskv.node.replica.KeyValueService.Consistency;
+import dev.paxoskv.node.statemachine.command.Operation.DeleteRange;
+import dev.paxoskv.node.statemachine.command.Reply.DeleteReply;
+import java.time.Duration;
+import dev.paxoskv.node.statemachine.command.KeyValue;
+import dev.paxoskv.node.statemachine.store.Keys;
+import org.jspecify.annotations.Nullable;
+import java.util.Optional;
+import dev.paxoskv.node.api.lock.Queues;
+import java.util.concurrent.TimeUnit;
+import dev.paxoskv.node.statemachine.command.Reply.TxnReply;
+import dev.paxoskv.node.watch.WatchRequest;
+import dev.paxoskv.node.watch.Watches;
+
+/** Locks and elections, which end with a lease. An election is a lock whose value names the leader. See {@link Queues}. */
+public final class Locks {
+    /** The TTL in seconds of a lease for clients without one; the same as etcd's. */
+    private static final long DEFAULT_TTL = 60;
+
+    private final Access access;
+    private final Leases leases;
+    private final Queues queues;
+
+    Locks(Access access, Leases leases, Watches watches) {
+        this.access = access;
+        this.leases = leases;
+        queues = new Queues(access.node(), watches, access.reads());
+    }
+
+    /**
+     * The result of a limited wait.
+     *
+     * @param foreignKey a key below the name of the lock that blocks it, and is no contender's
+     */
+    public record Attempt(Claim claim, boolean acquired, byte @Nullable [] foreignKey) {}
+
+    /** The writes of a contender are not canceled with its request: it could not leave a place that it does not know. */
+    private Queues queues(RequestContext request) {
+        return queues.of(access.store(request.next()));
+    }
+
+    /**
+     * Joins a queue and waits until the client is first. If the request is canceled, the client leaves the queue. Fails with a
+     * {@code LostPlaceException} if its key is deleted before.
+     *
+     * @param lease 0 for a new one
+     * @return the place, at a revision at which it was first
+     */
+    public CompletableFuture<AtRevision<Claim>> acquire(RequestContext request, byte[] name, long lease, byte[] value) {
+        Queues own = queues(request);
+        CompletableFuture<Long> id = lease == 0
+                ? leases.grant(request.next(), 0, DEFAULT_TTL).thenApply(Leases.Granted::id)
+                : CompletableFuture.completedFuture(lease);
+        return id.thenCompose(known -> own.join(name, known, value))
+                .thenCompose(claim -> turn(request, own, claim).handle((revision, failure) -> {
+                    // an earlier call of the lease may have won this place
+                    if (revision != null && (claim.found() != null || !request.isCanceled())) {
+                        own.grant(claim);
+                        return new AtRevision<>(revision, claim);
+                    }
+                    var _ = own.leave(claim);
+                    throw new CompletionException(failure == null ? new CancellationException() : failure);
+                }));
+    }
+
+    private static CompletableFuture<Long> turn(RequestContext request, Queues own, Claim claim) {
+        return claim.isFirst()
+                ? CompletableFuture.completedFuture(claim.revision())
+                : request.await(own.awaitTurn(claim));
+    }
+
+    /** Joins a queue and waits for a limited time. The lease keeps its place afterwards. */
+    public CompletableFuture<Attempt> tryAcquire(
+            RequestContext request, byte[] name, long lease, byte[] value, Duration wait) {
+        Queues own = queues(request);
+        return own.join(name, lease, value)
+                .thenCompose(claim -> isFirst(request, own, claim, wait).thenCompose(first -> {
+                    if (!first) {
+                        return blocked(request, name, claim);
+                    }
+                    own.grant(claim);
+                    return CompletableFuture.completedFuture(new Attempt(claim, true, null));
+                }));
+    }
+
+    private static CompletableFuture<Boolean> isFirst(RequestContext request, Queues own, Claim claim, Duration wait) {
+        if (claim.isFirst() || wait.isZero()) {
+            return CompletableFuture.completedFuture(claim.isFirst());
+        }
+        CompletableFuture<Long> turn = turn(request, own, claim);
+        return turn.copy()
+                .completeOnTimeout(0L, wait.toMillis(), TimeUnit.MILLISECONDS)
+                .thenApply(revision -> {
+                    turn.cancel(false);
+                    return revision != 0;
+                });
+    }
+
+    /** Finds what blocks the lock now, or else what blocked it when the call began. */
+    private CompletableFuture<Attempt> blocked(RequestContext request, byte[] name, Claim claim) {
+        return access.readLong(request, Consistency.STALE, view -> Optional.ofNullable(Queues.owner(view, name)))
+                .exceptionally(_ -> Optional.ofNullable(claim.owner()))
+                .thenApply(owner -> new Attempt(
+                        claim,
+                        false,
+                        owner.filter(entry -> !Queues.isContender(name, entry))
+                                .map(KeyValue::key)
+                                .orElse(null)));
+    }
+
+    /** Like {@link #acquire}. A lease that takes part already gets the new value; empty if it lost its place meanwhile. */
+    public CompletableFuture<Optional<Claim>> campaign(RequestContext request, byte[] name, long lease, byte[] value) {
+        return acquire(request, name, lease, value).thenCompose(won -> {
+            Claim claim = won.value();
+            KeyValue found = claim.found();
+            return found == null || Arrays.equals(found.value(), value)
+                    ? CompletableFuture.completedFuture(Optional.of(claim))
+                    : proclaim(request, claim.key(), claim.createRevision(), claim.lease(), value)
+                            .thenApply(reply -> Optional.of(claim).filter(_ -> reply.succeeded()));
+        });
+    }
+
+    /** Changes the value of a contender's key if it was created at this revision. */
+    public CompletableFuture<TxnReply> proclaim(
+            RequestContext request, byte[] key, long createRevision, long lease, byte[] value) {
+        return queues(request).update(key, createRevision, lease, value);
+    }
+
+    /** Deletes a contender's key if it was created at this revision. */
+    public CompletableFuture<TxnReply> resign(RequestContext request, byte[] key, long createRevision) {
+        return queues(request).leave(key, createRevision);
+    }
+
+    /** Releases a lock, or leaves its queue. */
+    public CompletableFuture<DeleteReply> release(RequestContext request, byte[] name, long lease) {
+        return release(request, Queues.key(name, lease));
+    }
+
+    /** The same for a client that knows its key. */
+    public CompletableFuture<DeleteReply> release(RequestContext request, byte[] key) {
+        return access.write(request, DeleteRange.of(key), DeleteReply.class);
+    }
+
+    /** Finds the owner of a lock, or the leader. */
+    public CompletableFuture<AtRevision<Optional<KeyValue>>> owner(RequestContext request, byte[] name) {
+        return access.readLong(
+                request,
+                Consistency.LINEARIZABLE,
+                view -> new AtRevision<>(view.revision(), Optional.ofNullable(Queues.owner(view, name))));
+    }
+
+    /** The request to watch all contenders from a revision on. */
+    public static WatchRequest contenders(byte[] name, long fromRevision) {
+        byte[] prefix = Queues.prefix(name);
+        return WatchRequest.ofKey(prefix, fromRevision).withRangeEnd(Keys.prefixEnd(prefix));
+    }
+}

@@ -1,0 +1,107 @@
+package dev.paxoskv.node.service;
+
+import dev.paxoskv.node.api.audit.AuditLog;
+import dev.paxoskv.node.api.audit.AuditedRequest;
+import dev.paxoskv.node.api.auth.Authenticator;
+import dev.paxoskv.node.api.auth.Certificates;
+import java.util.concurrent.CompletableFuture;
+import dev.paxoskv.node.statemachine.DeniedException;
+import java.time.Duration;
+import dev.paxoskv.node.statemachine.command.ErrorCode;
+import dev.paxoskv.node.replica.KeyValueService;
+import dev.paxoskv.node.tls.NodeTls;
+import org.jspecify.annotations.Nullable;
+import dev.paxoskv.node.statemachine.command.Principal;
+import javax.net.ssl.SSLSession;
+
+/** Finds out who the client of a request is. The other services check its permissions. */
+public final class Logins {
+    /** How long a token is valid after it was issued, or used. */
+    public static final Duration TOKEN_LIFE = Authenticator.TOKEN_LIFE;
+
+    private final KeyValueService node;
+    private final Authenticator authenticator;
+    private final NodeTls tls;
+    private final AuditLog audit;
+
+    Logins(KeyValueService node, Authenticator authenticator, NodeTls tls, AuditLog audit) {
+        this.node = node;
+        this.authenticator = authenticator;
+        this.tls = tls;
+        this.audit = audit;
+    }
+
+    /** Whether there is an audit log. Without one, {@link RequestContext#RequestContext()} saves the texts of {@link #begin}. */
+    public boolean areAudited() {
+        return audit.isOn();
+    }
+
+    /**
+     * A request that has just arrived, with an entry for the audit log.
+     *
+     * @param api the interface: {@code rest} or {@code etcd}
+     * @param client the address of the client
+     * @param what the method and the path, or the name of the RPC
+     */
+    public RequestContext begin(String api, String client, String what) {
+        return new RequestContext(new AuditedRequest(audit, api, client, what));
+    }
+
+    /** Whether clients have to log in, as far as this node knows. */
+    public boolean areRequired() {
+        return node.auth().isEnabled();
+    }
+
+    /** Identifies the client by its certificate. Without one, it stays anonymous. */
+    public void byCertificate(RequestContext request, @Nullable SSLSession session) {
+        request.identify(Principal.ofCertificate(Certificates.userOf(tls, session)));
+    }
+
+    /** Identifies the client by a token. With an invalid one, it has no rights. */
+    public void byToken(RequestContext request, String token) {
+        request.identify(authenticator.ofToken(token));
+    }
+
+    /** Identifies the client by {@code USER:PASSWORD}. Fails with a {@code DeniedException} if either is wrong. */
+    public CompletableFuture<Void> byPassword(RequestContext request, String credentials) {
+        int colon = credentials.indexOf(':');
+        if (colon < 0) {
+            malformed(request);
+            return CompletableFuture.completedFuture(null);
+        }
+        request.audit().from(credentials.substring(0, colon));
+        return authenticator.authenticate(credentials).thenAccept(request::identify);
+    }
+
+    /** The client has sent credentials that cannot be read. It has no rights. */
+    public void malformed(RequestContext request) {
+        request.identify(Principal.INVALID);
+    }
+
+    /**
+     * The client has sent credentials while none are {@linkplain #areRequired required}. If that changes before the request
+     * takes effect, the client is told to repeat it. A client with a certificate keeps its identity.
+     */
+    public void unchecked(RequestContext request) {
+        if (request.isAnonymous()) {
+            request.identify(Principal.UNCHECKED);
+        }
+    }
+
+    /**
+     * Rejects a client without a user, before its request is read.
+     *
+     * @throws DeniedException if it has none
+     */
+    public void requireUser(RequestContext request) {
+        if (request.principal().user().isEmpty()) {
+            throw new DeniedException(request.isAnonymous() ? ErrorCode.USER_NAME_EMPTY : ErrorCode.INVALID_TOKEN);
+        }
+    }
+
+    /** Issues a token. Fails with a {@code DeniedException} if the password is wrong, or if authentication is disabled. */
+    public CompletableFuture<String> login(RequestContext request, String user, String password) {
+        request.audit().logsIn(user);
+        return authenticator.login(user, password);
+    }
+}

@@ -1,0 +1,118 @@
+package dev.paxoskv.node.service;
+
+import dev.paxoskv.node.paxos.model.ClusterId;
+import dev.paxoskv.node.statemachine.command.Operation.Compact;
+import java.util.concurrent.CompletableFuture;
+import dev.paxoskv.node.replica.KeyValueService.Consistency;
+import dev.paxoskv.node.statemachine.command.ErrorCode;
+import dev.paxoskv.node.paxos.model.MemberId;
+import dev.paxoskv.node.replica.NodeAdmin;
+import dev.paxoskv.node.replica.NodeAdmin.NodeIdentity;
+import dev.paxoskv.node.replica.NodeStatus;
+import java.util.Optional;
+import dev.paxoskv.node.statemachine.command.Reply;
+import dev.paxoskv.node.snapshot.SnapshotFormat;
+import dev.paxoskv.node.replica.SnapshotService;
+import dev.paxoskv.node.snapshot.SnapshotStream;
+import dev.paxoskv.node.api.lock.StoreException;
+
+/** The store as a whole, and this node. */
+public final class Maintenance {
+    private final Access access;
+    private final SnapshotService snapshots;
+    private final NodeAdmin node;
+
+    Maintenance(Access access, SnapshotService snapshots, NodeAdmin node) {
+        this.access = access;
+        this.snapshots = snapshots;
+        this.node = node;
+    }
+
+    /** A snapshot in the format of its file. The caller closes the bytes. */
+    public record Snapshot(ClusterId cluster, long revision, Parts<byte[]> bytes) {}
+
+    /**
+     * The hash of all keys at a revision.
+     *
+     * @param storeRevision the newest revision of the state that was read
+     */
+    public record Hash(long value, long revision, long compactRevision, long storeRevision) {}
+
+    /** The status of this node. Needs no other node. */
+    public NodeStatus status(RequestContext request) {
+        access.store(request).rights().requireLogin();
+        return access.node().status();
+    }
+
+    /** The same for a request that only administrators may send. */
+    public NodeStatus statusForAdministrator(RequestContext request) {
+        access.store(request).rights().requireAdministrator();
+        return access.node().status();
+    }
+
+    /** The identity and the addresses of this node. */
+    public NodeIdentity identity(RequestContext request) {
+        access.store(request).rights().requireLogin();
+        return node.identity();
+    }
+
+    /** Deletes the history below a revision, and completes with the revision of the store. The space is freed later. */
+    public CompletableFuture<Long> compact(RequestContext request, long revision) {
+        return access.write(request, new Compact(revision), Reply.class).thenApply(Reply::revision);
+    }
+
+    /**
+     * Takes a linearizable snapshot.
+     *
+     * @param newest the newest format that the client can read
+     */
+    public CompletableFuture<Snapshot> snapshot(RequestContext request, SnapshotFormat newest) {
+        return access.store(request)
+                .administer("read a snapshot")
+                .thenCompose(_ -> request.await(snapshots.snapshot(newest)))
+                .thenApply(handle -> {
+                    SnapshotStream stream = new SnapshotStream(handle);
+                    return new Snapshot(
+                            handle.header().genesis().cluster(),
+                            handle.header().revision(),
+                            new Parts<>(
+                                    access.reads(), request, () -> Optional.ofNullable(stream.next()), handle::close));
+                });
+    }
+
+    /**
+     * Hashes the whole store, to compare nodes. Those with the same compacted revision have the same hash.
+     *
+     * @param asked the revision; 0 or less for the current one
+     */
+    public CompletableFuture<Hash> hash(RequestContext request, Consistency consistency, long asked) {
+        return access.store(request).read(consistency).thenCompose(view -> {
+            view.authorization().requireAdministrator();
+            long revision = asked <= 0 ? view.revision() : asked;
+            if (revision > view.revision() || revision < view.compactRevision()) {
+                throw new StoreException(
+                        revision > view.revision() ? ErrorCode.FUTURE_REVISION : ErrorCode.COMPACTED, view.revision());
+            }
+            return access.hashes()
+                    .run(
+                            request,
+                            () -> new Hash(
+                                    view.hash(revision, request::requireClient),
+                                    revision,
+                                    view.compactRevision(),
+                                    view.revision()));
+        });
+    }
+
+    /** Starts to read all stored data of this node, to find damage. */
+    public void scrub(RequestContext request) {
+        access.store(request).administerNode("start a scrub");
+        node.scrub();
+    }
+
+    /** Forms a cluster with this node as its only member. Blocks until the cluster is durable. */
+    public NodeAdmin.Bootstrap bootstrap(RequestContext request, ClusterId cluster, MemberId member) {
+        access.store(request).administerNode("form a cluster");
+        return node.bootstrap(cluster, member);
+    }
+}

@@ -1,0 +1,66 @@
+package dev.paxoskv.node.service;
+
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.CompletableFuture;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/**
+ * A large answer. The adapter asks for the next part when its client has read the last one, so only one part is in memory. It
+ * must close the answer, which keeps a state of the store until then. Thread-safe.
+ *
+ * @param <T> the type of a part
+ */
+public final class Parts<T> implements AutoCloseable {
+    private final ReadPool threads;
+    private final RequestContext request;
+    private final Supplier<Optional<T>> source;
+    private final Runnable release;
+    private boolean reading;
+    private boolean closed;
+
+    /**
+     * Creates an answer.
+     *
+     * @param source returns the next part, and nothing after the last one
+     * @param release frees the state; runs once, and never at the same time as the source
+     */
+    Parts(ReadPool threads, RequestContext request, Supplier<Optional<T>> source, Runnable release) {
+        this.threads = threads;
+        this.request = request;
+        this.source = source;
+        this.release = release;
+    }
+
+    /** Reads the next part on the threads for long reads; empty after the last one. One call at a time. */
+    public CompletableFuture<Optional<T>> next() {
+        return threads.run(request, this::read);
+    }
+
+    private Optional<T> read() {
+        synchronized (this) {
+            if (closed) {
+                throw new CancellationException();
+            }
+            reading = true;
+        }
+        try {
+            return source.get();
+        } finally {
+            synchronized (this) {
+                reading = false;
+                if (closed) {
+                    release.run();
+                }
+            }
+        }
+    }
+
+    @Override
+    public synchronized void close() {
+        if (!closed && !reading) {
+            release.run();
+        }
+        closed = true;
+    }
+}

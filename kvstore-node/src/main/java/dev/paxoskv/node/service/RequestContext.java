@@ -1,0 +1,139 @@
+package dev.paxoskv.node.service;
+
+import dev.paxoskv.node.api.audit.AuditedRequest;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.CompletableFuture;
+import java.time.Duration;
+import java.util.concurrent.Executor;
+import dev.paxoskv.node.replica.KeyValueService;
+import org.jspecify.annotations.Nullable;
+import dev.paxoskv.node.api.metrics.RequestMetrics.Outcome;
+import dev.paxoskv.node.statemachine.command.Principal;
+import dev.paxoskv.node.api.metrics.RequestMetrics.Recorder;
+
+/**
+ * A request of a client: who sent it, how long it may take, its entry in the audit log, and its timer. An adapter creates it
+ * and passes it to each call of a service. It has no rights until {@link Logins} has identified the client. Thread-safe.
+ */
+public final class RequestContext {
+    private final AuditedRequest audit;
+    private volatile Principal principal = Principal.ANONYMOUS;
+    private volatile Executor thread = Runnable::run;
+    private volatile @Nullable Recorder recorder;
+    private volatile long started;
+    private volatile long timeoutNanos = Long.MAX_VALUE;
+    private volatile boolean canceled;
+    private volatile @Nullable CompletableFuture<?> awaited;
+
+    /** A request without an entry in the audit log. See {@link Logins#begin}. */
+    public RequestContext() {
+        this(AuditedRequest.NONE);
+    }
+
+    RequestContext(AuditedRequest audit) {
+        this.audit = audit;
+    }
+
+    /** Another request of the same client, with its own timer and cancellation, such as a message of a stream. */
+    public RequestContext next() {
+        RequestContext next = new RequestContext(audit).on(thread);
+        next.principal = principal;
+        return next;
+    }
+
+    /** Sets the thread for short reads and for answers, so that they do not run on the thread of the protocol. */
+    public RequestContext on(Executor executor) {
+        thread = executor;
+        return this;
+    }
+
+    /** Starts the timer of the request. */
+    public RequestContext measuredBy(Recorder kind) {
+        started = System.nanoTime();
+        recorder = kind;
+        return this;
+    }
+
+    /** Sets the time that the client waits, from the start of the timer. */
+    public void expiresAfter(Duration timeout) {
+        timeoutNanos = timeout.toNanos();
+    }
+
+    /** The client has given up. The node skips what it has not started. */
+    public void cancel() {
+        canceled = true;
+        CompletableFuture<?> unwanted = awaited;
+        if (unwanted != null) {
+            unwanted.cancel(false);
+        }
+    }
+
+    /** Whether the client has given up. */
+    public boolean isCanceled() {
+        return canceled;
+    }
+
+    /** Counts the request, and logs it if it was slow. Only the first call after the start of the timer has an effect. */
+    public void ended(Outcome outcome) {
+        Recorder kind;
+        synchronized (this) {
+            kind = recorder;
+            recorder = null;
+        }
+        if (kind != null) {
+            kind.record(outcome, started, () -> KeyValueService.stages(awaited));
+        }
+    }
+
+    /**
+     * Completes the entry of the audit log.
+     *
+     * @param status the result as the client sees it
+     * @param rejected whether the client was not permitted to do this
+     */
+    public void answered(String status, boolean rejected) {
+        audit.ended(status, rejected);
+    }
+
+    /** Whether the client has named no user. */
+    public boolean isAnonymous() {
+        return principal.equals(Principal.ANONYMOUS);
+    }
+
+    Principal principal() {
+        return principal;
+    }
+
+    void identify(Principal client) {
+        principal = client;
+        audit.from(client.user());
+    }
+
+    AuditedRequest audit() {
+        return audit;
+    }
+
+    Executor thread() {
+        return thread;
+    }
+
+    long remainingNanos() {
+        return timeoutNanos == Long.MAX_VALUE ? timeoutNanos : timeoutNanos - (System.nanoTime() - started);
+    }
+
+    /** Remembers what the request waits for, to cancel it with the request. */
+    <T> CompletableFuture<T> await(CompletableFuture<T> answer) {
+        awaited = answer;
+        if (canceled) {
+            answer.cancel(false);
+        }
+        return answer;
+    }
+
+    /** Ends work whose result the client does not need. */
+    void requireClient() {
+        if (canceled) {
+            throw new CancellationException();
+        }
+    }
+}

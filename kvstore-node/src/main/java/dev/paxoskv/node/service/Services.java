@@ -1,0 +1,102 @@
+package dev.paxoskv.node.service;
+
+import dev.paxoskv.node.api.audit.AuditLog;
+import dev.paxoskv.node.api.auth.Authenticator;
+import dev.paxoskv.node.replica.ClusterAdmin;
+import java.util.concurrent.Executor;
+import dev.paxoskv.node.replica.KeyValueService;
+import dev.paxoskv.node.replica.lease.LeaseKeeper;
+import dev.paxoskv.node.replica.NodeAdmin;
+import dev.paxoskv.node.replica.NodeStatus;
+import dev.paxoskv.node.tls.NodeTls;
+import dev.paxoskv.node.replica.SnapshotService;
+import dev.paxoskv.node.watch.Watches;
+
+/** The services of a node, which all its ports share. */
+public final class Services implements AutoCloseable {
+    private final Access access;
+    private final Logins logins;
+    private final KeyValues keyValues;
+    private final Subscriptions subscriptions;
+    private final Leases leases;
+    private final Locks locks;
+    private final Users users;
+    private final Quotas quotas;
+    private final Members members;
+    private final Maintenance maintenance;
+
+    /** The parts of a node below the services. */
+    public record Backend(
+            KeyValueService store,
+            SnapshotService snapshots,
+            ClusterAdmin cluster,
+            NodeAdmin node,
+            Watches watches,
+            LeaseKeeper leases) {}
+
+    /** Creates the services. They start threads only when they need them. */
+    public Services(Backend backend, Authenticator authenticator, NodeTls tls, AuditLog audit) {
+        access = new Access(backend.store(), tls.protectsAdministration());
+        logins = new Logins(backend.store(), authenticator, tls, audit);
+        keyValues = new KeyValues(access);
+        subscriptions = new Subscriptions(access, backend.watches());
+        leases = new Leases(access, backend.leases());
+        locks = new Locks(access, leases, backend.watches());
+        users = new Users(access, authenticator);
+        quotas = new Quotas(access);
+        members = new Members(access, backend.cluster(), backend.node());
+        maintenance = new Maintenance(access, backend.snapshots(), backend.node());
+    }
+
+    public Logins logins() {
+        return logins;
+    }
+
+    public KeyValues keyValues() {
+        return keyValues;
+    }
+
+    public Subscriptions subscriptions() {
+        return subscriptions;
+    }
+
+    public Leases leases() {
+        return leases;
+    }
+
+    public Locks locks() {
+        return locks;
+    }
+
+    public Users users() {
+        return users;
+    }
+
+    public Quotas quotas() {
+        return quotas;
+    }
+
+    public Members members() {
+        return members;
+    }
+
+    public Maintenance maintenance() {
+        return maintenance;
+    }
+
+    /** The status for probes, and for the headers of answers and errors. Needs no login. */
+    public NodeStatus status() {
+        return access.node().status();
+    }
+
+    /** Runs other long work of a port on the threads for long reads. Rejects a task if the queue is full. */
+    public Executor workers() {
+        return access.reads();
+    }
+
+    /** Accepts no more long reads. */
+    @Override
+    public void close() {
+        access.close();
+    }
+}

@@ -1,0 +1,162 @@
+package dev.paxoskv.node.service;
+
+import dev.paxoskv.node.watch.Change;
+import dev.paxoskv.node.statemachine.command.ErrorCode;
+import java.util.concurrent.Executor;
+import java.util.HashSet;
+import dev.paxoskv.node.watch.Item;
+import dev.paxoskv.node.watch.LargeRevision;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import dev.paxoskv.node.watch.Outbox;
+import dev.paxoskv.node.statemachine.command.Principal;
+import dev.paxoskv.node.watch.ProgressRequest;
+import java.util.Set;
+import dev.paxoskv.node.watch.WatchRequest;
+import dev.paxoskv.node.watch.Watcher;
+import dev.paxoskv.node.watch.Watches;
+
+/**
+ * The watchers of one stream. Passes on their events and the adapter's own messages in one order, as fast as the client reads.
+ * While it does not read, events stay in the store. Runs on the thread of the stream.
+ *
+ * @param <M> the adapter's own messages
+ */
+public final class Subscription<M> implements AutoCloseable {
+    private final Watches watches;
+    private final AuthorizedStore store;
+    private final Principal reader;
+    private final Executor thread;
+    private final Client<M> client;
+    private final Outbox<M> outbox;
+    private final Set<Watcher> watchers = new HashSet<>();
+
+    /** A revision that is being sent in parts. Nothing else is sent meanwhile. */
+    private @Nullable LargeRevision large;
+
+    private boolean reading;
+    private boolean closed;
+
+    /** Encodes and sends what a stream has for its client. */
+    public interface Client<M> {
+        /** Whether it can take more now. After false, it calls {@link Subscription#send} when it can. */
+        boolean isReady();
+
+        /** A message that was given to {@link Subscription#add}. */
+        default void message(M message) {}
+
+        /** The changes of whole revisions, and a revision that the store had reached then. */
+        void events(Watcher watcher, List<Change> changes, long revision);
+
+        /** A part of a large revision. The last one may be empty. */
+        void part(Watcher watcher, List<Change> changes, long revision, boolean last);
+
+        /** The answer to {@link Subscription#report}: the watchers have all events up to the revision; 0 if one lags. */
+        default void progress(long id, long revision) {}
+
+        /**
+         * A watcher has ended: it has lost its {@linkplain Watcher#rejection permission}, its next revision is below the
+         * compacted one (else that is 0), or there is another reason.
+         */
+        void canceled(Watcher watcher, long compactRevision, String reason);
+
+        /** This node cannot continue the stream. The client can do so at another one. */
+        void stopped();
+    }
+
+    Subscription(Watches watches, AuthorizedStore store, Principal reader, Executor thread, Client<M> client) {
+        this.watches = watches;
+        this.store = store;
+        this.reader = reader;
+        this.thread = thread;
+        this.client = client;
+        outbox = watches.open(() -> thread.execute(this::send));
+    }
+
+    /** The newest revision that watchers can know. */
+    public long revision() {
+        return watches.revision();
+    }
+
+    /** Why the client must not watch these keys; null if it may. */
+    public @Nullable ErrorCode rejection(WatchRequest request) {
+        return store.rights().checkRead(request.from(), request.to());
+    }
+
+    /** Adds a watcher. It is canceled as soon as the client may not read its keys. */
+    public Watcher watch(WatchRequest request, long id) {
+        Watcher watcher = watches.watch(request, reader, outbox, id);
+        watchers.add(watcher);
+        return watcher;
+    }
+
+    /** Removes a watcher. */
+    public void cancel(Watcher watcher) {
+        watchers.remove(watcher);
+        watches.cancel(watcher);
+    }
+
+    /** Asks up to which revision these watchers have all events. */
+    public void report(List<Watcher> some, long id) {
+        watches.report(new ProgressRequest(some, id));
+    }
+
+    /** Queues a message behind the events so far. */
+    public void add(M message) {
+        outbox.add(message);
+    }
+
+    /** Passes on what is waiting, while the client is ready. */
+    public void send() {
+        while (!closed && !reading && client.isReady()) {
+            if (large != null) {
+                readPart(large);
+                return;
+            }
+            switch (outbox.take()) {
+                case null -> {
+                    return;
+                }
+                case Item.Message<M>(M message) -> client.message(message);
+                case Item.Events<M> events -> client.events(events.watcher(), events.changes(), events.revision());
+                case Item.Large<M>(LargeRevision revision) -> large = revision;
+                case Item.Progress<M>(ProgressRequest request, long revision) ->
+                    client.progress(request.id(), revision);
+                case Item.Canceled<M>(Watcher watcher, long compacted, String reason) ->
+                    client.canceled(watcher, compacted, reason);
+                case Item.End<M> _ -> stop();
+            }
+        }
+    }
+
+    private void readPart(LargeRevision of) {
+        reading = true;
+        of.read(changes -> thread.execute(() -> sendPart(of, changes)), () -> thread.execute(this::stop));
+    }
+
+    private void sendPart(LargeRevision of, List<Change> changes) {
+        reading = false;
+        if (!closed) {
+            boolean last = of.isFinished();
+            large = last ? null : of;
+            client.part(of.watcher(), changes, of.revision(), last);
+            send();
+        }
+    }
+
+    private void stop() {
+        if (!closed) {
+            close();
+            client.stopped();
+        }
+    }
+
+    @Override
+    public void close() {
+        if (!closed) {
+            closed = true;
+            watchers.forEach(watches::cancel);
+            watches.close(outbox);
+        }
+    }
+}
