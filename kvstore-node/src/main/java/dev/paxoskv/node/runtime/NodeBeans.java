@@ -5,6 +5,7 @@ import dev.paxoskv.node.api.auth.Authenticator;
 import dev.paxoskv.node.api.sites.KnownHosts;
 import dev.paxoskv.node.config.NodeConfig;
 import dev.paxoskv.node.replica.lease.LeaseKeeper;
+import dev.paxoskv.node.service.Services;
 import dev.paxoskv.node.tls.NodeTls;
 import dev.paxoskv.node.watch.Watches;
 import jakarta.enterprise.inject.Produces;
@@ -60,5 +61,17 @@ final class NodeBeans {
     @Singleton
     static Watches watches() {
         return Server.current().watches();
+    }
+
+    @Produces
+    @Singleton
+    static Services services(
+            StartupGate node,
+            Watches watches,
+            LeaseKeeper leases,
+            Authenticator authenticator,
+            NodeTls tls,
+            AuditLog audit) {
+        return new Services(new Services.Backend(node, node, node, node, watches, leases), authenticator, tls, audit);
     }
 }

@@ -1,19 +1,20 @@
 package dev.paxoskv.node.service;
 
-import java.util.concurrent.CompletableFuture;
-import dev.paxoskv.node.replica.KeyValueService.Consistency;
-import java.util.function.Function;
-import dev.paxoskv.node.replica.KeyValueService;
-import dev.paxoskv.node.statemachine.command.Operation;
-import dev.paxoskv.node.statemachine.ReadView;
-import dev.paxoskv.node.statemachine.command.Reply;
 import dev.paxoskv.node.api.lock.StoreException;
+import dev.paxoskv.node.replica.KeyValueService;
+import dev.paxoskv.node.replica.KeyValueService.Consistency;
+import dev.paxoskv.node.statemachine.ReadView;
+import dev.paxoskv.node.statemachine.command.Operation;
+import dev.paxoskv.node.statemachine.command.Reply;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 
 /** How services reach the store: with the rights of a request, and on the right thread. */
 final class Access {
     private final KeyValueService node;
     private final boolean protectsAdministration;
-    private final ReadPool reads = new ReadPool("client-read-", Math.clamp(Runtime.getRuntime().availableProcessors(), 2, 4));
+    private final ReadPool reads =
+            new ReadPool("client-read-", Math.clamp(Runtime.getRuntime().availableProcessors(), 2, 4));
 
     /** A hash reads the whole store, and must not delay other reads. */
     private final ReadPool hashes = new ReadPool("client-hash-", 1);

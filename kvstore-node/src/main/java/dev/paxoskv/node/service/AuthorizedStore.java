@@ -1,11 +1,9 @@
 package dev.paxoskv.node.service;
 
-import dev.paxoskv.node.replica.KeyValueService.Consistency;
 import dev.paxoskv.node.api.auth.ProtectedAdministrationException;
-import dev.paxoskv.node.api.audit.AuditedRequest;
 import dev.paxoskv.node.replica.KeyValueService;
+import dev.paxoskv.node.replica.KeyValueService.Consistency;
 import dev.paxoskv.node.replica.NodeStatus;
-import dev.paxoskv.node.replica.lease.LeaseKeeper;
 import dev.paxoskv.node.replica.request.RequestException;
 import dev.paxoskv.node.statemachine.AuthState;
 import dev.paxoskv.node.statemachine.Authorization;
@@ -17,16 +15,13 @@ import dev.paxoskv.node.statemachine.command.Operation;
 import dev.paxoskv.node.statemachine.command.Operation.AddUser;
 import dev.paxoskv.node.statemachine.command.Operation.AuthOperation;
 import dev.paxoskv.node.statemachine.command.Operation.Compact;
-import dev.paxoskv.node.statemachine.command.Operation.KeepLeases;
 import dev.paxoskv.node.statemachine.command.Operation.OnBehalf;
 import dev.paxoskv.node.statemachine.command.Operation.QuotaOperation;
 import dev.paxoskv.node.statemachine.command.OperationText;
 import dev.paxoskv.node.statemachine.command.OperationValidator;
 import dev.paxoskv.node.statemachine.command.Principal;
 import dev.paxoskv.node.statemachine.command.Reply;
-import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Supplier;
 
 /** The store with the rights of one request. What it waits for is canceled with the request. Thread-safe; no call blocks. */
 final class AuthorizedStore implements KeyValueService {
@@ -143,7 +138,9 @@ final class AuthorizedStore implements KeyValueService {
             return request.await(node.write(new OnBehalf(client, operation)));
         }
         if (!node.auth().isEnabled()) {
-            return client.equals(Principal.UNCHECKED) ? writeUnchecked(operation) : request.await(node.write(operation));
+            return client.equals(Principal.UNCHECKED)
+                    ? writeUnchecked(operation)
+                    : request.await(node.write(operation));
         }
         if (client.equals(Principal.UNCHECKED)) {
             return CompletableFuture.failedFuture(enabledMeanwhile());

@@ -1,21 +1,21 @@
 package dev.paxoskv.node.service;
 
-import java.util.concurrent.CompletableFuture;
-import dev.paxoskv.node.replica.KeyValueService.Consistency;
-import dev.paxoskv.node.statemachine.command.ErrorCode;
-import java.util.function.Function;
-import dev.paxoskv.node.statemachine.command.Limits;
-import java.util.List;
-import dev.paxoskv.node.statemachine.command.Operation;
-import dev.paxoskv.node.statemachine.command.OperationValidator;
-import dev.paxoskv.node.statemachine.command.Operation.Range;
-import dev.paxoskv.node.statemachine.command.Reply.RangeReply;
-import dev.paxoskv.node.statemachine.ReadView;
-import dev.paxoskv.node.statemachine.command.Reply;
 import dev.paxoskv.node.api.lock.StoreException;
+import dev.paxoskv.node.replica.KeyValueService.Consistency;
+import dev.paxoskv.node.statemachine.ReadView;
+import dev.paxoskv.node.statemachine.command.ErrorCode;
+import dev.paxoskv.node.statemachine.command.Limits;
+import dev.paxoskv.node.statemachine.command.Operation;
+import dev.paxoskv.node.statemachine.command.Operation.Range;
 import dev.paxoskv.node.statemachine.command.Operation.Txn;
 import dev.paxoskv.node.statemachine.command.Operation.TxnOperation;
+import dev.paxoskv.node.statemachine.command.OperationValidator;
+import dev.paxoskv.node.statemachine.command.Reply;
+import dev.paxoskv.node.statemachine.command.Reply.RangeReply;
 import dev.paxoskv.node.statemachine.command.Reply.TxnReply;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 
 /** Reads and writes keys. */
 public final class KeyValues {
@@ -72,7 +72,7 @@ public final class KeyValues {
      */
     public record RangePart(RangeReply reply, boolean last) {}
 
-    private <T> CompletableFuture<T> read(
+    <T> CompletableFuture<T> read(
             RequestContext request, Operation operation, Consistency consistency, Function<ReadView, T> reader) {
         validate(operation);
         CompletableFuture<T> answer = isSmall(operation)

@@ -1,20 +1,20 @@
 package dev.paxoskv.node.service;
 
-import java.util.Comparator;
-import java.util.concurrent.CompletableFuture;
 import dev.paxoskv.node.replica.KeyValueService.Consistency;
-import java.util.function.Function;
+import dev.paxoskv.node.replica.lease.LeaseKeeper;
+import dev.paxoskv.node.statemachine.Lease;
+import dev.paxoskv.node.statemachine.ReadView;
 import dev.paxoskv.node.statemachine.command.Operation.GrantLease;
 import dev.paxoskv.node.statemachine.command.Operation.KeepLeases;
-import dev.paxoskv.node.statemachine.Lease;
-import dev.paxoskv.node.replica.lease.LeaseKeeper;
+import dev.paxoskv.node.statemachine.command.Operation.RevokeLease;
+import dev.paxoskv.node.statemachine.command.Reply;
 import dev.paxoskv.node.statemachine.command.Reply.LeaseReply;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import dev.paxoskv.node.statemachine.ReadView;
-import dev.paxoskv.node.statemachine.command.Reply;
-import dev.paxoskv.node.statemachine.command.Operation.RevokeLease;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.Function;
 
 /** Leases: the keys of a lease are deleted when its clients stop renewing it. */
 public final class Leases {

@@ -1,23 +1,23 @@
 package dev.paxoskv.node.service;
 
-import java.util.Arrays;
-import java.util.concurrent.CancellationException;
 import dev.paxoskv.node.api.lock.Claim;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
+import dev.paxoskv.node.api.lock.Queues;
 import dev.paxoskv.node.replica.KeyValueService.Consistency;
+import dev.paxoskv.node.statemachine.command.KeyValue;
 import dev.paxoskv.node.statemachine.command.Operation.DeleteRange;
 import dev.paxoskv.node.statemachine.command.Reply.DeleteReply;
-import java.time.Duration;
-import dev.paxoskv.node.statemachine.command.KeyValue;
-import dev.paxoskv.node.statemachine.store.Keys;
-import org.jspecify.annotations.Nullable;
-import java.util.Optional;
-import dev.paxoskv.node.api.lock.Queues;
-import java.util.concurrent.TimeUnit;
 import dev.paxoskv.node.statemachine.command.Reply.TxnReply;
+import dev.paxoskv.node.statemachine.store.Keys;
 import dev.paxoskv.node.watch.WatchRequest;
 import dev.paxoskv.node.watch.Watches;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.Optional;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /** Locks and elections, which end with a lease. An election is a lock whose value names the leader. See {@link Queues}. */
 public final class Locks {

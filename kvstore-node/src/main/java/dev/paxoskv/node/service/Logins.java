@@ -4,15 +4,15 @@ import dev.paxoskv.node.api.audit.AuditLog;
 import dev.paxoskv.node.api.audit.AuditedRequest;
 import dev.paxoskv.node.api.auth.Authenticator;
 import dev.paxoskv.node.api.auth.Certificates;
-import java.util.concurrent.CompletableFuture;
-import dev.paxoskv.node.statemachine.DeniedException;
-import java.time.Duration;
-import dev.paxoskv.node.statemachine.command.ErrorCode;
 import dev.paxoskv.node.replica.KeyValueService;
-import dev.paxoskv.node.tls.NodeTls;
-import org.jspecify.annotations.Nullable;
+import dev.paxoskv.node.statemachine.DeniedException;
+import dev.paxoskv.node.statemachine.command.ErrorCode;
 import dev.paxoskv.node.statemachine.command.Principal;
+import dev.paxoskv.node.tls.NodeTls;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
 import javax.net.ssl.SSLSession;
+import org.jspecify.annotations.Nullable;
 
 /** Finds out who the client of a request is. The other services check its permissions. */
 public final class Logins {

@@ -1,20 +1,21 @@
 package dev.paxoskv.node.service;
 
+import dev.paxoskv.node.api.lock.StoreException;
 import dev.paxoskv.node.paxos.model.ClusterId;
-import dev.paxoskv.node.statemachine.command.Operation.Compact;
-import java.util.concurrent.CompletableFuture;
-import dev.paxoskv.node.replica.KeyValueService.Consistency;
-import dev.paxoskv.node.statemachine.command.ErrorCode;
 import dev.paxoskv.node.paxos.model.MemberId;
+import dev.paxoskv.node.replica.KeyValueService.Consistency;
 import dev.paxoskv.node.replica.NodeAdmin;
 import dev.paxoskv.node.replica.NodeAdmin.NodeIdentity;
 import dev.paxoskv.node.replica.NodeStatus;
-import java.util.Optional;
-import dev.paxoskv.node.statemachine.command.Reply;
-import dev.paxoskv.node.snapshot.SnapshotFormat;
 import dev.paxoskv.node.replica.SnapshotService;
+import dev.paxoskv.node.snapshot.SnapshotFormat;
 import dev.paxoskv.node.snapshot.SnapshotStream;
-import dev.paxoskv.node.api.lock.StoreException;
+import dev.paxoskv.node.statemachine.command.ErrorCode;
+import dev.paxoskv.node.statemachine.command.Operation.Compact;
+import dev.paxoskv.node.statemachine.command.Reply;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 
 /** The store as a whole, and this node. */
 public final class Maintenance {
@@ -110,9 +111,13 @@ public final class Maintenance {
         node.scrub();
     }
 
-    /** Forms a cluster with this node as its only member. Blocks until the cluster is durable. */
-    public NodeAdmin.Bootstrap bootstrap(RequestContext request, ClusterId cluster, MemberId member) {
+    /**
+     * Forms a cluster with this node as its only member. Blocks until the cluster is durable. The ids can throw if they
+     * are invalid: a client without the permission is not told why.
+     */
+    public NodeAdmin.Bootstrap bootstrap(
+            RequestContext request, Supplier<ClusterId> cluster, Supplier<MemberId> member) {
         access.store(request).administerNode("form a cluster");
-        return node.bootstrap(cluster, member);
+        return node.bootstrap(cluster.get(), member.get());
     }
 }

@@ -1,20 +1,20 @@
 package dev.paxoskv.node.service;
 
 import dev.paxoskv.node.api.admin.Candidate;
+import dev.paxoskv.node.api.admin.Membership;
 import dev.paxoskv.node.paxos.model.ChangeOutcome;
-import dev.paxoskv.node.replica.ClusterView;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
-import java.util.function.Function;
+import dev.paxoskv.node.paxos.model.ChangeOutcome.Reason;
 import dev.paxoskv.node.paxos.model.Member;
 import dev.paxoskv.node.paxos.model.MemberId;
-import dev.paxoskv.node.api.admin.Membership;
-import java.util.Optional;
-import java.util.function.Predicate;
-import dev.paxoskv.node.paxos.model.ChangeOutcome.Reason;
+import dev.paxoskv.node.replica.ClusterView;
 import dev.paxoskv.node.replica.request.RequestException;
-import java.util.function.Supplier;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
 
 /**
  * Changes the members for clients that do not know epochs. Each change is made for the configuration in force, and retried
@@ -60,7 +60,8 @@ public final class MemberChanges {
                 false));
         return asLearner
                 ? learner
-                : learner.thenCompose(view -> promote(at(view, address).orElseThrow().id(), true));
+                : learner.thenCompose(
+                        view -> promote(at(view, address).orElseThrow().id(), true));
     }
 
     /** Promotes a learner that has caught up. */
@@ -71,7 +72,9 @@ public final class MemberChanges {
     private CompletableFuture<ClusterView> promote(MemberId member, boolean awaitsCatchUp) {
         return make(new Wanted(
                 view -> membership.promote(view.epoch(), member),
-                view -> view.configuration().filter(each -> each.isVoter(member)).isPresent(),
+                view -> view.configuration()
+                        .filter(each -> each.isVoter(member))
+                        .isPresent(),
                 awaitsCatchUp));
     }
 
@@ -93,7 +96,9 @@ public final class MemberChanges {
         Candidate changed = new Candidate(member, "", address, "", "");
         return make(new Wanted(
                 view -> membership.update(view.epoch(), changed),
-                view -> at(view, address).filter(each -> each.id().equals(member)).isPresent(),
+                view -> at(view, address)
+                        .filter(each -> each.id().equals(member))
+                        .isPresent(),
                 false));
     }
 

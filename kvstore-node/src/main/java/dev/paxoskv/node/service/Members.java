@@ -1,10 +1,10 @@
 package dev.paxoskv.node.service;
 
+import dev.paxoskv.node.api.admin.Membership;
 import dev.paxoskv.node.replica.ClusterAdmin;
 import dev.paxoskv.node.replica.ClusterView;
-import java.util.concurrent.CompletableFuture;
-import dev.paxoskv.node.api.admin.Membership;
 import dev.paxoskv.node.replica.NodeAdmin;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
 /** The members of the cluster. */

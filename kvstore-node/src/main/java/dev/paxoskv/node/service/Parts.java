@@ -1,8 +1,8 @@
 package dev.paxoskv.node.service;
 
+import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
-import java.util.Optional;
 import java.util.function.Supplier;
 
 /**

@@ -1,12 +1,12 @@
 package dev.paxoskv.node.service;
 
-import java.util.concurrent.CompletableFuture;
 import dev.paxoskv.node.replica.KeyValueService.Consistency;
-import java.util.List;
 import dev.paxoskv.node.statemachine.Quota;
 import dev.paxoskv.node.statemachine.command.Operation.QuotaOperation;
-import dev.paxoskv.node.statemachine.command.Reply.QuotaReply;
 import dev.paxoskv.node.statemachine.command.Operation.SetQuota;
+import dev.paxoskv.node.statemachine.command.Reply.QuotaReply;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
 
 /** Limits on the keys with a prefix. */
 public final class Quotas {

@@ -1,16 +1,16 @@
 package dev.paxoskv.node.service;
 
-import java.util.ArrayList;
-import dev.paxoskv.node.statemachine.command.KeyValue;
-import dev.paxoskv.node.statemachine.store.Keys;
-import java.util.List;
-import java.util.Optional;
-import dev.paxoskv.node.statemachine.command.Operation.Range;
-import dev.paxoskv.node.statemachine.command.Reply.RangeReply;
-import dev.paxoskv.node.statemachine.ReadView;
-import dev.paxoskv.node.statemachine.command.Reply;
 import dev.paxoskv.node.api.lock.StoreException;
 import dev.paxoskv.node.service.KeyValues.RangePart;
+import dev.paxoskv.node.statemachine.ReadView;
+import dev.paxoskv.node.statemachine.command.KeyValue;
+import dev.paxoskv.node.statemachine.command.Operation.Range;
+import dev.paxoskv.node.statemachine.command.Reply;
+import dev.paxoskv.node.statemachine.command.Reply.RangeReply;
+import dev.paxoskv.node.statemachine.store.Keys;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
 
 /** Reads a range a few keys at a time, so that memory use does not depend on the size of the values. */
 final class RangeParts {

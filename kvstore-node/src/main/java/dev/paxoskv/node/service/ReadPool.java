@@ -1,14 +1,14 @@
 package dev.paxoskv.node.service;
 
+import dev.paxoskv.node.replica.request.RequestException;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
-import dev.paxoskv.node.replica.request.RequestException;
 import java.util.concurrent.Semaphore;
-import java.util.function.Supplier;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 
 /**
  * A few threads for reads of several keys, which end when they are not used. Few long reads may wait. Many short ones may,

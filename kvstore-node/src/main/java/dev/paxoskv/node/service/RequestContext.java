@@ -1,15 +1,15 @@
 package dev.paxoskv.node.service;
 
 import dev.paxoskv.node.api.audit.AuditedRequest;
+import dev.paxoskv.node.api.metrics.RequestMetrics.Outcome;
+import dev.paxoskv.node.api.metrics.RequestMetrics.Recorder;
+import dev.paxoskv.node.replica.KeyValueService;
+import dev.paxoskv.node.statemachine.command.Principal;
+import java.time.Duration;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
-import java.time.Duration;
 import java.util.concurrent.Executor;
-import dev.paxoskv.node.replica.KeyValueService;
 import org.jspecify.annotations.Nullable;
-import dev.paxoskv.node.api.metrics.RequestMetrics.Outcome;
-import dev.paxoskv.node.statemachine.command.Principal;
-import dev.paxoskv.node.api.metrics.RequestMetrics.Recorder;
 
 /**
  * A request of a client: who sent it, how long it may take, its entry in the audit log, and its timer. An adapter creates it

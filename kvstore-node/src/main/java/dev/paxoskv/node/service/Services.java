@@ -3,20 +3,22 @@ package dev.paxoskv.node.service;
 import dev.paxoskv.node.api.audit.AuditLog;
 import dev.paxoskv.node.api.auth.Authenticator;
 import dev.paxoskv.node.replica.ClusterAdmin;
-import java.util.concurrent.Executor;
 import dev.paxoskv.node.replica.KeyValueService;
-import dev.paxoskv.node.replica.lease.LeaseKeeper;
 import dev.paxoskv.node.replica.NodeAdmin;
 import dev.paxoskv.node.replica.NodeStatus;
-import dev.paxoskv.node.tls.NodeTls;
 import dev.paxoskv.node.replica.SnapshotService;
+import dev.paxoskv.node.replica.lease.LeaseKeeper;
+import dev.paxoskv.node.tls.NodeTls;
 import dev.paxoskv.node.watch.Watches;
+import java.util.concurrent.Executor;
 
 /** The services of a node, which all its ports share. */
 public final class Services implements AutoCloseable {
     private final Access access;
     private final Logins logins;
     private final KeyValues keyValues;
+    private final Entries entries;
+    private final Listings listings;
     private final Subscriptions subscriptions;
     private final Leases leases;
     private final Locks locks;
@@ -39,6 +41,8 @@ public final class Services implements AutoCloseable {
         access = new Access(backend.store(), tls.protectsAdministration());
         logins = new Logins(backend.store(), authenticator, tls, audit);
         keyValues = new KeyValues(access);
+        entries = new Entries(access);
+        listings = new Listings(access, keyValues);
         subscriptions = new Subscriptions(access, backend.watches());
         leases = new Leases(access, backend.leases());
         locks = new Locks(access, leases, backend.watches());
@@ -54,6 +58,14 @@ public final class Services implements AutoCloseable {
 
     public KeyValues keyValues() {
         return keyValues;
+    }
+
+    public Entries entries() {
+        return entries;
+    }
+
+    public Listings listings() {
+        return listings;
     }
 
     public Subscriptions subscriptions() {

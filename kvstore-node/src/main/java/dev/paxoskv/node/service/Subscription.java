@@ -1,20 +1,20 @@
 package dev.paxoskv.node.service;
 
-import dev.paxoskv.node.watch.Change;
 import dev.paxoskv.node.statemachine.command.ErrorCode;
-import java.util.concurrent.Executor;
-import java.util.HashSet;
+import dev.paxoskv.node.statemachine.command.Principal;
+import dev.paxoskv.node.watch.Change;
 import dev.paxoskv.node.watch.Item;
 import dev.paxoskv.node.watch.LargeRevision;
-import java.util.List;
-import org.jspecify.annotations.Nullable;
 import dev.paxoskv.node.watch.Outbox;
-import dev.paxoskv.node.statemachine.command.Principal;
 import dev.paxoskv.node.watch.ProgressRequest;
-import java.util.Set;
 import dev.paxoskv.node.watch.WatchRequest;
 import dev.paxoskv.node.watch.Watcher;
 import dev.paxoskv.node.watch.Watches;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.Executor;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The watchers of one stream. Passes on their events and the adapter's own messages in one order, as fast as the client reads.

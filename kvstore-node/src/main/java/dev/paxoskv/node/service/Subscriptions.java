@@ -1,12 +1,12 @@
 package dev.paxoskv.node.service;
 
-import java.util.concurrent.CompletableFuture;
+import dev.paxoskv.node.api.lock.StoreException;
 import dev.paxoskv.node.replica.KeyValueService.Consistency;
 import dev.paxoskv.node.statemachine.command.ErrorCode;
+import dev.paxoskv.node.watch.Watches;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
-import dev.paxoskv.node.api.lock.StoreException;
-import dev.paxoskv.node.watch.Watches;
 
 /** Tells clients about changes of keys. */
 public final class Subscriptions {
@@ -33,7 +33,8 @@ public final class Subscriptions {
      * @param firstRevision 0 for the next one
      * @return the revision of the store
      */
-    public CompletableFuture<Long> admit(RequestContext request, byte[] from, byte @Nullable [] to, long firstRevision) {
+    public CompletableFuture<Long> admit(
+            RequestContext request, byte[] from, byte @Nullable [] to, long firstRevision) {
         return access.read(request, Consistency.STALE, view -> {
             view.authorization().requireRead(from, to);
             if (firstRevision != 0 && firstRevision < view.compactRevision()) {

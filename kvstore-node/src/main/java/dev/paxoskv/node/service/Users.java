@@ -1,19 +1,19 @@
 package dev.paxoskv.node.service;
 
-import dev.paxoskv.node.statemachine.command.Operation.AuthOperation;
-import dev.paxoskv.node.statemachine.command.Reply.AuthReply;
 import dev.paxoskv.node.api.auth.Authenticator;
-import java.util.concurrent.CompletableFuture;
+import dev.paxoskv.node.api.lock.StoreException;
 import dev.paxoskv.node.replica.KeyValueService.Consistency;
-import dev.paxoskv.node.statemachine.command.ErrorCode;
-import java.util.function.Function;
-import java.util.List;
-import dev.paxoskv.node.statemachine.command.Permission;
 import dev.paxoskv.node.statemachine.ReadView;
 import dev.paxoskv.node.statemachine.Role;
-import dev.paxoskv.node.api.lock.StoreException;
-import java.util.function.Supplier;
 import dev.paxoskv.node.statemachine.User;
+import dev.paxoskv.node.statemachine.command.ErrorCode;
+import dev.paxoskv.node.statemachine.command.Operation.AuthOperation;
+import dev.paxoskv.node.statemachine.command.Permission;
+import dev.paxoskv.node.statemachine.command.Reply.AuthReply;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import java.util.function.Supplier;
 
 /** Users and roles. */
 public final class Users {
@@ -33,7 +33,9 @@ public final class Users {
 
     /** Needs no login: clients ask first whether they need one. */
     public CompletableFuture<AtRevision<AuthStatus>> status(RequestContext request) {
-        return read(request, view -> new AuthStatus(view.auth().isEnabled(), view.auth().revision()));
+        return read(
+                request,
+                view -> new AuthStatus(view.auth().isEnabled(), view.auth().revision()));
     }
 
     /** The names of all users. */

@@ -1,11 +1,9 @@
 package dev.paxoskv.node.api.rest;
 
-import dev.paxoskv.node.api.metrics.RequestMetrics;
 import dev.paxoskv.node.api.metrics.RequestMetrics.Recorder;
-import dev.paxoskv.node.api.rest.request.Exchange;
+import dev.paxoskv.node.api.rest.request.Exchanges;
 import dev.paxoskv.node.api.rest.request.Problem;
 import dev.paxoskv.node.api.rest.request.RequestTarget;
-import dev.paxoskv.node.replica.KeyValueService;
 import dev.paxoskv.node.tls.NodeTls;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.ext.web.Router;
@@ -18,7 +16,7 @@ import java.util.Set;
 /** Rejects clients whose certificate is revoked, or that lack a required one, before they can log in. */
 @Singleton
 public final class CertificateGuard {
-    /** Before {@link Logins}. */
+    /** Before {@link LoginGuard}. */
     private static final int ORDER = CrossSiteGuard.ORDER;
 
     /** Probes and scrapers have no certificate. The paths must match exactly, so that none can lead to another route. */
@@ -34,13 +32,13 @@ public final class CertificateGuard {
             "/q/metrics");
 
     private final NodeTls tls;
-    private final KeyValueService service;
+    private final Exchanges exchanges;
     private final Recorder logins;
 
-    CertificateGuard(NodeTls tls, KeyValueService service, RequestMetrics metrics) {
+    CertificateGuard(NodeTls tls, Exchanges exchanges) {
         this.tls = tls;
-        this.service = service;
-        logins = metrics.recorder("rest", "login");
+        this.exchanges = exchanges;
+        logins = exchanges.recorder("login");
     }
 
     void register(@Observes Router router) {
@@ -54,7 +52,7 @@ public final class CertificateGuard {
             routing.next();
         } else {
             Problem problem = Problem.certificateRejected(rejection.get());
-            new Exchange(routing, logins).end(problem, service.status());
+            exchanges.of(routing).measuredBy(logins).end(problem);
         }
     }
 }

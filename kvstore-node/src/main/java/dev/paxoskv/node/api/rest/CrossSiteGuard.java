@@ -1,11 +1,9 @@
 package dev.paxoskv.node.api.rest;
 
-import dev.paxoskv.node.api.metrics.RequestMetrics;
 import dev.paxoskv.node.api.metrics.RequestMetrics.Recorder;
-import dev.paxoskv.node.api.rest.request.Exchange;
+import dev.paxoskv.node.api.rest.request.Exchanges;
 import dev.paxoskv.node.api.rest.request.Problem;
 import dev.paxoskv.node.api.sites.KnownHosts;
-import dev.paxoskv.node.replica.KeyValueService;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerRequest;
@@ -33,13 +31,13 @@ public final class CrossSiteGuard {
     private static final int HTTPS_PORT = 443;
 
     private final KnownHosts hosts;
-    private final KeyValueService service;
+    private final Exchanges exchanges;
     private final Recorder rejected;
 
-    CrossSiteGuard(KnownHosts hosts, KeyValueService service, RequestMetrics metrics) {
+    CrossSiteGuard(KnownHosts hosts, Exchanges exchanges) {
         this.hosts = hosts;
-        this.service = service;
-        rejected = metrics.recorder("rest", "cross_site");
+        this.exchanges = exchanges;
+        rejected = exchanges.recorder("cross_site");
     }
 
     void register(@Observes Router router) {
@@ -51,7 +49,7 @@ public final class CrossSiteGuard {
         if (problem == null) {
             routing.next();
         } else {
-            new Exchange(routing, rejected).end(problem, service.status());
+            exchanges.of(routing).measuredBy(rejected).end(problem);
         }
     }
 

@@ -1,7 +1,7 @@
 package dev.paxoskv.node.api.rest;
 
 import dev.paxoskv.node.api.admin.EtcdProbe;
-import dev.paxoskv.node.replica.KeyValueService;
+import dev.paxoskv.node.service.Services;
 import jakarta.inject.Singleton;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
@@ -15,10 +15,10 @@ import java.util.List;
 @Singleton
 @Path("/{probe:version|health|livez|readyz}")
 public class EtcdHttpResource {
-    private final KeyValueService service;
+    private final Services services;
 
-    EtcdHttpResource(KeyValueService service) {
-        this.service = service;
+    EtcdHttpResource(Services services) {
+        this.services = services;
     }
 
     /** Returns the version of the API, or the state of this node. */
@@ -28,7 +28,7 @@ public class EtcdHttpResource {
             @QueryParam("serializable") boolean local,
             @QueryParam("exclude") List<String> excluded) {
         EtcdProbe probe =
-                EtcdProbe.of("/" + name, local, excluded, service.status()).orElseThrow();
+                EtcdProbe.of("/" + name, local, excluded, services.status()).orElseThrow();
         return Response.status(probe.good() ? Response.Status.OK : Response.Status.SERVICE_UNAVAILABLE)
                 .type(probe.json() ? MediaType.APPLICATION_JSON : MediaType.TEXT_PLAIN)
                 .entity(probe.body())

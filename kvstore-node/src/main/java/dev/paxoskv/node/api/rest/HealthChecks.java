@@ -1,9 +1,9 @@
 package dev.paxoskv.node.api.rest;
 
 import dev.paxoskv.node.api.admin.EtcdProbe;
-import dev.paxoskv.node.replica.KeyValueService;
 import dev.paxoskv.node.replica.NodeStatus;
 import dev.paxoskv.node.replica.NodeStatus.State;
+import dev.paxoskv.node.service.Services;
 import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Singleton;
 import java.util.Locale;
@@ -20,31 +20,31 @@ import org.eclipse.microprofile.health.Startup;
 @Singleton
 public class HealthChecks {
 
-    private final KeyValueService service;
+    private final Services services;
 
-    HealthChecks(KeyValueService service) {
-        this.service = service;
+    HealthChecks(Services services) {
+        this.services = services;
     }
 
     @Produces
     @Singleton
     @Startup
     HealthCheck started() {
-        return () -> response("started", isStarted(service.status()));
+        return () -> response("started", isStarted(services.status()));
     }
 
     @Produces
     @Singleton
     @Liveness
     HealthCheck live() {
-        return () -> response("live", EtcdProbe.isLive(service.status()));
+        return () -> response("live", EtcdProbe.isLive(services.status()));
     }
 
     @Produces
     @Singleton
     @Readiness
     HealthCheck ready() {
-        return () -> response("ready", service.status().isReady());
+        return () -> response("ready", services.status().isReady());
     }
 
     static boolean isStarted(NodeStatus status) {
@@ -52,7 +52,7 @@ public class HealthChecks {
     }
 
     private HealthCheckResponse response(String name, boolean up) {
-        NodeStatus status = service.status();
+        NodeStatus status = services.status();
         return HealthCheckResponse.named(name)
                 .status(up)
                 .withData("state", status.state().name().toLowerCase(Locale.ROOT))

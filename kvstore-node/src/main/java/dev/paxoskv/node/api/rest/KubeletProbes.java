@@ -1,7 +1,7 @@
 package dev.paxoskv.node.api.rest;
 
-import dev.paxoskv.node.replica.KeyValueService;
 import dev.paxoskv.node.replica.NodeStatus;
+import dev.paxoskv.node.service.Services;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServerRequest;
@@ -38,8 +38,8 @@ public final class KubeletProbes {
     private long lastNanos;
 
     @Inject
-    KubeletProbes(KeyValueService service) {
-        this(() -> isRecovering(service.status()), System::nanoTime);
+    KubeletProbes(Services services) {
+        this(() -> isRecovering(services.status()), System::nanoTime);
     }
 
     KubeletProbes(BooleanSupplier isRecovering, LongSupplier nanoTime) {

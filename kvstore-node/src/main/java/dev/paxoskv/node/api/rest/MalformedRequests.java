@@ -1,10 +1,8 @@
 package dev.paxoskv.node.api.rest;
 
-import dev.paxoskv.node.api.metrics.RequestMetrics;
 import dev.paxoskv.node.api.metrics.RequestMetrics.Recorder;
-import dev.paxoskv.node.api.rest.request.Exchange;
+import dev.paxoskv.node.api.rest.request.Exchanges;
 import dev.paxoskv.node.api.rest.request.Problem;
-import dev.paxoskv.node.replica.KeyValueService;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpHeaderValues;
 import io.vertx.core.http.HttpServerRequest;
@@ -20,12 +18,12 @@ import jakarta.inject.Singleton;
  */
 @Singleton
 final class MalformedRequests {
-    private final KeyValueService service;
+    private final Exchanges exchanges;
     private final Recorder rejected;
 
-    MalformedRequests(KeyValueService service, RequestMetrics metrics) {
-        this.service = service;
-        rejected = metrics.recorder("rest", "other");
+    MalformedRequests(Exchanges exchanges) {
+        this.exchanges = exchanges;
+        rejected = exchanges.recorder("other");
     }
 
     void register(@Observes Router router) {
@@ -48,11 +46,12 @@ final class MalformedRequests {
 
     private void reject(RoutingContext routing, String detail) {
         HttpServerRequest request = routing.request();
-        Exchange exchange = new Exchange(routing, rejected);
-        if (!exchange.isOver() && request.version() != HttpVersion.HTTP_2) {
-            routing.response().putHeader(HttpHeaderNames.CONNECTION, HttpHeaderValues.CLOSE);
+        if (!routing.response().ended() && !routing.response().closed()) {
+            if (request.version() != HttpVersion.HTTP_2) {
+                routing.response().putHeader(HttpHeaderNames.CONNECTION, HttpHeaderValues.CLOSE);
+            }
+            exchanges.of(routing).measuredBy(rejected).end(Problem.badRequest(detail));
         }
-        exchange.end(Problem.badRequest(detail), service.status());
         request.connection().close(); // after the response was written
     }
 }

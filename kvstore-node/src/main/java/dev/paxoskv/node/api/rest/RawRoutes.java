@@ -1,27 +1,29 @@
 package dev.paxoskv.node.api.rest;
 
-import dev.paxoskv.node.api.metrics.RequestMetrics;
 import dev.paxoskv.node.api.metrics.RequestMetrics.Recorder;
 import dev.paxoskv.node.api.rest.admin.SnapshotRoute;
-import dev.paxoskv.node.api.rest.request.Awaited;
-import dev.paxoskv.node.api.rest.request.DeprecatedNames;
 import dev.paxoskv.node.api.rest.request.Exchange;
+import dev.paxoskv.node.api.rest.request.Exchanges;
 import dev.paxoskv.node.api.rest.request.Problem;
 import dev.paxoskv.node.api.rest.request.RequestTarget;
 import dev.paxoskv.node.api.rest.token.TokenRoutes;
 import dev.paxoskv.node.api.rest.v1.KeyRoutes;
 import dev.paxoskv.node.api.rest.v1.TxnRoute;
 import dev.paxoskv.node.api.rest.v1.WatchRoute;
-import dev.paxoskv.node.replica.KeyValueService;
+import dev.paxoskv.node.service.Services;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
 import jakarta.enterprise.event.Observes;
 import jakarta.inject.Singleton;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /**
- * Routes requests whose path contains a key by the raw path, before Vert.x normalizes it. Answers unknown paths under
- * {@code /api} with a problem. Quarkus REST serves the other paths.
+ * Dispatches the routes that cannot be resources of Quarkus REST, by the raw path; each says why. Answers unknown paths under
+ * {@code /api} with a problem.
  *
  * <p>The process must set the system property {@value #ANY_URI} to {@code true} before the HTTP server starts. Otherwise the
  * server rejects paths that are not valid URIs with an empty 400 response, without a reason. Examples are paths with a
@@ -29,85 +31,126 @@ import jakarta.inject.Singleton;
  */
 @Singleton
 public final class RawRoutes {
-
     /** The system property that allows every path. */
     public static final String ANY_URI = "vertx.disableURIValidation";
 
     /** Runs before the routes that match normalized paths, because these reject paths that cannot be normalized. */
-    public static final int FIRST = Integer.MIN_VALUE + 5;
+    static final int FIRST = Integer.MIN_VALUE + 5;
 
-    private static final int LAST = Integer.MAX_VALUE;
+    private static final String KEY = "{key}";
 
-    private final TokenRoutes tokens;
-    private final KeyRoutes keys;
-    private final SnapshotRoute snapshot;
-    private final TxnRoute txn;
-    private final WatchRoute watch;
-    private final KeyValueService service;
+    /**
+     * A row of the table.
+     *
+     * @param path as in the OpenAPI document
+     * @param methods empty for all
+     */
+    private record Route(
+            String path,
+            Predicate<String> matches,
+            List<String> methods,
+            Recorder recorder,
+            Consumer<Exchange> handler) {}
+
+    private final List<Route> routes = new ArrayList<>();
+    private final Exchanges exchanges;
     private final Recorder others;
 
-    RawRoutes(
-            TokenRoutes tokens,
-            KeyRoutes keys,
-            SnapshotRoute snapshot,
-            TxnRoute txn,
-            WatchRoute watch,
-            KeyValueService service,
-            RequestMetrics metrics) {
-        this.tokens = tokens;
-        this.keys = keys;
-        this.snapshot = snapshot;
-        this.txn = txn;
-        this.watch = watch;
-        this.service = service;
-        others = metrics.recorder("rest", "other");
+    RawRoutes(Services services, Exchanges exchanges) {
+        this.exchanges = exchanges;
+        others = exchanges.recorder("other");
+        KeyRoutes keys = new KeyRoutes(services);
+        rest(KeyRoutes.PREFIX + KEY, "get", keys::get, "GET", "HEAD");
+        rest(KeyRoutes.PREFIX + KEY, "put", keys::put, "PUT");
+        rest(KeyRoutes.PREFIX + KEY, "delete", keys::delete, "DELETE");
+        rest("/api/v1/txn", "txn", new TxnRoute(services)::run, "POST");
+        rest("/api/v1/watch", "watch", new WatchRoute(services)::watch, "GET");
+        rest("/api/v1/admin/snapshot", "snapshot", new SnapshotRoute(services)::send, "GET");
+        TokenRoutes tokens = new TokenRoutes(services);
+        token(TokenRoutes.KEY + KEY, "get", tokens::get, "GET");
+        token(TokenRoutes.KEY + KEY, "write", tokens::write, "POST", "PUT");
+        token(TokenRoutes.KEY + KEY, "write", TokenRoutes::rejectMethod);
+        token("/kvstore_next", "next", tokens::nextToken);
+        token("/kvstore_keys", "keys", tokens::listKeys);
+    }
+
+    private void rest(String path, String operation, Consumer<Exchange> handler, String... methods) {
+        String start = path.replace(KEY, "");
+        Predicate<String> matches = path.endsWith(KEY) ? raw -> raw.startsWith(start) : path::equals;
+        routes.add(new Route(path, matches, List.of(methods), exchanges.recorder(operation), handler));
+    }
+
+    private void token(String path, String operation, Consumer<Exchange> handler, String... methods) {
+        String start = path.replace(KEY, "");
+        routes.add(new Route(
+                path,
+                raw -> raw.startsWith(start),
+                List.of(methods),
+                exchanges.recorder("token", operation),
+                exchange -> handler.accept(exchange.withTextErrors())));
+    }
+
+    /** The paths of these routes, as in the OpenAPI document. */
+    public List<String> paths() {
+        return routes.stream().map(Route::path).distinct().toList();
     }
 
     void register(@Observes Router router) {
         router.route().order(FIRST).handler(this::dispatch);
-        router.route("/api/*").order(LAST).handler(this::reject);
+        router.route("/api/*")
+                .order(Integer.MAX_VALUE)
+                .handler(routing -> exchanges
+                        .of(routing)
+                        .measuredBy(others)
+                        .end(Problem.noResource(
+                                RequestTarget.pathOf(routing.request().uri()))));
     }
 
     private void dispatch(RoutingContext routing) {
-        String uri = routing.request().uri();
-        String path = RequestTarget.pathOf(uri);
-        if (path.startsWith("/api/") || path.startsWith(TokenRoutes.PREFIX)) {
+        String path = pathOf(routing.request().uri());
+        if (path.startsWith("/api/") || path.startsWith("/kvstore")) {
             // without it, a proxy may answer a linearizable read from its cache
             routing.response().putHeader(HttpHeaderNames.CACHE_CONTROL, "no-cache");
         }
-        if (path.startsWith(TokenRoutes.PREFIX)) {
-            if (!tokens.handle(routing, path)) {
-                passOn(routing);
+        String method = routing.request().method().name();
+        for (Route route : routes) {
+            if ((route.methods.isEmpty() || route.methods.contains(method)) && route.matches.test(path)) {
+                serve(route, exchanges.of(routing));
+                return;
             }
-        } else if (path.startsWith(KeyRoutes.PREFIX) || isKeyAsParameter(uri, path)) {
-            keys.handle(routing);
-        } else if (path.equals(SnapshotRoute.PATH)) {
-            snapshot.handle(routing);
-        } else if (path.equals(TxnRoute.PATH)) {
-            txn.handle(routing);
-        } else if (path.equals(WatchRoute.PATH)) {
-            watch.handle(routing);
-        } else {
-            passOn(routing);
+        }
+        List<Route> ofPath =
+                routes.stream().filter(route -> route.matches.test(path)).toList();
+        if (ofPath.isEmpty()) {
+            routing.next();
+            return;
+        }
+        List<String> allowed =
+                ofPath.stream().flatMap(route -> route.methods.stream()).toList();
+        routing.response().putHeader(HttpHeaderNames.ALLOW, String.join(", ", allowed));
+        exchanges
+                .of(routing)
+                .measuredBy(ofPath.getFirst().recorder)
+                .end(Problem.methodNotAllowed(method, String.join(" ", allowed)));
+    }
+
+    private static void serve(Route route, Exchange exchange) {
+        try {
+            route.handler.accept(exchange.measuredBy(route.recorder));
+        } catch (RuntimeException e) {
+            exchange.fail(e);
         }
     }
 
-    private void passOn(RoutingContext routing) {
-        Awaited.follow(routing);
-        routing.next();
-    }
-
-    private static boolean isKeyAsParameter(String uri, String path) {
-        return path.equals(KeyRoutes.COLLECTION)
-                && (hasParameter(uri, KeyRoutes.KEY_PARAMETER) || hasParameter(uri, DeprecatedNames.KEY_PARAMETER));
+    /** A request for the collection that has a key as a parameter is one for this key. */
+    private static String pathOf(String uri) {
+        String path = RequestTarget.pathOf(uri);
+        boolean namesKey = path.equals(KeyRoutes.COLLECTION)
+                && (hasParameter(uri, RequestTarget.KEY_BASE64) || hasParameter(uri, RequestTarget.KEY_B64));
+        return namesKey ? KeyRoutes.PREFIX : path;
     }
 
     private static boolean hasParameter(String uri, String name) {
         return uri.contains("?" + name + "=") || uri.contains("&" + name + "=");
-    }
-
-    private void reject(RoutingContext routing) {
-        new Exchange(routing, others)
-                .end(Problem.noResource(RequestTarget.pathOf(routing.request().uri())), service.status());
     }
 }

@@ -1,14 +1,12 @@
 package dev.paxoskv.node.api.rest;
 
 import dev.paxoskv.node.api.limits.HeadLimit;
-import dev.paxoskv.node.api.metrics.RequestMetrics;
 import dev.paxoskv.node.api.metrics.RequestMetrics.Recorder;
 import dev.paxoskv.node.api.rest.request.BodyBudget;
-import dev.paxoskv.node.api.rest.request.Exchange;
+import dev.paxoskv.node.api.rest.request.Exchanges;
 import dev.paxoskv.node.api.rest.request.Problem;
 import dev.paxoskv.node.memory.MemoryPlan;
 import dev.paxoskv.node.network.HttpChannels;
-import dev.paxoskv.node.replica.KeyValueService;
 import io.netty.channel.Channel;
 import io.netty.channel.socket.SocketChannel;
 import io.netty.handler.codec.http.HttpHeaderNames;
@@ -35,22 +33,22 @@ public final class RequestLimits {
 
     private static final AttributeKey<AtomicInteger> REQUESTS = AttributeKey.valueOf("paxoskv.requests");
 
-    private final KeyValueService service;
+    private final Exchanges exchanges;
     private final BodyBudget arriving;
     private final int limit;
     private final Recorder rejected;
     private final AtomicInteger requests = new AtomicInteger();
 
     @Inject
-    RequestLimits(KeyValueService service, BodyBudget arriving, RequestMetrics metrics) {
-        this(service, arriving, metrics, MemoryPlan.ofProcess().calls());
+    RequestLimits(Exchanges exchanges, BodyBudget arriving) {
+        this(exchanges, arriving, MemoryPlan.ofProcess().calls());
     }
 
-    RequestLimits(KeyValueService service, BodyBudget arriving, RequestMetrics metrics, int limit) {
-        this.service = service;
+    RequestLimits(Exchanges exchanges, BodyBudget arriving, int limit) {
+        this.exchanges = exchanges;
         this.arriving = arriving;
         this.limit = limit;
-        rejected = metrics.recorder("rest", "too_many");
+        rejected = exchanges.recorder("too_many");
     }
 
     void register(@Observes Router router) {
@@ -74,7 +72,7 @@ public final class RequestLimits {
         if (requests.incrementAndGet() + ofConnection.incrementAndGet() > limit) {
             Problem problem =
                     Problem.overloaded("this node has too many requests; try again later, or at another node");
-            new Exchange(routing, rejected).end(problem, service.status());
+            exchanges.of(routing).measuredBy(rejected).end(problem);
         } else {
             routing.next();
         }

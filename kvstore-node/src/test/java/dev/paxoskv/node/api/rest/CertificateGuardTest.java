@@ -3,13 +3,10 @@ package dev.paxoskv.node.api.rest;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.paxoskv.node.api.LocalKeyValueService;
-import dev.paxoskv.node.api.metrics.RequestMetrics;
 import dev.paxoskv.node.tls.ClientTls;
 import dev.paxoskv.node.tls.NodeTls;
 import dev.paxoskv.node.tls.TestAuthority;
 import dev.paxoskv.node.tls.TlsIdentity;
-import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.ClientAuth;
 import io.vertx.core.http.HttpServerOptions;
@@ -51,12 +48,10 @@ class CertificateGuardTest {
 
     private static int listen(Vertx vertx, TlsIdentity identity) {
         Router router = Router.router(vertx);
-        router.route().order(Logins.ORDER).handler(routing -> routing.response().end("served"));
-        new CertificateGuard(
-                        new NodeTls(identity, false),
-                        new LocalKeyValueService(),
-                        new RequestMetrics(new SimpleMeterRegistry()))
-                .register(router);
+        router.route()
+                .order(LoginGuard.ORDER)
+                .handler(routing -> routing.response().end("served"));
+        new CertificateGuard(new NodeTls(identity, false), LocalServices.exchanges()).register(router);
         HttpServerOptions options = new HttpServerOptions()
                 .setSsl(true)
                 .setKeyCertOptions(KeyCertOptions.wrap(identity.keyManager()))

@@ -2,15 +2,12 @@ package dev.paxoskv.node.api.rest;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.paxoskv.node.api.LocalKeyValueService;
 import dev.paxoskv.node.api.audit.AuditLog;
-import dev.paxoskv.node.api.auth.Authenticator;
-import dev.paxoskv.node.api.metrics.RequestMetrics;
-import dev.paxoskv.node.api.rest.request.AuditRoute;
+import dev.paxoskv.node.api.rest.request.Exchange;
+import dev.paxoskv.node.service.Services;
 import dev.paxoskv.node.tls.NodeTls;
 import dev.paxoskv.node.tls.TestCertificates;
 import dev.paxoskv.node.tls.TlsIdentity;
-import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.ClientAuth;
 import io.vertx.core.http.HttpServerOptions;
@@ -22,7 +19,6 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.time.InstantSource;
-import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
@@ -52,18 +48,12 @@ class CertificateLoginTest {
     }
 
     private int listen(Vertx vertx) throws Exception {
-        LocalKeyValueService store = new LocalKeyValueService();
         NodeTls tls = TestCertificates.NODE.node();
         Router router = Router.router(vertx);
-        new AuditRoute(AuditLog.to(audited::add, InstantSource.system())).register(router);
-        new Logins(
-                        store,
-                        new Authenticator(store, 1000, System::currentTimeMillis, List.of()),
-                        tls,
-                        new RequestMetrics(new SimpleMeterRegistry()))
-                .register(router);
+        Services services = LocalServices.of(tls, AuditLog.to(audited::add, InstantSource.system()));
+        new LoginGuard(services, LocalServices.exchanges(services)).register(router);
         router.route().handler(routing -> {
-            AuditRoute.current().administers("remove member 7");
+            var _ = services.members().administer(Exchange.context(routing), "remove member 7");
             routing.response().end();
         });
         TlsIdentity identity = tls.https().orElseThrow();

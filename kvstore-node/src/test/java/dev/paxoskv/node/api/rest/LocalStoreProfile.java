@@ -11,6 +11,7 @@ import dev.paxoskv.node.replica.NodeAdmin;
 import dev.paxoskv.node.replica.SnapshotService;
 import dev.paxoskv.node.replica.lease.LeaseKeeper;
 import dev.paxoskv.node.replica.peers.RenewalBackup;
+import dev.paxoskv.node.service.Services;
 import dev.paxoskv.node.tls.NodeTls;
 import dev.paxoskv.node.watch.Watches;
 import io.quarkus.test.junit.QuarkusTestProfile;
@@ -141,6 +142,17 @@ public final class LocalStoreProfile implements QuarkusTestProfile {
         @Typed(LocalKeyValueService.class)
         LocalKeyValueService store() {
             return store;
+        }
+
+        /** For the HTTP API. */
+        @Produces
+        @Singleton
+        Services services(LeaseKeeper leases, Authenticator authenticator, NodeTls tls, AuditLog audit) {
+            return new Services(
+                    new Services.Backend(store, store, admin, admin, store.watches(), leases),
+                    authenticator,
+                    tls,
+                    audit);
         }
     }
 }

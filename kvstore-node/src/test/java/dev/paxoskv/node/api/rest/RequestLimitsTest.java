@@ -3,12 +3,9 @@ package dev.paxoskv.node.api.rest;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.paxoskv.node.api.LocalKeyValueService;
-import dev.paxoskv.node.api.metrics.RequestMetrics;
 import dev.paxoskv.node.api.rest.request.BodyBudget;
 import dev.paxoskv.node.cluster.Await;
 import dev.paxoskv.node.network.HttpChannels;
-import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.netty.channel.socket.SocketChannel;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServerOptions;
@@ -52,8 +49,7 @@ class RequestLimitsTest {
     private BodyBudget start(Duration arrival) throws Exception {
         BodyBudget arriving = new BodyBudget(MEMORY, arrival);
         Router router = Router.router(vertx);
-        RequestLimits tested = new RequestLimits(
-                new LocalKeyValueService(), arriving, new RequestMetrics(new SimpleMeterRegistry()), REQUESTS);
+        RequestLimits tested = new RequestLimits(LocalServices.exchanges(), arriving, REQUESTS);
         limits.set(tested);
         tested.register(router);
         router.route("/wait").handler(waiting::add);

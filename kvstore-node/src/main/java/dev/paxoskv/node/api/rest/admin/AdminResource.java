@@ -1,23 +1,25 @@
 package dev.paxoskv.node.api.rest.admin;
 
-import dev.paxoskv.node.api.auth.ClientStore;
-import dev.paxoskv.node.api.metrics.RequestMetrics;
-import dev.paxoskv.node.api.metrics.RequestMetrics.Recorder;
-import dev.paxoskv.node.api.rest.request.DeprecatedNames;
+import static dev.paxoskv.node.api.rest.request.Exchange.context;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import dev.paxoskv.node.api.rest.request.Exchange;
 import dev.paxoskv.node.api.rest.request.JsonBody;
+import dev.paxoskv.node.api.rest.request.Measured;
 import dev.paxoskv.node.api.rest.request.Parameters;
 import dev.paxoskv.node.api.rest.request.Problem;
 import dev.paxoskv.node.api.rest.request.ProblemException;
-import dev.paxoskv.node.api.rest.request.Recorded;
+import dev.paxoskv.node.api.rest.request.RequestTarget;
 import dev.paxoskv.node.paxos.model.ClusterId;
-import dev.paxoskv.node.paxos.model.Configuration;
 import dev.paxoskv.node.paxos.model.MemberId;
-import dev.paxoskv.node.replica.ClusterAdmin;
 import dev.paxoskv.node.replica.ClusterView;
 import dev.paxoskv.node.replica.NodeAdmin;
 import dev.paxoskv.node.replica.NodeAdmin.NodeIdentity;
 import dev.paxoskv.node.replica.NodeStatus;
-import io.vertx.core.json.JsonObject;
+import dev.paxoskv.node.service.Maintenance;
+import dev.paxoskv.node.service.Services;
+import io.vertx.ext.web.RoutingContext;
 import jakarta.inject.Singleton;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.GET;
@@ -25,68 +27,70 @@ import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.MediaType;
-import jakarta.ws.rs.core.Response;
-import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
+import org.jboss.resteasy.reactive.RestResponse;
+import org.jspecify.annotations.Nullable;
 
-/** Administration of a single node, with or without a cluster. */
+/** Maintenance of the store, and of a single node with or without a cluster. */
 @Singleton
 @Path("/api/v1/admin")
 @Produces(MediaType.APPLICATION_JSON)
 public class AdminResource {
-
-    private final ClientStore clients;
-    private final ClusterAdmin admin;
-    private final NodeAdmin node;
+    private final Services services;
+    private final Maintenance maintenance;
     private final String version;
-    private final Recorder bootstraps;
 
-    AdminResource(
-            ClientStore clients,
-            ClusterAdmin admin,
-            NodeAdmin node,
-            RequestMetrics metrics,
-            @ConfigProperty(name = "quarkus.application.version") String version) {
-        this.clients = clients;
-        this.admin = admin;
-        this.node = node;
+    AdminResource(Services services, @ConfigProperty(name = "quarkus.application.version") String version) {
+        this.services = services;
         this.version = version;
-        bootstraps = metrics.recorder("rest", "bootstrap");
+        maintenance = services.maintenance();
     }
+
+    record Status(
+            @JsonUnwrapped ClusterJson.Node node,
+
+            @JsonInclude(JsonInclude.Include.ALWAYS) @Nullable String clusterId,
+
+            String membership,
+            String peerAddress,
+            String httpAddress,
+            String grpcAddress,
+            @JsonUnwrapped ClusterJson.Configured configuration,
+            int featureLevel,
+            String version) {}
+
+    @JsonBody.Texts
+    public record Bootstrap(String clusterId, String memberId) {}
+
+    record Formed(String clusterId, String memberId, long configEpoch) {}
+
+    record Scrub(boolean started) {}
+
+    public record Compaction(long revision) {}
+
+    record Compacted(long compactRevision, long revision) {}
+
+    record Hash(String hash, long revision, long compactRevision, String memberId) {}
 
     /** Returns the identity, addresses and progress of this node. Needs no other node, and works in every state. */
     @GET
     @Path("/status")
-    public JsonObject status() {
-        clients.rights().requireLogin();
-        ClusterView view = admin.view();
-        NodeStatus known = view.node();
-        NodeIdentity identity = node.identity();
-        return DeprecatedNames.addTo(new JsonObject()
-                .put("state", ClusterJson.lowerCase(known.state()))
-                .put("detail", known.detail())
-                .put("member_id", known.member().toString())
-                .put("name", known.name())
-                .put(
-                        "cluster_id",
-                        known.genesis()
-                                .map(genesis -> genesis.cluster().toString())
-                                .orElse(null))
-                .put("role", ClusterJson.role(known))
-                .put("membership", membership(view))
-                .put("ready", known.isReady())
-                .put("peer_address", identity.peerAddress())
-                .put("http_address", identity.httpAddress())
-                .put("grpc_address", identity.grpcAddress())
-                .put("commit_index", Long.toString(known.commitIndex()))
-                .put("applied_index", Long.toString(known.appliedIndex()))
-                .put("revision", Long.toString(known.revision()))
-                .put("config_epoch", Long.toString(view.epoch()))
-                .put("config_committed", view.configCommitted())
-                .put("feature_level", view.featureLevel())
-                .put("members", ClusterJson.members(view))
-                .put("removed", ClusterJson.removed(view))
-                .put("version", version));
+    public CompletionStage<Status> status(RoutingContext http) {
+        NodeIdentity identity = maintenance.identity(context(http));
+        return services.members()
+                .view(context(http), false)
+                .thenApply(view -> new Status(
+                        new ClusterJson.Node(view.node()),
+                        ClusterJson.clusterId(view.node()).orElse(null),
+                        membership(view),
+                        identity.peerAddress(),
+                        identity.httpAddress(),
+                        identity.grpcAddress(),
+                        new ClusterJson.Configured(view),
+                        view.featureLevel(),
+                        version));
     }
 
     /** Returns this node's role in the newest configuration that it knows, unless it has learned of its removal. */
@@ -96,51 +100,57 @@ public class AdminResource {
             return "removed";
         }
         return view.configuration()
-                .map(configuration -> membership(configuration, self))
+                .map(newest -> newest.member(self)
+                        .map(member -> ClusterJson.lowerCase(member.role()))
+                        .orElse(newest.isRemoved(self) ? "removed" : "none"))
                 .orElse("none");
     }
 
-    private static String membership(Configuration configuration, MemberId self) {
-        return configuration
-                .member(self)
-                .map(member -> ClusterJson.lowerCase(member.role()))
-                .orElse(configuration.isRemoved(self) ? "removed" : "none");
-    }
-
-    /**
-     * Forms a new cluster with this node as the only member, if the node is waiting for this request. Waits until the
-     * cluster is durable.
-     */
+    /** Forms a new cluster with this node as the only member, if it waits for this request. Blocks until the cluster is durable. */
     @POST
     @Path("/bootstrap")
     @Consumes(MediaType.APPLICATION_JSON)
-    public JsonObject bootstrap(byte[] body) {
-        clients.administerNode("form a cluster");
-        return Recorded.by(bootstraps, () -> CompletableFuture.completedFuture(formed(body)))
-                .join();
+    @Measured("bootstrap")
+    public Formed bootstrap(RoutingContext http, Bootstrap body) {
+        Supplier<ClusterId> cluster = () -> Parameters.clusterId("cluster_id", body.clusterId());
+        Supplier<MemberId> member = () -> Parameters.memberId("member_id", body.memberId());
+        return switch (maintenance.bootstrap(context(http), cluster, member)) {
+            case NodeAdmin.Bootstrap.Done(ClusterId formed) ->
+                new Formed(formed.toString(), member.get().toString(), 1);
+            case NodeAdmin.Bootstrap.Rejected(String text) ->
+                throw new ProblemException(Problem.bootstrapRejected(text));
+        };
     }
 
     /** Starts to read all stored data of this node, to find damage. */
     @POST
     @Path("/scrub")
-    public Response scrub() {
-        clients.administerNode("start a scrub");
-        node.scrub();
-        return Response.accepted(new JsonObject().put("started", true)).build();
+    public RestResponse<Scrub> scrub(RoutingContext http) {
+        maintenance.scrub(context(http));
+        return RestResponse.accepted(new Scrub(true));
     }
 
-    private JsonObject formed(byte[] body) {
-        JsonBody json = JsonBody.of(body, "cluster_id", "member_id");
-        ClusterId cluster = Parameters.clusterId("cluster_id", json.text("cluster_id"));
-        MemberId member = Parameters.memberId("member_id", json.text("member_id"));
-        return switch (node.bootstrap(cluster, member)) {
-            case NodeAdmin.Bootstrap.Done(ClusterId formed) ->
-                new JsonObject()
-                        .put("cluster_id", formed.toString())
-                        .put("member_id", member.toString())
-                        .put("config_epoch", "1");
-            case NodeAdmin.Bootstrap.Rejected(String text) ->
-                throw new ProblemException(Problem.bootstrapRejected(text));
-        };
+    /** Deletes the history below a revision. The space is freed later, in the background. */
+    @POST
+    @Path("/compactions")
+    @Consumes(MediaType.APPLICATION_JSON)
+    @Measured("compact")
+    public CompletionStage<Compacted> compact(RoutingContext http, Compaction body) {
+        return maintenance
+                .compact(context(http), body.revision())
+                .thenApply(now -> new Compacted(body.revision(), now));
+    }
+
+    /** Returns a hash of all data at a revision, by default the current one, to compare nodes. Reads the whole store. */
+    @GET
+    @Path("/hash")
+    @Measured("hash")
+    public CompletionStage<Hash> hash(RoutingContext http) {
+        RequestTarget target = Exchange.of(http).onlyReads().target();
+        String member = services.status().member().toString();
+        return maintenance
+                .hash(context(http), target.consistency(), target.positive("revision", 0))
+                .thenApply(hash ->
+                        new Hash(Parameters.hex(hash.value()), hash.revision(), hash.compactRevision(), member));
     }
 }

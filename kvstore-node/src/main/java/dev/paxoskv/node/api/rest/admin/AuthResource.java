@@ -1,15 +1,15 @@
 package dev.paxoskv.node.api.rest.admin;
 
-import dev.paxoskv.node.api.auth.Authenticator;
-import dev.paxoskv.node.api.auth.ClientStore;
-import dev.paxoskv.node.api.metrics.RequestMetrics;
-import dev.paxoskv.node.api.metrics.RequestMetrics.Recorder;
-import dev.paxoskv.node.api.rest.request.AuditRoute;
-import dev.paxoskv.node.api.rest.request.JsonFields;
-import dev.paxoskv.node.api.rest.request.Recorded;
-import dev.paxoskv.node.replica.KeyValueService.Consistency;
+import static dev.paxoskv.node.api.rest.request.Exchange.context;
+
+import dev.paxoskv.node.api.rest.request.Measured;
+import dev.paxoskv.node.service.AtRevision;
+import dev.paxoskv.node.service.Logins;
+import dev.paxoskv.node.service.Services;
+import dev.paxoskv.node.service.Users;
 import dev.paxoskv.node.statemachine.command.Operation.SwitchAuth;
-import io.vertx.core.json.JsonObject;
+import dev.paxoskv.node.statemachine.command.Reply.AuthReply;
+import io.vertx.ext.web.RoutingContext;
 import jakarta.inject.Singleton;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.GET;
@@ -23,56 +23,52 @@ import java.util.concurrent.CompletionStage;
 @Singleton
 @Path("/api/v1/auth")
 @Produces(MediaType.APPLICATION_JSON)
+@Measured("auth")
 public class AuthResource {
-    private final ClientStore service;
-    private final Authenticator authenticator;
-    private final Recorder requests;
+    private final Services services;
 
-    AuthResource(ClientStore service, Authenticator authenticator, RequestMetrics metrics) {
-        this.service = service;
-        this.authenticator = authenticator;
-        requests = metrics.recorder("rest", "auth");
+    AuthResource(Services services) {
+        this.services = services;
     }
+
+    /** The answer to a change of users or roles: the number of changes until then. */
+    record Changed(long authRevision) {
+        Changed(AuthReply reply) {
+            this(reply.authRevision());
+        }
+    }
+
+    public record Login(String user, String password) {}
+
+    record Token(String token, long expiresIn) {}
 
     /** Whether clients have to log in. Needs no login. */
     @GET
-    public CompletionStage<JsonObject> status() {
-        return Recorded.by(
-                requests,
-                () -> service.read(Consistency.LINEARIZABLE)
-                        .thenApply(view -> new JsonObject()
-                                .put("enabled", view.auth().isEnabled())
-                                .put("auth_revision", Long.toString(view.auth().revision()))));
+    public CompletionStage<Users.AuthStatus> status(RoutingContext http) {
+        return services.users().status(context(http)).thenApply(AtRevision::value);
     }
 
     /** From now on, clients have to log in. */
     @POST
     @Path("/enable")
-    public CompletionStage<JsonObject> enable() {
-        return Recorded.by(requests, () -> AuthChanges.make(service, new SwitchAuth(true)));
+    public CompletionStage<Changed> enable(RoutingContext http) {
+        return services.users().change(context(http), new SwitchAuth(true)).thenApply(Changed::new);
     }
 
     /** From now on, clients do not have to log in. */
     @POST
     @Path("/disable")
-    public CompletionStage<JsonObject> disable() {
-        return Recorded.by(requests, () -> AuthChanges.make(service, new SwitchAuth(false)));
+    public CompletionStage<Changed> disable(RoutingContext http) {
+        return services.users().change(context(http), new SwitchAuth(false)).thenApply(Changed::new);
     }
 
     /** Issues a token for a user name and a password. */
     @POST
     @Path("/login")
     @Consumes(MediaType.APPLICATION_JSON)
-    public CompletionStage<JsonObject> login(byte[] body) {
-        return Recorded.by(requests, () -> {
-            JsonFields json = JsonFields.of(body, "user", "password");
-            String user = json.text("user", "");
-            AuditRoute.current().logsIn(user);
-            return authenticator
-                    .login(user, json.text("password", ""))
-                    .thenApply(token -> new JsonObject()
-                            .put("token", token)
-                            .put("expires_in", Long.toString(Authenticator.TOKEN_LIFE.toSeconds())));
-        });
+    public CompletionStage<Token> login(RoutingContext http, Login body) {
+        return services.logins()
+                .login(context(http), body.user(), body.password())
+                .thenApply(token -> new Token(token, Logins.TOKEN_LIFE.toSeconds()));
     }
 }

@@ -1,72 +1,243 @@
 package dev.paxoskv.node.api.rest.admin;
 
+import static dev.paxoskv.node.api.rest.request.Exchange.context;
+
+import com.fasterxml.jackson.annotation.JsonAlias;
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import dev.paxoskv.node.api.admin.Candidate;
 import dev.paxoskv.node.api.admin.Membership;
-import dev.paxoskv.node.api.auth.ClientStore;
-import dev.paxoskv.node.api.metrics.RequestMetrics;
-import dev.paxoskv.node.api.metrics.RequestMetrics.Recorder;
+import dev.paxoskv.node.api.rest.admin.ClusterJson.Changed;
+import dev.paxoskv.node.api.rest.admin.ClusterJson.Configured;
+import dev.paxoskv.node.api.rest.admin.ClusterJson.Described;
+import dev.paxoskv.node.api.rest.admin.ClusterJson.Named;
+import dev.paxoskv.node.api.rest.request.Exchange;
 import dev.paxoskv.node.api.rest.request.JsonBody;
-import dev.paxoskv.node.api.rest.request.Recorded;
-import io.vertx.core.json.JsonObject;
+import dev.paxoskv.node.api.rest.request.Measured;
+import dev.paxoskv.node.api.rest.request.Parameters;
+import dev.paxoskv.node.api.rest.request.Problem;
+import dev.paxoskv.node.api.rest.request.ProblemException;
+import dev.paxoskv.node.paxos.model.ChangeOutcome;
+import dev.paxoskv.node.paxos.model.MemberId;
+import dev.paxoskv.node.replica.ClusterView;
+import dev.paxoskv.node.replica.NodeStatus;
+import dev.paxoskv.node.service.Members;
+import dev.paxoskv.node.service.Services;
+import io.vertx.ext.web.RoutingContext;
 import jakarta.inject.Singleton;
 import jakarta.ws.rs.Consumes;
+import jakarta.ws.rs.DELETE;
 import jakarta.ws.rs.GET;
+import jakarta.ws.rs.PATCH;
+import jakarta.ws.rs.POST;
 import jakarta.ws.rs.PUT;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.Produces;
-import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.MediaType;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
+import org.jboss.resteasy.reactive.RestPath;
+import org.jboss.resteasy.reactive.RestQuery;
+import org.jboss.resteasy.reactive.RestResponse;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The state of this node and its cluster, and leadership transfers. Without {@code confirmed} a request needs no other node
- * and works in every state. With it, the configuration is no older than the request.
+ * The cluster and its members. Without {@code confirmed} a read needs no other node and works in every state. With it, the
+ * configuration is no older than the request.
+ *
+ * <p>Each change names the epoch of the configuration that it applies to, and is rejected if the configuration has changed. So
+ * only one of two concurrent changes succeeds, and a retried change is made once.
  */
 @Singleton
 @Path("/api/v1/cluster")
 @Produces(MediaType.APPLICATION_JSON)
 public class ClusterResource {
+    private static final String EPOCH = "expected_epoch";
 
-    private final ClientStore clients;
-    private final Membership membership;
+    private final Members members;
     private final String version;
-    private final Recorder views;
-    private final Recorder transfers;
 
-    ClusterResource(
-            ClientStore clients,
-            Membership membership,
-            RequestMetrics metrics,
-            @ConfigProperty(name = "quarkus.application.version") String version) {
-        this.clients = clients;
-        this.membership = membership;
+    ClusterResource(Services services, @ConfigProperty(name = "quarkus.application.version") String version) {
+        members = services.members();
         this.version = version;
-        views = metrics.recorder("rest", "cluster");
-        transfers = metrics.recorder("rest", "leader_transfer");
     }
+
+    record Cluster(
+            String clusterId,
+            @JsonUnwrapped ClusterJson.Node node,
+            @Nullable Named leader,
+            Promised ballot,
+            @JsonUnwrapped Configured configuration,
+            int featureLevel,
+            ClusterJson.Space space,
+            String version,
+            boolean openAccess) {}
+
+    record Promised(long round, String memberId) {}
+
+    record Added(
+            @JsonUnwrapped Changed change, @JsonUnwrapped Named member) {}
+
+    @JsonBody.Texts
+    public record Transfer(String memberId) {}
+
+    /** The epoch in the body is a deprecated alias of the parameter. */
+    @JsonBody.Texts(deprecated = EPOCH)
+    public record NewMember(
+            String memberId,
+            String name,
+            @JsonAlias("peer") String peerAddress,
+            @JsonAlias("http") String httpAddress,
+            @JsonAlias("grpc") String grpcAddress,
+            String expectedEpoch) {}
+
+    @JsonBody.Texts
+    public record Update(
+            String name,
+            @JsonAlias("peer") String peerAddress,
+            @JsonAlias("http") String httpAddress,
+            @JsonAlias("grpc") String grpcAddress) {}
 
     /** Returns the state of the node and its cluster. */
     @GET
-    public CompletionStage<JsonObject> cluster(@QueryParam("confirmed") @Nullable String confirmed) {
-        return Recorded.by(views, () -> {
-            clients.rights().requireLogin();
-            return ClusterAnswers.view(membership, confirmed)
-                    .thenApply(view -> ClusterJson.cluster(view, version)
-                            .put("open_access", membership.isOpenToAnyone(clients.auth())));
+    @Measured("cluster")
+    public CompletionStage<Cluster> cluster(RoutingContext http, @RestQuery @Nullable String confirmed) {
+        return view(http, confirmed).thenApply(view -> {
+            NodeStatus node = view.node();
+            return new Cluster(
+                    ClusterJson.clusterId(node).orElse(""),
+                    new ClusterJson.Node(node),
+                    node.leaderMember().map(Named::new).orElse(null),
+                    new Promised(
+                            node.promised().round(), node.promised().member().toString()),
+                    new Configured(view),
+                    view.featureLevel(),
+                    new ClusterJson.Space(node.space()),
+                    version,
+                    members.isOpenToAnyone());
         });
+    }
+
+    /** Lists the members of the newest configuration. */
+    @GET
+    @Path("/members")
+    @Measured("members")
+    public CompletionStage<Configured> members(RoutingContext http, @RestQuery @Nullable String confirmed) {
+        return view(http, confirmed).thenApply(Configured::new);
+    }
+
+    /** Returns one member. */
+    @GET
+    @Path("/members/{id}")
+    @Measured("members")
+    public CompletionStage<Described> member(
+            RoutingContext http, @RestPath String id, @RestQuery @Nullable String confirmed) {
+        MemberId member = memberId(id);
+        return view(http, confirmed)
+                .thenApply(view -> view.configuration()
+                        .flatMap(configuration -> configuration.member(member))
+                        .map(found -> new Described(found, view))
+                        .orElseThrow(() -> new ProblemException(Problem.of(Membership.noSuchMember(member)))));
+    }
+
+    private CompletionStage<ClusterView> view(RoutingContext http, @Nullable String confirmed) {
+        return members.view(Exchange.of(http).onlyReads().context(), Parameters.flag("confirmed", confirmed));
     }
 
     /** Transfers the leadership to a member, or without one to the most up-to-date follower. */
     @PUT
     @Path("/leader")
     @Consumes(MediaType.APPLICATION_JSON)
-    public CompletionStage<JsonObject> transfer(byte[] body) {
-        return Recorded.by(
-                transfers,
-                () -> clients.administerCluster("transfer the leadership").thenCompose(_ -> {
-                    JsonBody json = JsonBody.of(body, "member_id");
-                    return membership.transfer(json.memberId("member_id")).thenApply(ClusterAnswers::answer);
-                }));
+    @Measured("leader_transfer")
+    public CompletionStage<Changed> transfer(RoutingContext http, Transfer body) {
+        return change(http, "transfer the leadership", cluster -> cluster.transfer(optionalId(body.memberId())));
+    }
+
+    /** Adds a learner. */
+    @POST
+    @Path("/members")
+    @Consumes(MediaType.APPLICATION_JSON)
+    @Measured("member_add")
+    public CompletionStage<RestResponse<Added>> add(
+            RoutingContext http, @RestQuery(EPOCH) @Nullable String epoch, NewMember body) {
+        return members.administer(context(http), "add a member")
+                .thenCompose(cluster -> cluster.add(
+                        expectedEpoch(epoch, body.expectedEpoch()),
+                        new Candidate(
+                                optionalId(body.memberId()),
+                                body.name(),
+                                body.peerAddress(),
+                                body.httpAddress(),
+                                body.grpcAddress())))
+                .thenApply(added -> RestResponse.ResponseBuilder.create(
+                                RestResponse.Status.CREATED,
+                                new Added(Changed.of(added.outcome()), new Named(added.member())))
+                        .header(
+                                "Location",
+                                "/api/v1/cluster/members/" + added.member().id())
+                        .build());
+    }
+
+    private static long expectedEpoch(@Nullable String parameter, String field) {
+        if (parameter != null && !field.isEmpty()) {
+            throw Problem.invalid("give " + EPOCH + " in the query or in the body, not both");
+        }
+        return Parameters.expectedEpoch(parameter == null ? field : parameter);
+    }
+
+    /** Changes the name or the addresses of a member. */
+    @PATCH
+    @Path("/members/{id}")
+    @Consumes(MediaType.APPLICATION_JSON)
+    @Measured("member_update")
+    public CompletionStage<Changed> update(
+            RoutingContext http, @RestPath String id, @RestQuery(EPOCH) @Nullable String epoch, Update body) {
+        return change(
+                http,
+                "update member " + id,
+                cluster -> cluster.update(
+                        Parameters.expectedEpoch(epoch),
+                        new Candidate(
+                                memberId(id),
+                                body.name(),
+                                body.peerAddress(),
+                                body.httpAddress(),
+                                body.grpcAddress())));
+    }
+
+    /** Promotes a learner that has caught up to a voter. */
+    @POST
+    @Path("/members/{id}/promote")
+    @Measured("member_promote")
+    public CompletionStage<Changed> promote(
+            RoutingContext http, @RestPath String id, @RestQuery(EPOCH) @Nullable String epoch) {
+        return change(
+                http,
+                "promote member " + id,
+                cluster -> cluster.promote(Parameters.expectedEpoch(epoch), memberId(id)));
+    }
+
+    /** Removes a member permanently. If it leads, transfers the leadership first. */
+    @DELETE
+    @Path("/members/{id}")
+    @Measured("member_remove")
+    public CompletionStage<Changed> remove(
+            RoutingContext http, @RestPath String id, @RestQuery(EPOCH) @Nullable String epoch) {
+        return change(
+                http, "remove member " + id, cluster -> cluster.remove(Parameters.expectedEpoch(epoch), memberId(id)));
+    }
+
+    private CompletionStage<Changed> change(
+            RoutingContext http, String what, Function<Membership, CompletableFuture<ChangeOutcome>> change) {
+        return members.administer(context(http), what).thenCompose(change).thenApply(Changed::of);
+    }
+
+    private static MemberId memberId(String id) {
+        return Parameters.memberId("the member id", id);
+    }
+
+    private static MemberId optionalId(String field) {
+        return field.isEmpty() ? MemberId.NONE : Parameters.memberId("member_id", field);
     }
 }

@@ -1,63 +1,55 @@
 package dev.paxoskv.node.api.rest.admin;
 
-import dev.paxoskv.node.api.auth.ClientStore;
-import dev.paxoskv.node.api.metrics.RequestMetrics;
-import dev.paxoskv.node.api.metrics.RequestMetrics.Recorder;
+import dev.paxoskv.node.api.rest.request.ChunkedAnswer;
 import dev.paxoskv.node.api.rest.request.Exchange;
-import dev.paxoskv.node.api.rest.request.HttpWorkers;
-import dev.paxoskv.node.api.rest.request.Parameters;
-import dev.paxoskv.node.api.rest.request.Problem;
-import dev.paxoskv.node.api.rest.request.RequestTarget;
-import dev.paxoskv.node.replica.SnapshotService;
+import dev.paxoskv.node.service.Maintenance;
+import dev.paxoskv.node.service.Services;
 import dev.paxoskv.node.snapshot.SnapshotFormat;
 import io.netty.handler.codec.http.HttpHeaderNames;
-import io.vertx.core.http.HttpMethod;
-import io.vertx.ext.web.RoutingContext;
-import jakarta.inject.Singleton;
-import java.util.function.Consumer;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.http.HttpServerResponse;
+import jakarta.ws.rs.core.MediaType;
+import java.util.concurrent.TimeUnit;
 
-/** {@code GET /api/v1/admin/snapshot}: the whole store as one stream, in the format of snapshot files. */
-@Singleton
-public final class SnapshotRoute {
-    public static final String PATH = "/api/v1/admin/snapshot";
-
-    private final SnapshotService snapshots;
-    private final ClientStore service;
-    private final HttpWorkers workers;
-    private final Recorder recorder;
-
-    SnapshotRoute(SnapshotService snapshots, ClientStore service, HttpWorkers workers, RequestMetrics metrics) {
-        this.snapshots = snapshots;
-        this.service = service;
-        this.workers = workers;
-        recorder = metrics.recorder("rest", "snapshot");
+/** {@code GET /api/v1/admin/snapshot}: the whole store in the format of snapshot files. A raw route, because it is a stream. */
+public record SnapshotRoute(Services services) {
+    /** Sends a snapshot. A client that names no format gets the first one, because older command lines read no other. */
+    public void send(Exchange exchange) {
+        long format = exchange.onlyReads().target().positive("max_format", SnapshotFormat.BY_KEY.number());
+        exchange.when(
+                services.maintenance().snapshot(exchange.context(), SnapshotFormat.upTo(format)),
+                snapshot -> new Download(exchange, snapshot).start());
     }
 
-    /** Serves a request for a snapshot. */
-    public void handle(RoutingContext routing) {
-        Exchange exchange = new Exchange(routing, recorder);
-        HttpMethod method = routing.request().method();
-        if (!method.equals(HttpMethod.GET)) {
-            exchange.response().putHeader(HttpHeaderNames.ALLOW, "GET");
-            exchange.end(Problem.methodNotAllowed(method.name(), "GET"), service.status());
-            return;
+    /** A client that reads nothing for a minute is disconnected, because an open snapshot uses disk space. */
+    private static final class Download extends ChunkedAnswer<byte[]> {
+        private final HttpServerResponse response;
+        private final Maintenance.Snapshot snapshot;
+
+        Download(Exchange exchange, Maintenance.Snapshot snapshot) {
+            super(exchange, snapshot.bytes(), MediaType.APPLICATION_OCTET_STREAM);
+            this.snapshot = snapshot;
+            response = exchange.response();
         }
-        Consumer<Throwable> reject =
-                failure -> exchange.end(Exchange.logged(Problem.ofRead(failure), failure), service.status());
-        exchange.attempt(
-                () -> exchange.when(
-                        service.administer("read a snapshot"),
-                        _ -> exchange.when(
-                                snapshots.snapshot(newestFormat(routing)),
-                                snapshot -> new SnapshotSending(exchange, workers, snapshot).start(),
-                                reject),
-                        reject),
-                reject);
-    }
 
-    /** A client that names no format gets the first one, because older command lines read no other. */
-    private static SnapshotFormat newestFormat(RoutingContext routing) {
-        String number = RequestTarget.of(routing.request().uri()).text("max_format");
-        return SnapshotFormat.upTo(Parameters.positive("max_format", number, SnapshotFormat.BY_KEY.number()));
+        @Override
+        protected Buffer encode(byte[] part) {
+            if (!response.headWritten()) { // not earlier: an error is no file
+                String name = "paxoskv-" + snapshot.cluster() + "-" + snapshot.revision() + ".snapshot";
+                response.putHeader(HttpHeaderNames.CONTENT_DISPOSITION, "attachment; filename=\"" + name + "\"")
+                        .putHeader("X-KV-Revision", Long.toString(snapshot.revision()));
+            }
+            return Buffer.buffer(part);
+        }
+
+        @Override
+        protected boolean isLast(byte[] part) {
+            return false;
+        }
+
+        @Override
+        protected long patienceMillis() {
+            return TimeUnit.MINUTES.toMillis(1);
+        }
     }
 }

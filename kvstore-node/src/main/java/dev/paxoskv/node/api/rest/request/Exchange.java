@@ -1,11 +1,10 @@
 package dev.paxoskv.node.api.rest.request;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import dev.paxoskv.node.api.metrics.RequestMetrics.Outcome;
 import dev.paxoskv.node.api.metrics.RequestMetrics.Recorder;
-import dev.paxoskv.node.replica.KeyValueService;
-import dev.paxoskv.node.replica.NodeStatus;
+import dev.paxoskv.node.service.Logins;
+import dev.paxoskv.node.service.RequestContext;
+import dev.paxoskv.node.service.Services;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.vertx.core.Context;
 import io.vertx.core.Vertx;
@@ -14,31 +13,66 @@ import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.HttpServerResponse;
 import io.vertx.ext.web.RoutingContext;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.jboss.logging.Logger;
-import org.jspecify.annotations.Nullable;
 
 /**
- * A request and its response. Runs on the request's event loop, and moves results from other threads there. Drops the
- * response if the client has disconnected.
+ * A request and its response, for guards, raw routes and resources alike. It holds the context for the services, and cancels
+ * it if the client disconnects. Whatever writes the response runs on the event loop of the request.
  */
 public final class Exchange {
-
     public static final String TEXT = "text/plain; charset=utf-8";
+
+    static final String KEY = Exchange.class.getName();
 
     private static final Logger LOG = Logger.getLogger(Exchange.class);
 
     private final RoutingContext routing;
+    private final Services services;
+    private final BodyBudget budget;
     private final Context eventLoop;
-    private final Recorder recorder;
-    private final long started = System.nanoTime();
-    private @Nullable CompletableFuture<?> awaited;
+    private final RequestContext context;
+    private boolean onlyReads;
+    private boolean textErrors;
 
-    public Exchange(RoutingContext routing, Recorder recorder) {
+    Exchange(RoutingContext routing, Services services, BodyBudget budget) {
         this.routing = routing;
-        this.recorder = recorder;
+        this.services = services;
+        this.budget = budget;
         eventLoop = routing.vertx().getOrCreateContext();
+        HttpServerRequest request = routing.request();
+        Logins logins = services.logins();
+        context = logins.areAudited()
+                ? logins.begin("rest", String.valueOf(request.remoteAddress()), request.method() + " " + request.uri())
+                : new RequestContext();
+        context.on(this::onEventLoop);
+        routing.put(KEY, this).addEndHandler(end -> {
+            if (end.failed()) {
+                context.cancel();
+            }
+            int status = routing.response().getStatusCode();
+            context.answered(Integer.toString(status), status == 401 || status == 403 || status == 421);
+        });
+    }
+
+    /** Returns the exchange of a request that has passed the guards. */
+    public static Exchange of(RoutingContext routing) {
+        return Objects.requireNonNull(routing.get(KEY), "the request has not passed the guards");
+    }
+
+    /** Returns the context of such a request. */
+    public static RequestContext context(RoutingContext routing) {
+        return of(routing).context;
+    }
+
+    public RequestContext context() {
+        return context;
+    }
+
+    public RoutingContext routing() {
+        return routing;
     }
 
     public HttpServerRequest request() {
@@ -49,52 +83,66 @@ public final class Exchange {
         return routing.response();
     }
 
-    public Vertx vertx() {
-        return routing.vertx();
+    /** Parses the raw path and query. */
+    public RequestTarget target() {
+        return RequestTarget.of(request().uri());
     }
 
-    public boolean isHead() {
-        return request().method().equals(HttpMethod.HEAD);
+    /** Starts the timer of the request. */
+    public Exchange measuredBy(Recorder recorder) {
+        context.measuredBy(recorder);
+        return this;
     }
 
-    public void onEventLoop(Runnable part) {
-        eventLoop.runOnContext(_ -> part.run());
+    /** The request changes nothing, so no failure has an unknown outcome. */
+    public Exchange onlyReads() {
+        onlyReads = true;
+        return this;
     }
 
-    /** Continues with the value of a future, on the event loop: the thread that completes the future belongs to the protocol. */
+    /** Errors are plain text, with 503 for "not executed" and 504 for "outcome unknown", and nothing in between. */
+    public Exchange withTextErrors() {
+        textErrors = true;
+        return this;
+    }
+
+    /** Queues a task on the event loop. */
+    public void onEventLoop(Runnable task) {
+        eventLoop.runOnContext(_ -> task.run());
+    }
+
+    /** Continues with the whole body. Call it before other checks: many clients read no response until they have sent it. */
+    public void readBody(int limit, Consumer<byte[]> next) {
+        readBody(limit, body -> attempt(next, body, this::fail), this::end);
+    }
+
+    void readBody(int limit, Consumer<byte[]> next, Consumer<Problem> rejected) {
+        BodyReader.read(request(), limit, budget, next, rejected);
+    }
+
+    /** Continues with the value of a future, on the event loop. A failure of either fails the request. */
+    public <V> void when(CompletableFuture<V> future, Consumer<V> next) {
+        when(future, next, this::fail);
+    }
+
+    /** The same with another handler of failures. */
     public <V> void when(CompletableFuture<V> future, Consumer<V> next, Consumer<Throwable> failed) {
-        awaited = future;
-        routing.addEndHandler(end -> {
-            if (end.failed()) {
-                future.cancel(false); // the client has disconnected
+        var _ = future.whenComplete((value, failure) -> {
+            Runnable step = failure == null ? () -> attempt(next, value, failed) : () -> failed.accept(failure);
+            if (eventLoop.equals(Vertx.currentContext())) {
+                step.run();
+            } else {
+                onEventLoop(step);
             }
         });
-        var _ = future.whenComplete((value, failure) -> onEventLoop(() -> {
-            if (future.isCancelled()) {
-                ended(Outcome.CANCELED);
-            } else if (failure == null) {
-                attempt(() -> next.accept(value), failed);
-            } else {
-                failed.accept(failure);
-            }
-        }));
     }
 
-    /** Runs a step of the request; an exception fails the request. */
-    public void attempt(Runnable part, Consumer<Throwable> failed) {
+    private static <V> void attempt(Consumer<V> step, V value, Consumer<Throwable> failed) {
         try {
-            part.run();
+            step.accept(value);
         } catch (RuntimeException e) {
             failed.accept(e);
         }
-    }
-
-    public void end(int status, String contentType, Buffer body) {
-        if (!isOver()) {
-            response().setStatusCode(status).putHeader(HttpHeaderNames.CONTENT_TYPE, contentType);
-            send(body);
-        }
-        ended(Outcome.OK);
     }
 
     /** Sends a response without a body, and so without a Content-Type. */
@@ -102,64 +150,66 @@ public final class Exchange {
         if (!isOver()) {
             response().setStatusCode(status).end();
         }
-        ended(Outcome.OK);
+        context.ended(Outcome.OK);
     }
 
-    /**
-     * Sends plain text instead of a problem document, for the token routes. They use 503 for "not executed" and 504 for
-     * "outcome unknown", and nothing in between.
-     */
-    public void endAsText(Problem problem) {
-        Problem known = problem.status() == 429
-                ? new Problem(503, problem.code(), problem.detail(), problem.effect())
-                : problem;
-        endAs(known, TEXT, Buffer.buffer(known.detail()));
+    /** Sends a response with the status 200. */
+    public void end(String contentType, Buffer body) {
+        send(200, contentType, body);
+        context.ended(Outcome.OK);
     }
 
-    public void end(Problem problem, NodeStatus node) {
-        endAs(problem, Problem.MEDIA_TYPE, problem.toJson(node).toBuffer());
-    }
-
-    private void endAs(Problem problem, String contentType, Buffer body) {
-        if (!isOver()) {
-            response().setStatusCode(problem.status()).putHeader(HttpHeaderNames.CONTENT_TYPE, contentType);
-            if (problem.isPassing()) {
-                response().putHeader(HttpHeaderNames.RETRY_AFTER, Problem.RETRY_AFTER);
-            }
-            if (problem.status() == 401) {
-                response().putHeader(HttpHeaderNames.WWW_AUTHENTICATE, Problem.CHALLENGE);
-            }
-            send(body);
-        }
-        ended(problem.outcome());
-    }
-
-    private void send(Buffer body) {
-        if (isHead()) {
-            response().putHeader(HttpHeaderNames.CONTENT_LENGTH, Integer.toString(body.length()));
-            response().end();
+    /** Sends an error. */
+    public void end(Problem problem) {
+        if (textErrors) {
+            report(problem);
+            send(problem.status() == 429 ? 503 : problem.status(), TEXT, Buffer.buffer(problem.detail()));
         } else {
-            response().end(body);
+            send(problem.status(), Problem.MEDIA_TYPE, Buffer.buffer(report(problem)));
         }
     }
 
-    public boolean isOver() {
-        return response().ended() || response().closed();
+    /** Sends the error for an exception. */
+    public void fail(Throwable failure) {
+        end(problemOf(failure));
     }
 
-    public void ended(Outcome outcome) {
-        recorder.record(outcome, started, () -> KeyValueService.stages(awaited));
-    }
-
-    /** Logs a failure that is a bug; rejected requests are not logged. */
-    public static Problem logged(Problem problem, Throwable failure) {
+    /** Returns the error for an exception, and logs it if it is a bug. */
+    public Problem problemOf(Throwable failure) {
+        Problem problem = onlyReads ? Problem.ofRead(failure) : Problem.of(failure);
         if (problem.status() == 500) {
             LOG.error("Internal error in an HTTP request", failure);
         }
         return problem;
     }
 
-    public static Buffer text(String text) {
-        return Buffer.buffer(text.getBytes(UTF_8));
+    /** Counts an error, sets its headers, and returns its document. */
+    String report(Problem problem) {
+        context.ended(problem.outcome());
+        if (!isOver() && problem.isPassing()) {
+            response().putHeader(HttpHeaderNames.RETRY_AFTER, "1");
+        } else if (!isOver() && problem.status() == 401) {
+            response().putHeader(HttpHeaderNames.WWW_AUTHENTICATE, "Basic realm=\"paxoskv\", Bearer");
+        }
+        return problem.document(services.status());
+    }
+
+    private void send(int status, String contentType, Buffer body) {
+        if (isOver()) {
+            return;
+        }
+        response().setStatusCode(status).putHeader(HttpHeaderNames.CONTENT_TYPE, contentType);
+        if (request().method().equals(HttpMethod.HEAD)) {
+            response()
+                    .putHeader(HttpHeaderNames.CONTENT_LENGTH, Integer.toString(body.length()))
+                    .end();
+        } else {
+            response().end(body);
+        }
+    }
+
+    /** Whether the response has ended, or the client has disconnected. */
+    public boolean isOver() {
+        return response().ended() || response().closed();
     }
 }

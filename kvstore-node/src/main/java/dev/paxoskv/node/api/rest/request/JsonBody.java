@@ -1,80 +1,133 @@
 package dev.paxoskv.node.api.rest.request;
 
+import com.fasterxml.jackson.annotation.JsonAlias;
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.paxoskv.node.paxos.model.MemberId;
+import com.fasterxml.jackson.databind.PropertyNamingStrategies;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import jakarta.ws.rs.Consumes;
+import jakarta.ws.rs.core.MediaType;
+import jakarta.ws.rs.core.MultivaluedMap;
+import jakarta.ws.rs.ext.MessageBodyReader;
+import jakarta.ws.rs.ext.Provider;
+import java.io.IOException;
+import java.io.InputStream;
+import java.lang.annotation.Annotation;
+import java.lang.annotation.ElementType;
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
+import java.lang.annotation.Target;
+import java.lang.reflect.RecordComponent;
+import java.lang.reflect.Type;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
-/** A small JSON object in a request: known fields with text values. A {@code ttl} may also be a number. */
-public final class JsonBody {
+/**
+ * Reads the body of a resource into its record. It checks the fields before Jackson binds them, so that errors name a field
+ * and no class. A component is a {@code long}, a {@code boolean} or a {@code String}. A missing string is empty, or null if
+ * the component is nullable.
+ */
+@Provider
+@Consumes(MediaType.APPLICATION_JSON)
+public final class JsonBody implements MessageBodyReader<Record> {
+    private static final int MAX_TEXTS_LENGTH = 16_384;
 
-    private static final int MAX_LENGTH = 16_384;
-
-    private final JsonNode json;
-
-    private JsonBody(JsonNode json) {
-        this.json = json;
+    /** Marks a small record of strings, whose body may be missing. A {@link JsonAlias} is a deprecated name of a field. */
+    @Retention(RetentionPolicy.RUNTIME)
+    @Target(ElementType.TYPE)
+    public @interface Texts {
+        /** The deprecated fields, which errors do not suggest. */
+        String[] deprecated() default {};
     }
 
-    /**
-     * Parses a body; a missing body is an empty object.
-     *
-     * @param names the allowed fields
-     * @throws ProblemException if the body is not such an object
-     */
-    public static JsonBody of(byte[] body, String... names) {
-        return of(body, Set.of(), names);
+    @Override
+    public boolean isReadable(Class<?> type, Type generic, Annotation[] annotations, MediaType media) {
+        return type.isRecord();
     }
 
-    /** Parses a body that may also have deprecated fields. Errors do not suggest them. */
-    public static JsonBody of(byte[] body, Set<String> deprecated, String... names) {
-        String text = JsonTree.text(body);
-        if (text.length() > MAX_LENGTH) {
-            throw rejected("the body must not be larger than " + MAX_LENGTH + " characters");
+    @Override
+    public Record readFrom(
+            Class<Record> type,
+            Type generic,
+            Annotation[] annotations,
+            MediaType media,
+            MultivaluedMap<String, String> headers,
+            InputStream body)
+            throws IOException {
+        return read(body.readAllBytes(), type);
+    }
+
+    /** Returns the record in a body, or throws a {@link ProblemException}. */
+    public static <T extends Record> T read(byte[] body, Class<T> type) {
+        Map<String, RecordComponent> fields = new LinkedHashMap<>();
+        for (RecordComponent component : type.getRecordComponents()) {
+            fields.put(PropertyNamingStrategies.SnakeCaseStrategy.INSTANCE.translate(component.getName()), component);
         }
-        JsonNode json = JsonTree.parse(text);
+        Texts texts = type.getAnnotation(Texts.class);
+        return Json.bind(texts == null ? typed(body, fields) : texts(body, fields, List.of(texts.deprecated())), type);
+    }
+
+    private static ObjectNode typed(byte[] body, Map<String, RecordComponent> fields) {
+        JsonFields json = JsonFields.of(body, fields.keySet().toArray(String[]::new));
+        ObjectNode checked = JsonNodeFactory.instance.objectNode();
+        fields.forEach((name, field) -> {
+            if (field.getType() == long.class) {
+                checked.put(name, json.number(name));
+            } else if (field.getType() == boolean.class) {
+                checked.put(name, json.flag(name));
+            } else if (json.has(name) || !field.getAnnotatedType().isAnnotationPresent(Nullable.class)) {
+                checked.put(name, json.text(name, ""));
+            }
+        });
+        return checked;
+    }
+
+    private static ObjectNode texts(byte[] body, Map<String, RecordComponent> fields, List<String> deprecated) {
+        String text = Json.text(body);
+        if (text.length() > MAX_TEXTS_LENGTH) {
+            throw Problem.invalid("the body must not be larger than " + MAX_TEXTS_LENGTH + " characters");
+        }
+        JsonNode json = Json.parse(text);
         if (!json.isObject() && !json.isMissingNode()) {
-            throw rejected("the body is not a JSON object");
+            throw Problem.invalid("the body is not a JSON object");
         }
-        List<String> known = List.of(names);
+        ObjectNode checked = JsonNodeFactory.instance.objectNode();
+        Map<String, String> names = new HashMap<>();
+        fields.forEach((name, field) -> {
+            checked.put(name, "");
+            names.put(name, name);
+            JsonAlias alias = field.getAccessor().getAnnotation(JsonAlias.class);
+            if (alias != null) {
+                names.put(alias.value()[0], name);
+            }
+        });
         for (Map.Entry<String, JsonNode> field : json.properties()) {
-            String name = field.getKey();
-            if (!known.contains(name) && !deprecated.contains(name)) {
-                throw rejected("unknown field '" + name + "'; allowed fields: " + String.join(", ", known));
+            String given = field.getKey();
+            String name = names.get(given);
+            if (name == null) {
+                List<String> allowed = fields.keySet().stream()
+                        .filter(each -> !deprecated.contains(each))
+                        .toList();
+                throw Problem.invalid("unknown field '" + given + "'; allowed fields: " + String.join(", ", allowed));
             }
-            // ids are hexadecimal, so a JSON number would be ambiguous
-            if (!field.getValue().isTextual()
-                    && !(name.equals("ttl") && field.getValue().isNumber())) {
-                throw rejected("the field " + name + " must be a string: \"" + name + "\": \"...\"");
+            checked.put(name, textOf(given, field.getValue()));
+            if (!name.equals(given) && json.has(name)) {
+                throw Problem.invalid("give the field " + name + " or its deprecated alias " + given + ", not both");
             }
         }
-        return new JsonBody(json);
+        return checked;
     }
 
-    /** Returns the text of a field; empty if it is missing. */
-    public String text(String name) {
-        JsonNode value = json.path(name);
+    /** Only a {@code ttl} may be a number: ids are hexadecimal, so a number would be ambiguous. */
+    private static String textOf(String name, JsonNode value) {
+        if (!value.isTextual() && !(name.equals("ttl") && value.isNumber())) {
+            throw Problem.invalid("the field " + name + " must be a string: \"" + name + "\": \"...\"");
+        }
         return value.canConvertToExactIntegral() && value.canConvertToLong()
                 ? Long.toString(value.longValue())
                 : value.asText();
-    }
-
-    /** Returns the text of a field or of its deprecated alias; empty if both are missing. */
-    public String text(String name, String alias) {
-        if (json.has(name) && json.has(alias)) {
-            throw rejected("give the field " + name + " or its deprecated alias " + alias + ", not both");
-        }
-        return text(json.has(alias) ? alias : name);
-    }
-
-    /** Returns a field as a member's id; {@link MemberId#NONE} if it is missing. */
-    public MemberId memberId(String name) {
-        String text = text(name);
-        return text.isEmpty() ? MemberId.NONE : Parameters.memberId(name, text);
-    }
-
-    private static ProblemException rejected(String detail) {
-        return new ProblemException(Problem.badRequest(detail));
     }
 }

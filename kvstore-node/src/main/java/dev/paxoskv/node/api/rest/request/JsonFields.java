@@ -30,12 +30,12 @@ public final class JsonFields {
         this.object = object;
         this.path = path;
         if (!object.isObject()) {
-            throw problem("invalid " + (path.isEmpty() ? "body" : path) + ": expected a JSON object");
+            throw Problem.invalid("invalid " + (path.isEmpty() ? "body" : path) + ": expected a JSON object");
         }
         object.fieldNames().forEachRemaining(name -> {
             String plain = name.endsWith(BASE64) ? name.substring(0, name.length() - BASE64.length()) : name;
             if (!known.contains(BYTES.contains(plain) ? plain : name)) {
-                throw problem("unknown field " + at(name) + ": expected " + String.join(", ", known));
+                throw Problem.invalid("unknown field " + at(name) + ": expected " + String.join(", ", known));
             }
         });
     }
@@ -46,14 +46,14 @@ public final class JsonFields {
      * @param known the allowed fields; fields with bytes may end with {@code _base64}
      */
     public static JsonFields of(byte[] body, String... known) {
-        return new JsonFields(JsonTree.parse(JsonTree.text(body)), "", Arrays.asList(known));
+        return new JsonFields(Json.parse(Json.text(body)), "", Arrays.asList(known));
     }
 
     /** Returns the objects in an array; none if the field is missing. */
     public List<JsonFields> objects(String name, String... known) {
         JsonNode array = object.path(name);
         if (!array.isMissingNode() && !array.isArray()) {
-            throw problem("invalid " + at(name) + ": expected an array");
+            throw Problem.invalid("invalid " + at(name) + ": expected an array");
         }
         List<JsonFields> objects = new ArrayList<>();
         for (JsonNode element : array) {
@@ -70,7 +70,7 @@ public final class JsonFields {
     public String oneOf(String... names) {
         List<String> present = Arrays.stream(names).filter(this::has).toList();
         if (present.size() != 1) {
-            throw problem("invalid " + (path.isEmpty() ? "body" : path) + ": expected exactly one of "
+            throw Problem.invalid("invalid " + (path.isEmpty() ? "body" : path) + ": expected exactly one of "
                     + String.join(", ", names));
         }
         return present.getFirst();
@@ -85,10 +85,10 @@ public final class JsonFields {
         JsonNode text = object.path(name);
         JsonNode encoded = object.path(name + BASE64);
         if (text.isMissingNode() == encoded.isMissingNode()) {
-            throw problem("invalid " + at(name) + ": expected " + name + " or " + name + BASE64);
+            throw Problem.invalid("invalid " + at(name) + ": expected " + name + " or " + name + BASE64);
         }
         if (!(text.isMissingNode() ? encoded : text).isTextual()) {
-            throw problem("invalid " + at(name) + ": expected a string");
+            throw Problem.invalid("invalid " + at(name) + ": expected a string");
         }
         return text.isMissingNode()
                 ? Parameters.base64(at(name + BASE64), encoded.textValue())
@@ -99,7 +99,8 @@ public final class JsonFields {
     public long number(String name) {
         String text = scalar(name);
         if (text == null || !DIGITS.matcher(text).matches()) {
-            throw problem("invalid " + at(name) + " " + object.path(name) + ": expected an integer of 0 or more");
+            throw Problem.invalid(
+                    "invalid " + at(name) + " " + object.path(name) + ": expected an integer of 0 or more");
         }
         return Long.parseLong(text);
     }
@@ -112,7 +113,7 @@ public final class JsonFields {
     public long lease(String name) {
         String text = scalar(name);
         if (text == null || !HEXADECIMAL.matcher(text).matches()) {
-            throw problem("invalid " + at(name) + " " + object.path(name)
+            throw Problem.invalid("invalid " + at(name) + " " + object.path(name)
                     + ": expected the id of a lease, up to 16 hexadecimal digits");
         }
         return Long.parseUnsignedLong(text, 16);
@@ -121,7 +122,7 @@ public final class JsonFields {
     public boolean flag(String name) {
         JsonNode value = object.path(name);
         if (!value.isMissingNode() && !value.isBoolean()) {
-            throw problem("invalid " + at(name) + " " + value + ": expected true or false");
+            throw Problem.invalid("invalid " + at(name) + " " + value + ": expected true or false");
         }
         return value.booleanValue();
     }
@@ -129,7 +130,7 @@ public final class JsonFields {
     public String text(String name, String otherwise) {
         String text = object.has(name) ? object.path(name).textValue() : otherwise;
         if (text == null) {
-            throw problem("invalid " + at(name) + ": expected a string");
+            throw Problem.invalid("invalid " + at(name) + ": expected a string");
         }
         return text;
     }
@@ -141,9 +142,5 @@ public final class JsonFields {
 
     public String at(String name) {
         return path.isEmpty() ? name : path + "." + name;
-    }
-
-    public static ProblemException problem(String detail) {
-        return new ProblemException(Problem.badRequest(detail));
     }
 }

@@ -5,6 +5,7 @@ import dev.paxoskv.node.paxos.model.ClusterId;
 import dev.paxoskv.node.paxos.model.MemberId;
 import java.time.temporal.ChronoUnit;
 import java.util.Base64;
+import java.util.HexFormat;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -27,8 +28,7 @@ public final class Parameters {
         }
         long number = DIGITS.matcher(text).matches() ? Long.parseLong(text) : 0;
         if (number < 1) {
-            throw new ProblemException(
-                    Problem.badRequest(name + " must be an integer of 1 or more, got '" + text + "'"));
+            throw Problem.invalid(name + " must be an integer of 1 or more, got '" + text + "'");
         }
         return number;
     }
@@ -41,11 +41,10 @@ public final class Parameters {
                     ? Long.parseLong(text)
                     : Durations.parseWhole(text, ChronoUnit.SECONDS);
         } catch (IllegalArgumentException invalid) {
-            throw new ProblemException(Problem.badRequest(name + " " + invalid.getMessage()));
+            throw Problem.invalid(name + " " + invalid.getMessage());
         }
         if (seconds < least) {
-            throw new ProblemException(
-                    Problem.badRequest(name + " must be at least " + least + "s, got '" + text + "'"));
+            throw Problem.invalid(name + " must be at least " + least + "s, got '" + text + "'");
         }
         return seconds;
     }
@@ -56,9 +55,8 @@ public final class Parameters {
      */
     public static long expectedEpoch(@Nullable String text) {
         if (text == null || text.isEmpty()) {
-            throw new ProblemException(
-                    Problem.badRequest("expected_epoch is missing: give the epoch of the configuration to change, which"
-                            + " GET /api/v1/cluster?confirmed=true returns as config_epoch"));
+            throw Problem.invalid("expected_epoch is missing: give the epoch of the configuration to change, which"
+                    + " GET /api/v1/cluster?confirmed=true returns as config_epoch");
         }
         return positive("expected_epoch", text, 0);
     }
@@ -71,6 +69,11 @@ public final class Parameters {
         return new ClusterId(id(name, text));
     }
 
+    /** Returns an id or a hash as 16 hexadecimal digits. */
+    public static String hex(long value) {
+        return HexFormat.of().toHexDigits(value);
+    }
+
     public static long leaseId(String name, String text) {
         return id(name, text);
     }
@@ -78,8 +81,8 @@ public final class Parameters {
     private static long id(String name, String text) {
         long id = HEXADECIMAL.matcher(text).matches() ? Long.parseUnsignedLong(text, 16) : 0;
         if (id == 0) {
-            throw new ProblemException(Problem.badRequest(
-                    name + " must be an id of up to 16 hexadecimal digits, and not 0, got '" + text + "'"));
+            throw Problem.invalid(
+                    name + " must be an id of up to 16 hexadecimal digits, and not 0, got '" + text + "'");
         }
         return id;
     }
@@ -90,8 +93,7 @@ public final class Parameters {
             case null -> false;
             case "", "true" -> true;
             case "false" -> false;
-            default ->
-                throw new ProblemException(Problem.badRequest(name + " must be 'true' or 'false', got '" + text + "'"));
+            default -> throw Problem.invalid(name + " must be 'true' or 'false', got '" + text + "'");
         };
     }
 
@@ -100,7 +102,7 @@ public final class Parameters {
         try {
             return Base64.getUrlDecoder().decode(text.replace('+', '-').replace('/', '_'));
         } catch (IllegalArgumentException _) {
-            throw new ProblemException(Problem.badRequest(name + " is not valid base64"));
+            throw Problem.invalid(name + " is not valid base64");
         }
     }
 

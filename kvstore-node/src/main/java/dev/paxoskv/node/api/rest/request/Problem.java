@@ -14,11 +14,10 @@ import dev.paxoskv.node.statemachine.command.ErrorCode;
 import dev.paxoskv.node.statemachine.command.Reply;
 import dev.paxoskv.node.statemachine.store.DamagedStateException;
 import io.netty.handler.codec.http.HttpResponseStatus;
-import io.vertx.core.json.JsonObject;
 import java.util.Locale;
-import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletionException;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Why a request failed, as RFC 9457 problem details.
@@ -38,12 +37,6 @@ public record Problem(int status, String code, String detail, Effect effect) {
 
     public static final String MEDIA_TYPE = "application/problem+json";
 
-    /** Seconds after which a client should retry. */
-    public static final String RETRY_AFTER = "1";
-
-    /** The authentication schemes that clients can use. */
-    public static final String CHALLENGE = "Basic realm=\"paxoskv\", Bearer";
-
     /** Whether a request that failed may have changed something. */
     public enum Effect {
         NONE,
@@ -56,6 +49,11 @@ public record Problem(int status, String code, String detail, Effect effect) {
 
     public static Problem badRequest(String detail) {
         return none(400, "bad_request", detail);
+    }
+
+    /** The exception for a {@link #badRequest}. */
+    public static ProblemException invalid(String detail) {
+        return new ProblemException(badRequest(detail));
     }
 
     public static Problem noKey() {
@@ -312,29 +310,26 @@ public record Problem(int status, String code, String detail, Effect effect) {
         return isPassing() || status == 504 ? Outcome.UNAVAILABLE : Outcome.REJECTED;
     }
 
-    /** The code in words, the same for all problems of a type. */
-    private String title() {
-        return Character.toUpperCase(code.charAt(0)) + code.substring(1).replace('_', ' ');
+    /** Returns the problem document, with the node's revision and leader. */
+    public String document(NodeStatus node) {
+        String title = Character.toUpperCase(code.charAt(0)) + code.substring(1).replace('_', ' ');
+        Leader leader = node.leaderMember()
+                .filter(_ -> status != 401) // only clients that have logged in may know the members
+                .map(member -> new Leader(member.id().toString(), member.name(), member.httpAddress()))
+                .orElse(null);
+        String outcome = effect.name().toLowerCase(Locale.ROOT);
+        return Json.write(new Document(TYPE + code, title, status, code, detail, outcome, node.revision(), leader));
     }
 
-    /** Returns the problem document, with the node's revision and leader. */
-    public JsonObject toJson(NodeStatus node) {
-        JsonObject json = new JsonObject()
-                .put("type", TYPE + code)
-                .put("title", title())
-                .put("status", status)
-                .put("code", code)
-                .put("detail", detail)
-                .put("outcome", effect.name().toLowerCase(Locale.ROOT))
-                .put("revision", Long.toString(node.revision()));
-        Optional<JsonObject> leader = node.leaderMember()
-                .map(member -> new JsonObject()
-                        .put("member_id", member.id().toString())
-                        .put("name", member.name())
-                        .put("http_address", member.httpAddress()));
-        if (status != 401) { // only clients that have logged in may know the members
-            leader.ifPresent(value -> json.put("leader", value));
-        }
-        return json;
-    }
+    record Document(
+            String type,
+            String title,
+            int status,
+            String code,
+            String detail,
+            String outcome,
+            long revision,
+            @Nullable Leader leader) {}
+
+    record Leader(String memberId, String name, String httpAddress) {}
 }

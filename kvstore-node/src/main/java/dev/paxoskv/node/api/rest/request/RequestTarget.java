@@ -2,10 +2,12 @@ package dev.paxoskv.node.api.rest.request;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.paxoskv.node.replica.KeyValueService.Consistency;
 import java.io.ByteArrayOutputStream;
+import java.util.Arrays;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -13,6 +15,12 @@ import org.jspecify.annotations.Nullable;
  * and {@code +} is a plus sign. So keys can contain {@code //}, {@code ..} and every byte.
  */
 public final class RequestTarget {
+
+    /** The parameter with a key in base64. */
+    public static final String KEY_BASE64 = "key_base64";
+
+    /** Its deprecated alias. */
+    public static final String KEY_B64 = "key_b64";
 
     private final String path;
     private final Map<String, byte[]> parameters;
@@ -60,7 +68,8 @@ public final class RequestTarget {
                 int equals = part.indexOf('=');
                 String name = equals < 0 ? part : part.substring(0, equals);
                 String value = equals < 0 ? "" : part.substring(equals + 1);
-                parameters.putIfAbsent(DeprecatedNames.parameter(new String(unescape(name), UTF_8)), unescape(value));
+                String decoded = new String(unescape(name), UTF_8);
+                parameters.putIfAbsent(decoded.equals(KEY_B64) ? KEY_BASE64 : decoded, unescape(value));
             }
         }
         return parameters;
@@ -91,13 +100,38 @@ public final class RequestTarget {
      *
      * @throws ProblemException for the first unknown parameter
      */
-    public void requireOnly(Set<String> known) {
+    public RequestTarget requireOnly(String... names) {
+        List<String> known = Arrays.asList(names);
         for (String name : parameters.keySet()) {
             if (!known.contains(name)) {
-                throw new ProblemException(Problem.badRequest("unknown parameter '" + name + "'; allowed parameters: "
-                        + String.join(", ", known.stream().sorted().toList())));
+                throw Problem.invalid("unknown parameter '" + name + "'; allowed parameters: "
+                        + String.join(", ", known.stream().sorted().toList()));
             }
         }
+        return this;
+    }
+
+    /** Returns a parameter that is an integer of 1 or more. */
+    public long positive(String name, long otherwise) {
+        return Parameters.positive(name, text(name), otherwise);
+    }
+
+    /** Returns whether a flag is set. */
+    public boolean flag(String name) {
+        return Parameters.flag(name, text(name));
+    }
+
+    /** Returns the consistency of a read. */
+    public Consistency consistency() {
+        String text = text("consistency");
+        return switch (text) {
+            case null -> Consistency.LINEARIZABLE;
+            case "linearizable" -> Consistency.LINEARIZABLE;
+            case "stale" -> Consistency.STALE;
+            default ->
+                throw Problem.invalid(
+                        "consistency must be 'linearizable' (the default) or 'stale', got '" + text + "'");
+        };
     }
 
     private static byte[] unescape(String text) {
@@ -121,8 +155,8 @@ public final class RequestTarget {
         int low = high < 0 ? -1 : Character.digit(text.charAt(percent + 2), 16);
         if (low < 0) {
             String broken = text.substring(percent, Math.min(text.length(), percent + 3));
-            throw new ProblemException(Problem.badRequest("bad percent-encoding '" + broken
-                    + "': write each byte as % and two hexadecimal digits, and a percent sign as %25"));
+            throw Problem.invalid("bad percent-encoding '" + broken
+                    + "': write each byte as % and two hexadecimal digits, and a percent sign as %25");
         }
         return high << 4 | low;
     }

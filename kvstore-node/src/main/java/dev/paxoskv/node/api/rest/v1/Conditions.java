@@ -1,7 +1,6 @@
 package dev.paxoskv.node.api.rest.v1;
 
 import dev.paxoskv.node.api.rest.request.Problem;
-import dev.paxoskv.node.api.rest.request.ProblemException;
 import dev.paxoskv.node.statemachine.command.Compare;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.vertx.core.MultiMap;
@@ -89,9 +88,8 @@ final class Conditions {
     private static long revisionOf(String tag, String header) {
         Matcher matcher = TAG.matcher(tag.strip());
         if (!matcher.matches()) {
-            throw new ProblemException(Problem.badRequest(
-                    header + " must be a list of entity tags, each a revision in quotes such as \"42\""
-                            + " (the ETag of a response), or *; got " + tag.strip()));
+            throw Problem.invalid(header + " must be a list of entity tags, each a revision in quotes such as \"42\""
+                    + " (the ETag of a response), or *; got " + tag.strip());
         }
         return Long.parseLong(matcher.group(1));
     }

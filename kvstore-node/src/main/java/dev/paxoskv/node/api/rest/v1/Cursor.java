@@ -1,7 +1,6 @@
 package dev.paxoskv.node.api.rest.v1;
 
 import dev.paxoskv.node.api.rest.request.Problem;
-import dev.paxoskv.node.api.rest.request.ProblemException;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.util.Base64;
@@ -42,7 +41,7 @@ record Cursor(long revision, byte[] from, byte[] to) {
         } catch (IllegalArgumentException | BufferUnderflowException _) {
             // reported below
         }
-        throw new ProblemException(Problem.badRequest("invalid cursor; start again without a cursor"));
+        throw Problem.invalid("invalid cursor; start again without a cursor");
     }
 
     private static byte[] take(ByteBuffer in, int length) {

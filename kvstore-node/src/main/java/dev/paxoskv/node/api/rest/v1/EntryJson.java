@@ -1,29 +1,21 @@
 package dev.paxoskv.node.api.rest.v1;
 
-import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
+import dev.paxoskv.node.api.rest.request.Json;
+import dev.paxoskv.node.api.rest.request.Parameters;
 import dev.paxoskv.node.api.rest.request.Utf8;
 import dev.paxoskv.node.statemachine.command.KeyValue;
 import dev.paxoskv.node.statemachine.store.Version;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 
 /** Keys with their values and revisions as JSON. */
 final class EntryJson {
-    private static final JsonFactory JSON = new JsonFactory();
-
     private EntryJson() {}
 
     /** Returns an entry as a JSON document in UTF-8. */
     static byte[] document(KeyValue entry) {
-        ByteArrayOutputStream out = new ByteArrayOutputStream();
-        try (JsonGenerator json = JSON.createGenerator(out)) {
-            write(json, entry, false);
-        } catch (IOException e) {
-            throw new UncheckedIOException("cannot write to memory", e);
-        }
-        return out.toByteArray();
+        return Json.object(new ByteArrayOutputStream(), json -> writeFields(json, entry, false));
     }
 
     static void write(JsonGenerator json, KeyValue entry, boolean keysOnly) throws IOException {
@@ -60,7 +52,7 @@ final class EntryJson {
         json.writeStringField("mod_revision", Long.toString(modified));
         json.writeStringField("version", Long.toString(version));
         if (lease != 0) {
-            json.writeStringField("lease", String.format("%016x", lease));
+            json.writeStringField("lease", Parameters.hex(lease));
         }
     }
 

@@ -2,63 +2,57 @@ package dev.paxoskv.node.api.rest.v1;
 
 import dev.paxoskv.node.api.rest.request.Parameters;
 import dev.paxoskv.node.api.rest.request.Problem;
-import dev.paxoskv.node.api.rest.request.ProblemException;
 import dev.paxoskv.node.api.rest.request.RequestTarget;
+import dev.paxoskv.node.statemachine.command.Operation.DeleteRange;
+import dev.paxoskv.node.statemachine.command.Operation.Range;
 import dev.paxoskv.node.statemachine.store.Keys;
 import java.util.Arrays;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The keys of a list or deletion, as the store's key and {@code range_end}.
- *
- * @param from the first key
- * @param rangeEnd the end, exclusive; one zero byte for none
- * @param revision the revision to read at; 0 for the current one
- * @param limit the maximum number of keys per page
- */
-record ListRequest(byte[] from, byte[] rangeEnd, long revision, int limit, boolean keysOnly, boolean countOnly) {
-
+/** Parses the parameters of a list or a deletion. */
+final class ListRequest {
     static final int DEFAULT_LIMIT = 1000;
     static final int MAX_LIMIT = 10_000;
-
-    private static final Set<String> READ_PARAMETERS =
-            Set.of("prefix", "start", "end", "limit", "cursor", "revision", "keys_only", "count_only", "consistency");
-    private static final Set<String> DELETE_PARAMETERS = Set.of("prefix", "start", "end");
 
     /** The start of a range of all keys: no key is before a single zero byte. */
     private static final byte[] FIRST = {0};
 
     private static final byte[] ENDLESS = {0};
 
+    private ListRequest() {}
+
     /** Parses the parameters of a list. A cursor contains the range and the revision, and overrides those parameters. */
-    static ListRequest read(RequestTarget target) {
-        target.requireOnly(READ_PARAMETERS);
-        long limit = Parameters.positive("limit", target.text("limit"), DEFAULT_LIMIT);
+    static Range read(RequestTarget target) {
+        target.requireOnly(
+                "prefix", "start", "end", "limit", "cursor", "revision", "keys_only", "count_only", "consistency");
+        long limit = target.positive("limit", DEFAULT_LIMIT);
         if (limit > MAX_LIMIT) {
-            throw new ProblemException(Problem.badRequest(
-                    "limit must be at most " + MAX_LIMIT + "; use the cursor of the response to read the next page"));
+            throw Problem.invalid(
+                    "limit must be at most " + MAX_LIMIT + "; use the cursor of the response to read the next page");
         }
-        boolean keysOnly = Parameters.flag("keys_only", target.text("keys_only"));
-        boolean countOnly = Parameters.flag("count_only", target.text("count_only"));
+        boolean keysOnly = target.flag("keys_only");
+        boolean countOnly = target.flag("count_only");
         String cursor = target.text("cursor");
-        if (cursor != null) {
-            Cursor page = Cursor.decode(cursor);
-            return new ListRequest(page.from(), page.to(), page.revision(), (int) limit, keysOnly, countOnly);
+        Cursor page = cursor == null
+                ? new Cursor(target.positive("revision", 0), from(target), end(target))
+                : Cursor.decode(cursor);
+        Range range =
+                Range.of(page.from(), page.to()).withRevision(page.revision()).withLimit(limit);
+        if (countOnly) {
+            return range.withCountOnly();
         }
-        long revision = Parameters.positive("revision", target.text("revision"), 0);
-        return new ListRequest(from(target), end(target), revision, (int) limit, keysOnly, countOnly);
+        return keysOnly ? range.withKeysOnly() : range;
     }
 
     /** Parses the parameters of a deletion. The range is required, so that a misspelled parameter does not delete all keys. */
-    static ListRequest delete(RequestTarget target) {
-        target.requireOnly(DELETE_PARAMETERS);
+    static DeleteRange delete(RequestTarget target) {
+        target.requireOnly("prefix", "start", "end");
         boolean prefixed = isGiven(target.bytes("prefix"));
         boolean bounded = isGiven(target.bytes("start")) && isGiven(target.bytes("end"));
         if (!prefixed && !bounded) {
-            throw new ProblemException(Problem.badRequest("the range is missing: give a prefix, or start and end"));
+            throw Problem.invalid("the range is missing: give a prefix, or start and end");
         }
-        return new ListRequest(from(target), end(target), 0, MAX_LIMIT, true, false);
+        return new DeleteRange(from(target), end(target), false);
     }
 
     private static boolean isGiven(byte @Nullable [] value) {
@@ -82,7 +76,7 @@ record ListRequest(byte[] from, byte[] rangeEnd, long revision, int limit, boole
             return prefixEnd;
         }
         if (Arrays.equals(end, ENDLESS)) {
-            throw new ProblemException(Problem.badRequest("end is a zero byte, and no key is before it"));
+            throw Problem.invalid("end is a zero byte, and no key is before it");
         }
         boolean prefixEndless = prefixEnd.length == 1 && prefixEnd[0] == 0;
         return prefixEndless || Keys.compare(end, prefixEnd) < 0 ? end : prefixEnd;

@@ -1,29 +1,26 @@
 package dev.paxoskv.node.api.rest.v1;
 
-import dev.paxoskv.node.api.auth.ClientStore;
-import dev.paxoskv.node.api.metrics.RequestMetrics;
-import dev.paxoskv.node.api.metrics.RequestMetrics.Recorder;
+import static dev.paxoskv.node.api.rest.request.Exchange.context;
+
+import com.fasterxml.jackson.annotation.JsonFormat;
 import dev.paxoskv.node.api.rest.request.Exchange;
-import dev.paxoskv.node.api.rest.request.HttpWorkers;
-import dev.paxoskv.node.api.rest.request.Problem;
-import dev.paxoskv.node.api.rest.request.ProblemException;
-import dev.paxoskv.node.api.rest.request.ReadOptions;
-import dev.paxoskv.node.api.rest.request.Recorded;
+import dev.paxoskv.node.api.rest.request.Json;
+import dev.paxoskv.node.api.rest.request.Measured;
 import dev.paxoskv.node.api.rest.request.RequestTarget;
-import dev.paxoskv.node.statemachine.ReadView;
-import dev.paxoskv.node.statemachine.command.Operation.DeleteRange;
-import dev.paxoskv.node.statemachine.command.Reply;
+import dev.paxoskv.node.service.Listings;
+import dev.paxoskv.node.service.Services;
+import dev.paxoskv.node.statemachine.command.KeyValue;
+import dev.paxoskv.node.statemachine.command.Operation.Range;
 import dev.paxoskv.node.statemachine.command.Reply.DeleteReply;
-import io.vertx.core.http.HttpServerRequest;
-import io.vertx.core.json.JsonObject;
+import io.vertx.ext.web.RoutingContext;
 import jakarta.inject.Singleton;
 import jakarta.ws.rs.DELETE;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.Produces;
-import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MediaType;
-import java.util.concurrent.CompletableFuture;
+import java.io.ByteArrayOutputStream;
+import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 
 /** The keys of v1 as a collection: lists them in pages, and deletes ranges. */
@@ -31,53 +28,56 @@ import java.util.concurrent.CompletionStage;
 @Path(KeyRoutes.COLLECTION)
 @Produces(MediaType.APPLICATION_JSON)
 public class ListResource {
+    /** A page that has reached this size takes no more items. So pages are written while they are read, without records. */
+    static final int ENOUGH_BYTES = 4 << 20;
 
-    private final ClientStore service;
-    private final HttpWorkers workers;
-    private final Recorder lists;
-    private final Recorder deletions;
+    private final Services services;
 
-    ListResource(ClientStore service, HttpWorkers workers, RequestMetrics metrics) {
-        this.service = service;
-        this.workers = workers;
-        lists = metrics.recorder("rest", "list");
-        deletions = metrics.recorder("rest", "delete_range");
+    ListResource(Services services) {
+        this.services = services;
     }
+
+    record Deleted(
+            @JsonFormat(shape = JsonFormat.Shape.NUMBER) long deleted, long revision) {}
 
     /** Returns a page of keys, or their number. */
     @GET
-    public CompletionStage<byte[]> list(@Context HttpServerRequest request) {
-        return Recorded.by(lists, () -> {
-            RequestTarget target = RequestTarget.of(request.uri());
-            ListRequest list = ListRequest.read(target);
-            return service.read(ReadOptions.of(target).consistency())
-                    .thenCompose(view -> page(view, list))
-                    .exceptionally(failure -> {
-                        throw new ProblemException(Exchange.logged(Problem.ofRead(failure), failure));
-                    });
-        });
+    @Measured("list")
+    public CompletionStage<byte[]> list(RoutingContext http) {
+        RequestTarget target = Exchange.of(http).onlyReads().target();
+        Range range = ListRequest.read(target);
+        return services.listings().page(context(http), range, target.consistency(), page -> encode(page, range));
     }
 
-    private CompletableFuture<byte[]> page(ReadView view, ListRequest list) {
-        return CompletableFuture.supplyAsync(() -> ListPage.of(view, list), workers::run);
+    private static byte[] encode(Listings.Page page, Range range) {
+        ByteArrayOutputStream out = new ByteArrayOutputStream();
+        return Json.object(out, json -> {
+            json.writeStringField("revision", Long.toString(page.revision()));
+            if (range.countOnly()) {
+                json.writeNumberField("count", page.count());
+                return;
+            }
+            json.writeArrayFieldStart("items");
+            while (page.hasNext() && out.size() < ENOUGH_BYTES) {
+                for (KeyValue entry : page.next()) {
+                    EntryJson.write(json, entry, range.keysOnly());
+                }
+                json.flush();
+            }
+            json.writeEndArray();
+            Optional<byte[]> next = page.continuation();
+            if (next.isPresent()) {
+                json.writeStringField("cursor", new Cursor(page.revision(), next.get(), range.rangeEnd()).encoded());
+            }
+        });
     }
 
     /** Deletes a range in one revision. */
     @DELETE
-    public CompletionStage<JsonObject> delete(@Context HttpServerRequest request) {
-        return Recorded.by(deletions, () -> {
-            ListRequest range = ListRequest.delete(RequestTarget.of(request.uri()));
-            return service.write(new DeleteRange(range.from(), range.rangeEnd(), false))
-                    .thenApply(ListResource::deleted);
-        });
-    }
-
-    private static JsonObject deleted(Reply reply) {
-        return switch (reply) {
-            case DeleteReply delete ->
-                new JsonObject().put("deleted", delete.deleted()).put("revision", Long.toString(delete.revision()));
-            case Reply.Failure failure -> throw new ProblemException(Problem.of(failure));
-            case Reply other -> throw new IllegalStateException("unexpected reply to a deletion: " + other);
-        };
+    @Measured("delete_range")
+    public CompletionStage<Deleted> delete(RoutingContext http) {
+        return services.keyValues()
+                .write(context(http), ListRequest.delete(Exchange.of(http).target()))
+                .thenApply(reply -> new Deleted(((DeleteReply) reply).deleted(), reply.revision()));
     }
 }

@@ -1,7 +1,7 @@
 package dev.paxoskv.node.api.rest.v1;
 
-import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
+import dev.paxoskv.node.api.rest.request.Json;
 import dev.paxoskv.node.api.rest.request.JsonFields;
 import dev.paxoskv.node.api.rest.request.Problem;
 import dev.paxoskv.node.api.rest.request.ProblemException;
@@ -20,12 +20,10 @@ import dev.paxoskv.node.statemachine.command.Reply.TxnReply;
 import dev.paxoskv.node.statemachine.store.Keys;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.util.List;
 
 /** Transactions and their results as JSON. */
 final class TxnJson {
-    private static final JsonFactory JSON = new JsonFactory();
     private static final byte[] ONE_KEY = {};
     private static final String[] KEYS = {"key", "prefix", "start"};
 
@@ -78,7 +76,7 @@ final class TxnJson {
             case "<" -> Compare.Result.LESS;
             case ">" -> Compare.Result.GREATER;
             default ->
-                throw JsonFields.problem(
+                throw Problem.invalid(
                         "invalid " + compare.at("operator") + " \"" + operator + "\": expected =, !=, < or >");
         };
     }
@@ -113,7 +111,7 @@ final class TxnJson {
         String name = keys.oneOf(KEYS);
         byte[] from = keys.bytes(name);
         if (from.length == 0) {
-            throw JsonFields.problem("invalid " + keys.at(name) + ": must not be empty");
+            throw Problem.invalid("invalid " + keys.at(name) + ": must not be empty");
         }
         return from;
     }
@@ -121,12 +119,12 @@ final class TxnJson {
     private static byte[] rangeEnd(JsonFields keys) {
         boolean bounded = keys.has("start");
         if (bounded != keys.has("end")) {
-            throw JsonFields.problem("invalid " + keys.at(bounded ? "start" : "end") + ": expected start and end");
+            throw Problem.invalid("invalid " + keys.at(bounded ? "start" : "end") + ": expected start and end");
         }
         if (bounded) {
             byte[] end = keys.bytes("end");
             if (end.length == 0) {
-                throw JsonFields.problem("invalid " + keys.at("end") + ": must not be empty");
+                throw Problem.invalid("invalid " + keys.at("end") + ": must not be empty");
             }
             return end;
         }
@@ -136,7 +134,7 @@ final class TxnJson {
     private static long limit(JsonFields get) {
         long limit = get.number("limit", ListRequest.DEFAULT_LIMIT);
         if (limit < 1 || limit > ListRequest.MAX_LIMIT) {
-            throw JsonFields.problem(
+            throw Problem.invalid(
                     "invalid " + get.at("limit") + " " + limit + ": expected 1 to " + ListRequest.MAX_LIMIT);
         }
         return limit;
@@ -149,9 +147,7 @@ final class TxnJson {
      * @throws ProblemException if it is larger
      */
     static byte[] write(Txn txn, TxnReply reply, int maxBytes) {
-        ByteArrayOutputStream out = new LimitedOutput(maxBytes);
-        try (JsonGenerator json = JSON.createGenerator(out)) {
-            json.writeStartObject();
+        return Json.object(new LimitedOutput(maxBytes), json -> {
             json.writeBooleanField("succeeded", reply.succeeded());
             json.writeStringField("revision", Long.toString(reply.revision()));
             json.writeArrayFieldStart("results");
@@ -162,11 +158,7 @@ final class TxnJson {
                 json.writeEndObject();
             }
             json.writeEndArray();
-            json.writeEndObject();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-        return out.toByteArray();
+        });
     }
 
     private static void write(JsonGenerator json, TxnOperation operation, Reply reply) throws IOException {

@@ -5,9 +5,11 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
+import com.fasterxml.jackson.annotation.JsonAlias;
 import java.nio.charset.Charset;
 import java.util.List;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -15,6 +17,19 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** JSON bodies as editors and shells produce them. */
 class JsonInputTest {
     private static final String TEXT = "caf\u00e9 \uD83D\uDE00";
+
+    @JsonBody.Texts
+    record Texts(
+            String value,
+            String ttl,
+            String id,
+            @JsonAlias("peer") String peerAddress) {}
+
+    record Typed(String name, @Nullable String password, long maxKeys) {}
+
+    private static Texts texts(byte[] body) {
+        return JsonBody.read(body, Texts.class);
+    }
 
     private static byte[] value(byte[] body) {
         return JsonFields.of(body, "value").bytes("value");
@@ -30,7 +45,7 @@ class JsonInputTest {
         for (String mark : List.of("", "\uFEFF")) {
             byte[] body = (mark + "{\"value\": \"" + TEXT + "\"}\r\n").getBytes(Charset.forName(charset));
             assertThat(value(body)).isEqualTo(TEXT.getBytes(UTF_8));
-            assertThat(JsonBody.of(body, "value").text("value")).isEqualTo(TEXT);
+            assertThat(texts(body).value()).isEqualTo(TEXT);
         }
     }
 
@@ -38,7 +53,7 @@ class JsonInputTest {
     void rejectsInvalidBytesWithTheirPosition() {
         byte[] latin = "{\"value\":\"caf\u00e9\"}".getBytes(ISO_8859_1);
         assertThat(rejection(() -> value(latin))).contains("not valid UTF-8 at byte 14");
-        assertThat(rejection(() -> JsonBody.of(latin, "value"))).contains("not valid UTF-8 at byte 14");
+        assertThat(rejection(() -> texts(latin))).contains("not valid UTF-8 at byte 14");
     }
 
     @ParameterizedTest
@@ -46,7 +61,7 @@ class JsonInputTest {
     void rejectsHalfOfASurrogatePair(String escaped) {
         byte[] body = ("{\"value\":\"" + escaped + "\"}").getBytes(UTF_8);
         assertThat(rejection(() -> value(body))).contains("surrogate pair");
-        assertThat(rejection(() -> JsonBody.of(body, "value"))).contains("surrogate pair");
+        assertThat(rejection(() -> texts(body))).contains("surrogate pair");
     }
 
     @Test
@@ -79,28 +94,48 @@ class JsonInputTest {
     @ParameterizedTest
     @ValueSource(strings = {"120", "120.0", "\"120\"", "\"120s\"", "\"2m\""})
     void aTtlIsANumberOrAString(String ttl) {
-        JsonBody json = JsonBody.of(("{\"ttl\":" + ttl + "}").getBytes(UTF_8), "ttl");
-        assertThat(Parameters.seconds("ttl", json.text("ttl"), 1)).isEqualTo(120);
+        Texts json = texts(("{\"ttl\":" + ttl + "}").getBytes(UTF_8));
+        assertThat(Parameters.seconds("ttl", json.ttl(), 1)).isEqualTo(120);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"1.5", "0", "-1", "1e30", "\"500ms\"", "\"soon\"", "true"})
     void aTtlIsNeverRounded(String ttl) {
         byte[] body = ("{\"ttl\":" + ttl + "}").getBytes(UTF_8);
-        assertThat(rejection(
-                        () -> Parameters.seconds("ttl", JsonBody.of(body, "ttl").text("ttl"), 1)))
+        assertThat(rejection(() -> Parameters.seconds("ttl", texts(body).ttl(), 1)))
                 .contains("ttl");
     }
 
     @Test
     void aHexadecimalIdIsNotANumber() {
-        assertThat(rejection(() -> JsonBody.of("{\"id\":10}".getBytes(UTF_8), "id")))
-                .contains("must be a string");
+        assertThat(rejection(() -> texts("{\"id\":10}".getBytes(UTF_8)))).contains("must be a string");
     }
 
     @Test
     void onlyBytesHaveAFormInBase64() {
         assertThat(rejection(() -> JsonFields.of("{\"password_base64\":\"YQ==\"}".getBytes(UTF_8), "password")))
                 .contains("unknown field password_base64");
+    }
+
+    @Test
+    void aMissingStringIsEmptyUnlessItIsNullable() {
+        assertThat(texts(new byte[0])).isEqualTo(new Texts("", "", "", ""));
+        assertThat(JsonBody.read("{\"max_keys\":7}".getBytes(UTF_8), Typed.class))
+                .isEqualTo(new Typed("", null, 7));
+    }
+
+    @Test
+    void aDeprecatedAliasWorksButIsNotSuggested() {
+        assertThat(texts("{\"peer\":\"a\"}".getBytes(UTF_8)).peerAddress()).isEqualTo("a");
+        assertThat(rejection(() -> texts("{\"peer\":\"a\",\"peer_address\":\"a\"}".getBytes(UTF_8))))
+                .isEqualTo("give the field peer_address or its deprecated alias peer, not both");
+        assertThat(rejection(() -> texts("{\"pear\":\"a\"}".getBytes(UTF_8))))
+                .isEqualTo("unknown field 'pear'; allowed fields: value, ttl, id, peer_address");
+    }
+
+    @Test
+    void answersHaveLongsAsStringsAndNoNulls() {
+        assertThat(Json.write(new Typed("a", null, Long.MAX_VALUE)))
+                .isEqualTo("{\"name\":\"a\",\"max_keys\":\"9223372036854775807\"}");
     }
 }

@@ -3,7 +3,9 @@ package dev.paxoskv.node.api.rest.v1;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.paxoskv.node.api.rest.admin.ClusterResource;
 import dev.paxoskv.node.api.rest.request.JsonBody;
+import dev.paxoskv.node.api.rest.request.Parameters;
 import dev.paxoskv.node.api.rest.request.ProblemException;
 import dev.paxoskv.node.api.rest.request.RequestTarget;
 import dev.paxoskv.node.fuzzing.FuzzTarget;
@@ -36,7 +38,10 @@ public final class RestTargets {
                 target("transaction", TxnJson::parse, TXN),
                 target(
                         "JSON body",
-                        input -> JsonBody.of(input, "name", "member_id").memberId("member_id"),
+                        input -> Parameters.memberId(
+                                "member_id",
+                                JsonBody.read(input, ClusterResource.NewMember.class)
+                                        .memberId()),
                         "{\"name\": \"n1\", \"member_id\": \"00ff\"}"));
     }
 

@@ -1,0 +1,123 @@
+package dev.paxoskv.node.api.rest;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
+import dev.paxoskv.node.api.metrics.RequestMetrics.Recorder;
+import dev.paxoskv.node.api.rest.request.Exchange;
+import dev.paxoskv.node.api.rest.request.Exchanges;
+import dev.paxoskv.node.api.rest.request.Problem;
+import dev.paxoskv.node.api.rest.request.RequestTarget;
+import dev.paxoskv.node.api.rest.request.Utf8;
+import dev.paxoskv.node.service.Logins;
+import dev.paxoskv.node.service.RequestContext;
+import dev.paxoskv.node.service.Services;
+import dev.paxoskv.node.statemachine.DeniedException;
+import io.netty.handler.codec.http.HttpHeaderNames;
+import io.vertx.ext.web.Router;
+import jakarta.enterprise.event.Observes;
+import jakarta.inject.Singleton;
+import java.util.Base64;
+import java.util.Set;
+import java.util.regex.Pattern;
+
+/**
+ * Identifies the client before any route runs, and rejects clients that have not logged in. A client logs in with a password
+ * ({@code Basic}) or a token ({@code Bearer}) in the header {@code Authorization}, else with its certificate. The services
+ * check its permissions.
+ */
+@Singleton
+public final class LoginGuard {
+    /** After {@link CrossSiteGuard}. */
+    static final int ORDER = RawRoutes.FIRST - 1;
+
+    /** The paths that need no login: probes, the documentation, and logins. */
+    private static final Set<String> PUBLIC =
+            Set.of("/", "/version", "/health", "/livez", "/readyz", "/api/v1/auth", "/api/v1/auth/login");
+
+    /** Has no repeated group, which would need stack for each part of a long path. */
+    private static final Pattern PUBLIC_PAGES = Pattern.compile("/q(?:/[A-Za-z0-9._/-]*)?");
+
+    private static final String BASIC = "basic ";
+    private static final String BEARER = "bearer ";
+
+    private final Logins logins;
+    private final Exchanges exchanges;
+    private final Recorder rejected;
+
+    LoginGuard(Services services, Exchanges exchanges) {
+        logins = services.logins();
+        this.exchanges = exchanges;
+        rejected = exchanges.recorder("login");
+    }
+
+    void register(@Observes Router router) {
+        router.route().order(ORDER).handler(routing -> identify(exchanges.of(routing)));
+    }
+
+    private void identify(Exchange exchange) {
+        RequestContext context = exchange.context();
+        String authorization = exchange.request().getHeader(HttpHeaderNames.AUTHORIZATION);
+        if (!logins.areRequired()) {
+            logins.byCertificate(context, exchange.request().sslSession());
+            if (authorization != null && !isPublic(exchange)) {
+                logins.unchecked(context);
+            }
+            exchange.routing().next();
+            return;
+        }
+        if (authorization == null) {
+            logins.byCertificate(context, exchange.request().sslSession());
+        } else if (authorization.regionMatches(true, 0, BEARER, 0, BEARER.length())) {
+            logins.byToken(context, authorization.substring(BEARER.length()).strip());
+        } else if (authorization.regionMatches(true, 0, BASIC, 0, BASIC.length())) {
+            logIn(exchange, credentials(authorization.substring(BASIC.length()).strip()));
+            return;
+        } else {
+            logins.malformed(context);
+        }
+        proceed(exchange);
+    }
+
+    /** The check of a password takes long. Quarkus receives no body until a route reads it. */
+    private void logIn(Exchange exchange, String credentials) {
+        RequestContext check = exchange.context().next().measuredBy(rejected);
+        exchange.when(logins.byPassword(exchange.context(), credentials), _ -> proceed(exchange), failure -> {
+            check.ended(Problem.of(failure).outcome());
+            exchange.fail(failure);
+        });
+    }
+
+    /** Returns {@code USER:PASSWORD}; empty if the text is not base64. */
+    private static String credentials(String encoded) {
+        try {
+            byte[] bytes = Base64.getDecoder().decode(encoded);
+            String text = Utf8.textOrNull(bytes);
+            return text == null ? new String(bytes, ISO_8859_1) : text; // as Python's requests sends it
+        } catch (IllegalArgumentException _) {
+            return "";
+        }
+    }
+
+    private void proceed(Exchange exchange) {
+        try {
+            if (!isPublic(exchange)) {
+                logins.requireUser(exchange.context());
+            }
+        } catch (DeniedException denied) {
+            exchange.measuredBy(rejected).fail(denied);
+            return;
+        }
+        if (!exchange.context().isCanceled()) {
+            exchange.routing().next();
+        }
+    }
+
+    private static boolean isPublic(Exchange exchange) {
+        String path = RequestTarget.pathOf(exchange.request().uri());
+        return PUBLIC.contains(path)
+                || (path.startsWith("/q")
+                        && PUBLIC_PAGES.matcher(path).matches()
+                        && !path.contains("//")
+                        && !path.contains("/."));
+    }
+}

@@ -1,0 +1,110 @@
+package dev.paxoskv.node.api.rest.request;
+
+import dev.paxoskv.node.api.metrics.RequestMetrics.Outcome;
+import dev.paxoskv.node.service.Parts;
+import io.netty.handler.codec.http.HttpHeaderNames;
+import io.vertx.core.Vertx;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.http.HttpServerResponse;
+import java.util.Optional;
+
+/**
+ * Sends a large answer in parts, as fast as the client reads. A client that is too slow is disconnected, because the answer
+ * keeps an old state of the store. Runs on the event loop.
+ *
+ * @param <T> the type of a part
+ */
+public abstract class ChunkedAnswer<T> {
+    private final Exchange exchange;
+    private final Parts<T> parts;
+    private final String contentType;
+    private long timer = -1;
+
+    protected ChunkedAnswer(Exchange exchange, Parts<T> parts, String contentType) {
+        this.exchange = exchange;
+        this.parts = parts;
+        this.contentType = contentType;
+    }
+
+    /** Returns the bytes of the next part. */
+    protected abstract Buffer encode(T part);
+
+    /** Whether it is known that no part follows. An answer with one such part is not chunked. */
+    protected abstract boolean isLast(T part);
+
+    /** How long the client may take from now until it reads on; 0 or less if its time is over. */
+    protected abstract long patienceMillis();
+
+    /** Starts to send, and closes the parts in the end. */
+    public final void start() {
+        if (exchange.isOver()) {
+            close(Outcome.REJECTED);
+        } else {
+            exchange.routing().addEndHandler(end -> close(end.failed() ? Outcome.REJECTED : Outcome.OK));
+            next();
+        }
+    }
+
+    private void next() {
+        exchange.when(parts.next(), this::send, this::fail);
+    }
+
+    private void send(Optional<T> part) {
+        HttpServerResponse response = exchange.response();
+        Buffer bytes = part.map(this::encode).orElseGet(Buffer::buffer);
+        boolean last = part.map(this::isLast).orElse(true);
+        if (exchange.isOver()) {
+            close(Outcome.REJECTED);
+            return;
+        }
+        if (!response.headWritten()) {
+            response.setChunked(!last).putHeader(HttpHeaderNames.CONTENT_TYPE, contentType);
+        }
+        if (last) {
+            close(Outcome.OK);
+            response.end(bytes);
+        } else {
+            response.write(bytes);
+            continueWhenWritable(response);
+        }
+    }
+
+    private void continueWhenWritable(HttpServerResponse response) {
+        long patience = patienceMillis();
+        if (patience <= 0) {
+            cutOff();
+        } else if (response.writeQueueFull()) {
+            Vertx vertx = exchange.routing().vertx();
+            timer = vertx.setTimer(patience, _ -> cutOff());
+            response.drainHandler(_ -> {
+                if (vertx.cancelTimer(timer)) {
+                    exchange.onEventLoop(this::next);
+                }
+            });
+        } else {
+            exchange.onEventLoop(this::next);
+        }
+    }
+
+    private void fail(Throwable failure) {
+        Problem problem = exchange.problemOf(failure);
+        if (exchange.response().headWritten()) {
+            cutOff();
+        } else {
+            exchange.end(problem);
+            parts.close();
+        }
+    }
+
+    /** An incomplete answer must not look complete, so the connection is closed before the end of the response. */
+    private void cutOff() {
+        close(Outcome.REJECTED);
+        exchange.response().reset();
+    }
+
+    private void close(Outcome outcome) {
+        exchange.routing().vertx().cancelTimer(timer);
+        parts.close();
+        exchange.context().ended(outcome);
+    }
+}

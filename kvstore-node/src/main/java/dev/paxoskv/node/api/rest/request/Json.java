@@ -1,0 +1,126 @@
+package dev.paxoskv.node.api.rest.request;
+
+import com.fasterxml.jackson.annotation.JsonFormat;
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonGenerator;
+import com.fasterxml.jackson.core.JsonLocation;
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.core.StreamReadConstraints;
+import com.fasterxml.jackson.core.StreamReadFeature;
+import com.fasterxml.jackson.core.exc.StreamConstraintsException;
+import com.fasterxml.jackson.core.io.JsonEOFException;
+import com.fasterxml.jackson.core.json.JsonReadFeature;
+import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.PropertyNamingStrategies;
+import com.fasterxml.jackson.databind.exc.MismatchedInputException;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import dev.paxoskv.node.api.limits.JsonText;
+import io.quarkus.jackson.ObjectMapperCustomizer;
+import jakarta.inject.Singleton;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.regex.Pattern;
+
+/**
+ * The JSON of the API. Records have their components in snake case. A {@code long} is a decimal string, because JavaScript
+ * rounds large numbers, and a null is left out.
+ */
+@Singleton
+public final class Json implements ObjectMapperCustomizer {
+    private static final int MAX_DEPTH = 10;
+    private static final int MAX_TOKENS = 50_000;
+
+    /** Where a message of the parser turns to its own classes and settings. */
+    private static final Pattern INTERNALS = Pattern.compile(": enable | \\(for | \\(not recognized| \\(consider|`");
+
+    /** Holds the mapper for bodies and raw routes, so that the start of a node does not wait for it. */
+    private static final class Own {
+        /** Small limits, because a tree needs far more memory than its text. */
+        static final ObjectMapper MAPPER = configure(JsonMapper.builder(JsonFactory.builder()
+                        .streamReadConstraints(StreamReadConstraints.builder()
+                                .maxNestingDepth(MAX_DEPTH)
+                                .maxTokenCount(MAX_TOKENS)
+                                .build())
+                        .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
+                        .enable(JsonReadFeature.ALLOW_JAVA_COMMENTS)
+                        .build())
+                .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
+                .build());
+    }
+
+    @Override
+    public void customize(ObjectMapper ofResources) {
+        configure(ofResources);
+    }
+
+    private static ObjectMapper configure(ObjectMapper mapper) {
+        mapper.configOverride(long.class).setFormat(JsonFormat.Value.forShape(JsonFormat.Shape.STRING));
+        return mapper.setPropertyNamingStrategy(PropertyNamingStrategies.SNAKE_CASE)
+                .setDefaultPropertyInclusion(JsonInclude.Include.NON_NULL);
+    }
+
+    /** Returns a value as a document. */
+    public static String write(Object value) {
+        try {
+            return Own.MAPPER.writeValueAsString(value);
+        } catch (JsonProcessingException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** Writes a document that is too large for a tree of records. */
+    public interface Writer {
+        void write(JsonGenerator json) throws IOException;
+    }
+
+    /** Returns the object whose fields a writer writes. */
+    public static byte[] object(ByteArrayOutputStream out, Writer fields) {
+        try (JsonGenerator json = Own.MAPPER.createGenerator(out)) {
+            json.writeStartObject();
+            fields.write(json);
+            json.writeEndObject();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        return out.toByteArray();
+    }
+
+    static <T> T bind(JsonNode checked, Class<T> type) {
+        return Own.MAPPER.convertValue(checked, type);
+    }
+
+    /** Returns the text of a body. */
+    static String text(byte[] body) {
+        try {
+            return JsonText.decode(body);
+        } catch (JsonText.InvalidException invalid) {
+            throw Problem.invalid(String.valueOf(invalid.getMessage()));
+        }
+    }
+
+    /** Returns the value in a text; a missing node if it is blank. Errors name the cause and nothing of the parser. */
+    static JsonNode parse(String text) {
+        try {
+            return Own.MAPPER.readTree(text);
+        } catch (JsonProcessingException malformed) {
+            JsonLocation at = malformed.getLocation();
+            String position = at == null ? "" : " at line " + at.getLineNr() + ", column " + at.getColumnNr();
+            throw Problem.invalid("the body is not valid JSON" + position + ": " + cause(malformed));
+        }
+    }
+
+    private static String cause(JsonProcessingException malformed) {
+        return switch (malformed) {
+            case JsonEOFException _ -> "it is incomplete";
+            case MismatchedInputException _ -> "more text follows the first value";
+            case StreamConstraintsException _ ->
+                "it has more than " + MAX_DEPTH + " levels or " + MAX_TOKENS
+                        + " elements, or a name or number is too long";
+            default -> INTERNALS.split(malformed.getOriginalMessage(), 2)[0];
+        };
+    }
+}

@@ -1,0 +1,126 @@
+package dev.paxoskv.node.api.rest.request;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.paxoskv.node.api.metrics.RequestMetrics.Outcome;
+import io.netty.handler.codec.http.HttpHeaderNames;
+import io.netty.handler.codec.http.HttpUtil;
+import io.smallrye.mutiny.Uni;
+import io.vertx.core.http.HttpServerRequest;
+import io.vertx.ext.web.RoutingContext;
+import jakarta.inject.Singleton;
+import jakarta.ws.rs.WebApplicationException;
+import jakarta.ws.rs.container.ContainerRequestContext;
+import jakarta.ws.rs.container.ResourceInfo;
+import jakarta.ws.rs.core.HttpHeaders;
+import jakarta.ws.rs.core.Response;
+import java.io.ByteArrayInputStream;
+import java.nio.ByteBuffer;
+import java.nio.charset.CharacterCodingException;
+import java.nio.charset.Charset;
+import org.jboss.resteasy.reactive.server.ServerExceptionMapper;
+import org.jboss.resteasy.reactive.server.ServerRequestFilter;
+import org.jboss.resteasy.reactive.server.ServerResponseFilter;
+
+/** Connects the resources of Quarkus REST with the {@link Exchange}: for their bodies, metrics and errors. */
+@Singleton
+public class ResourceFilters {
+    /** Enough for the 16,384 characters of a {@link JsonBody}. */
+    private static final int MAX_BODY_BYTES = 64 << 10;
+
+    private final Exchanges exchanges;
+
+    ResourceFilters(Exchanges exchanges) {
+        this.exchanges = exchanges;
+    }
+
+    /**
+     * Reads the whole body before the resource starts. Quarkus has no limit for all bodies together, and lets a worker thread
+     * wait for a slow client. A route cannot do this earlier: Quarkus REST pauses each request that it receives, and Vert.x does
+     * not permit that over HTTP/2 after the end of the body.
+     */
+    @ServerRequestFilter(preMatching = true)
+    public Uni<Void> readBody(ContainerRequestContext request, RoutingContext routing) {
+        Exchange exchange = exchanges.of(routing);
+        return Uni.createFrom()
+                .emitter(resource -> exchange.readBody(
+                        MAX_BODY_BYTES,
+                        body -> {
+                            request.setEntityStream(new ByteArrayInputStream(inUnicode(body, routing.request())));
+                            resource.complete(null);
+                        },
+                        problem -> {
+                            exchange.measuredBy(exchanges.recorder("other"));
+                            resource.fail(new ProblemException(problem));
+                        }));
+    }
+
+    /** Converts a body that is not UTF-8 if its {@code Content-Type} declares another charset, such as ISO-8859-1. */
+    private static byte[] inUnicode(byte[] body, HttpServerRequest request) {
+        String type = request.getHeader(HttpHeaderNames.CONTENT_TYPE);
+        Charset declared = HttpUtil.getCharset(type == null ? null : type.replace("\"", ""), UTF_8);
+        if (declared.name().startsWith("UTF-") || Utf8.textOrNull(body) != null) {
+            return body;
+        }
+        try {
+            return declared.newDecoder()
+                    .decode(ByteBuffer.wrap(body))
+                    .toString()
+                    .getBytes(UTF_8);
+        } catch (CharacterCodingException _) {
+            return body; // JsonBody reports the invalid byte
+        }
+    }
+
+    /**
+     * Starts the timer. Rejects a name in the path that is not UTF-8: Quarkus REST replaces each such byte with the same
+     * character, so two names would become one.
+     */
+    @ServerRequestFilter
+    public void begin(RoutingContext routing, ResourceInfo resource) {
+        Exchange exchange = exchanges.of(routing);
+        if (Utf8.textOrNull(exchange.target().pathAfter("")) == null) {
+            throw Problem.invalid("the name in the path is not UTF-8; percent-encode its UTF-8 bytes");
+        }
+        Measured ofMethod = resource.getResourceMethod().getAnnotation(Measured.class);
+        Measured operation = ofMethod == null ? resource.getResourceClass().getAnnotation(Measured.class) : ofMethod;
+        if (operation != null) {
+            exchange.measuredBy(exchanges.recorder(operation.value()));
+        }
+    }
+
+    /** Counts a request that has not failed. */
+    @ServerResponseFilter
+    public void end(RoutingContext routing) {
+        exchanges.of(routing).context().ended(Outcome.OK);
+    }
+
+    /** Maps an exception of a resource. */
+    @ServerExceptionMapper
+    public Response failure(RuntimeException failure, RoutingContext routing) {
+        Exchange exchange = exchanges.of(routing);
+        return response(exchange, exchange.problemOf(failure)).build();
+    }
+
+    /** Maps an error of Quarkus REST: an unknown path, or an unsupported method or media type. */
+    @ServerExceptionMapper
+    public Response rejection(WebApplicationException rejection, RoutingContext routing) {
+        HttpServerRequest request = routing.request();
+        int status = rejection.getResponse().getStatus();
+        Object allow = rejection.getResponse().getHeaderString(HttpHeaders.ALLOW);
+        Problem problem = switch (status) {
+            case 404 -> Problem.noResource(RequestTarget.pathOf(request.uri()));
+            case 405 -> Problem.methodNotAllowed(request.method().name(), String.valueOf(allow));
+            case 406 -> Problem.ofStatus(406, "responses are JSON; send Accept: application/json");
+            case 415 -> Problem.ofStatus(415, "the request must be JSON, with Content-Type: application/json");
+            default -> Problem.ofStatus(status, String.valueOf(rejection.getMessage()));
+        };
+        return response(exchanges.of(routing), problem)
+                .header(HttpHeaders.ALLOW, allow)
+                .build();
+    }
+
+    private static Response.ResponseBuilder response(Exchange exchange, Problem problem) {
+        return Response.status(problem.status()).type(Problem.MEDIA_TYPE).entity(exchange.report(problem));
+    }
+}

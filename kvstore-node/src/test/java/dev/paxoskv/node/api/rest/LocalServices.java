@@ -1,0 +1,39 @@
+package dev.paxoskv.node.api.rest;
+
+import dev.paxoskv.node.api.LocalClusterAdmin;
+import dev.paxoskv.node.api.LocalKeyValueService;
+import dev.paxoskv.node.api.audit.AuditLog;
+import dev.paxoskv.node.api.auth.Authenticator;
+import dev.paxoskv.node.api.metrics.RequestMetrics;
+import dev.paxoskv.node.api.rest.request.BodyBudget;
+import dev.paxoskv.node.api.rest.request.Exchanges;
+import dev.paxoskv.node.replica.lease.LeaseKeeper;
+import dev.paxoskv.node.replica.peers.RenewalBackup;
+import dev.paxoskv.node.service.Services;
+import dev.paxoskv.node.tls.NodeTls;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import java.util.List;
+
+/** The services of a store in the same process, for tests that have a server of their own. */
+final class LocalServices {
+    private LocalServices() {}
+
+    static Services of(NodeTls tls, AuditLog audit) {
+        LocalKeyValueService store = new LocalKeyValueService();
+        LocalClusterAdmin admin = new LocalClusterAdmin(store);
+        LeaseKeeper leases = new LeaseKeeper(store, RenewalBackup.NONE, System::nanoTime);
+        return new Services(
+                new Services.Backend(store, store, admin, admin, store.watches(), leases),
+                new Authenticator(store, 1000, System::currentTimeMillis, List.of()),
+                tls,
+                audit);
+    }
+
+    static Exchanges exchanges(Services services) {
+        return new Exchanges(services, new RequestMetrics(new SimpleMeterRegistry()), new BodyBudget());
+    }
+
+    static Exchanges exchanges() {
+        return exchanges(of(NodeTls.OFF, AuditLog.off()));
+    }
+}
