@@ -44,10 +44,6 @@ public record Topology(int label, Path data, List<Addresses> nodes) {
                     .withGrpc(grpc);
         }
 
-        Addresses withPeer(Address other) {
-            return new Addresses(label, other, http, grpc);
-        }
-
         Addresses withHttp(Address other) {
             return new Addresses(label, peer, other, grpc);
         }
