@@ -5,13 +5,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.paxoskv.node.api.auth.Certificates;
 import dev.paxoskv.node.cluster.Await;
+import dev.paxoskv.node.network.HttpChannels;
 import dev.paxoskv.node.tls.ClientTls;
 import dev.paxoskv.node.tls.NodeTls;
 import dev.paxoskv.node.tls.TestAuthority;
 import dev.paxoskv.node.tls.TestCertificates;
 import dev.paxoskv.node.tls.TlsIdentity;
+import io.netty.channel.socket.SocketChannel;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServerOptions;
+import io.vertx.core.impl.VertxBuilder;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
@@ -79,6 +82,30 @@ class HttpsPortTest {
             assertThat(answer(
                             port, cluster.user("root").client(cluster).context().getSocketFactory(), "TLSv1.3"))
                     .isEmpty();
+        } finally {
+            vertx.close().toCompletionStage().toCompletableFuture().join();
+        }
+    }
+
+    @Test
+    void inOptionalModeEvenTheFirstConnectionMayUseTls() throws IOException {
+        NodeTls tls = new NodeTls(TestCertificates.identity(TestCertificates.NODE.options()), true);
+        HttpsPort https = new HttpsPort(tls);
+        Vertx vertx = new VertxBuilder()
+                .findTransport(new HttpChannels(channel -> {
+                    if (channel instanceof SocketChannel connection) {
+                        https.accept(connection);
+                    }
+                }))
+                .init()
+                .vertx();
+        try {
+            int port = listen(vertx, tls);
+            assertThat(answer(port, TestCertificates.ROOT.client().context().getSocketFactory(), "TLSv1.3"))
+                    .startsWith("HTTP/1.1 200 ");
+            try (Socket plain = new Socket(InetAddress.getLoopbackAddress(), port)) {
+                assertThat(answer(plain)).startsWith("HTTP/1.1 200 ");
+            }
         } finally {
             vertx.close().toCompletionStage().toCompletableFuture().join();
         }
@@ -154,10 +181,14 @@ class HttpsPortTest {
     private static String answer(int port, SSLSocketFactory client, String protocol) {
         try (SSLSocket socket = (SSLSocket) client.createSocket("127.0.0.1", port)) {
             socket.setEnabledProtocols(new String[] {protocol});
-            socket.getOutputStream().write("GET / HTTP/1.1\r\nHost: x\r\nConnection: close\r\n\r\n".getBytes(US_ASCII));
-            return new String(socket.getInputStream().readAllBytes(), US_ASCII);
+            return answer(socket);
         } catch (IOException rejected) {
             return "";
         }
+    }
+
+    private static String answer(Socket socket) throws IOException {
+        socket.getOutputStream().write("GET / HTTP/1.1\r\nHost: x\r\nConnection: close\r\n\r\n".getBytes(US_ASCII));
+        return new String(socket.getInputStream().readAllBytes(), US_ASCII);
     }
 }
