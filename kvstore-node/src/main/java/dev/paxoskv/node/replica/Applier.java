@@ -64,6 +64,7 @@ final class Applier implements Worker.Task {
     private final StateRepair repair;
     private final Genesis genesis;
     private final Snapshots snapshots;
+    private final AppliedLog log;
     private final CoreLoop core;
     private final ReplicaListener listener;
     private final Mailbox<Job> jobs = new Mailbox<>(Integer.MAX_VALUE);
@@ -103,6 +104,7 @@ final class Applier implements Worker.Task {
      * @param genesis the genesis of the cluster
      * @param recovered the recovered state of the log
      * @param snapshots the open captures
+     * @param log gets to know the hashes of applied slots
      * @param core gets to know what is applied
      * @param listener receives events
      */
@@ -117,6 +119,7 @@ final class Applier implements Worker.Task {
             Genesis genesis,
             Recovered recovered,
             Snapshots snapshots,
+            AppliedLog log,
             CoreLoop core,
             ReplicaListener listener) {
         this.storage = storage;
@@ -127,6 +130,8 @@ final class Applier implements Worker.Task {
         this.installer = installer;
         this.repair = repair;
         this.snapshots = snapshots;
+        this.log = log;
+        log.applied(machine.appliedSlot(), machine.chainHash());
         this.core = core;
         this.listener = listener;
         this.applied = machine.appliedSlot();
@@ -247,8 +252,10 @@ final class Applier implements Worker.Task {
         try (snapshot) {
             SnapshotHeader header = snapshot.header();
             if (canReplace(applied, header.slot())) {
-                machine = installer.install(machine, snapshot);
+                StateMachine installed = installer.install(machine, snapshot);
                 applied = header.slot();
+                log.applied(applied, installed.chainHash());
+                machine = installed;
                 met = applied;
                 results = new ArrayList<>();
                 entryApplier = entryApplier(machine, genesis, header.configurations());
@@ -347,6 +354,7 @@ final class Applier implements Worker.Task {
         if (applied == machine.appliedSlot()) {
             return;
         }
+        log.applied(applied, machine.chainHash());
         machine.finishSlot(applied);
         List<CommandResult<Reply>> group = results;
         results = new ArrayList<>();

@@ -23,10 +23,10 @@ final class LogTail {
     /**
      * The part of the log that members need after they have received a snapshot. The transfer of a large snapshot takes
      * long, and the log grows meanwhile. If it were truncated too early, the transfer would have to start again, possibly
-     * without end.
+     * without end. An archiver wants a part too: see {@link LogHold}.
      *
      * @param above the slots above this one
-     * @param bytes the minimum size to keep: the same as was sent of the snapshot, so that the log never uses more space
+     * @param bytes the minimum size to keep. For a snapshot, it is the same as was sent of the snapshot, so that the log never uses more space
      *     than the state
      */
     record Wanted(long above, long bytes) {

@@ -1,5 +1,6 @@
 package dev.paxoskv.node.replica;
 
+import dev.paxoskv.node.codec.LogPage;
 import dev.paxoskv.node.codec.OperationCodec;
 import dev.paxoskv.node.paxos.Effect.Role;
 import dev.paxoskv.node.paxos.Input;
@@ -9,6 +10,7 @@ import dev.paxoskv.node.paxos.model.Change;
 import dev.paxoskv.node.paxos.model.ChangeOutcome;
 import dev.paxoskv.node.paxos.model.Genesis;
 import dev.paxoskv.node.paxos.model.MemberId;
+import dev.paxoskv.node.paxos.model.Stamp;
 import dev.paxoskv.node.replica.NodeStatus.State;
 import dev.paxoskv.node.replica.core.CoreInput;
 import dev.paxoskv.node.replica.peers.InboundHandler;
@@ -42,7 +44,7 @@ import org.jboss.logging.Logger;
  *
  * <p>Thread-safe; {@link ReplicaThreads} does the work.
  */
-public final class Replica implements KeyValueService, ClusterAdmin, SnapshotService, InboundHandler {
+public final class Replica implements KeyValueService, ClusterAdmin, SnapshotService, LogService, InboundHandler {
     private static final Logger LOG = Logger.getLogger(Replica.class);
 
     /** Why a member with a full volume serves only stale reads. */
@@ -190,6 +192,21 @@ public final class Replica implements KeyValueService, ClusterAdmin, SnapshotSer
                     return null;
                 });
         return answer;
+    }
+
+    @Override
+    public Stamp clock() {
+        return threads.core().time();
+    }
+
+    @Override
+    public LogPage readLog(long fromSlot, int maxBytes, long millis) {
+        return threads.log().read(fromSlot, maxBytes, millis);
+    }
+
+    @Override
+    public void keepLog(long fromSlot) {
+        threads.hold().keep(fromSlot);
     }
 
     // administrators

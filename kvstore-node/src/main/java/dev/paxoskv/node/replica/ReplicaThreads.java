@@ -69,6 +69,8 @@ final class ReplicaThreads {
     private final DiskWriter disk;
     private final PageServer pages;
     private final Snapshots snapshots;
+    private final AppliedLog log;
+    private final LogHold hold;
     private final SnapshotFetcher fetcher;
     private final StateRepair repair;
     private final Worker coreWorker;
@@ -141,6 +143,8 @@ final class ReplicaThreads {
                 around.space()::status,
                 System::nanoTime,
                 CAPTURE_IDLE_LIMIT);
+        this.log = new AppliedLog(genesis.cluster(), storage.log(), disk, core);
+        this.hold = new LogHold(around.space()::status, System::nanoTime);
         Checkpointer checkpoints = checkpointer(machine);
         InstallSpaceCheck installRoom = new InstallSpaceCheck(around.space()::hasRoomToInstall, System::nanoTime);
         this.repair = new StateRepair(
@@ -162,6 +166,7 @@ final class ReplicaThreads {
                 genesis,
                 recovered,
                 snapshots,
+                log,
                 core,
                 listener);
         this.snapshots.madeBy(applier::capture);
@@ -184,7 +189,7 @@ final class ReplicaThreads {
                 policy,
                 options.tail(),
                 System::nanoTime,
-                snapshots::wantedLog,
+                () -> snapshots.wantedLog().and(hold.wanted()),
                 machine.appliedSlot(),
                 new ReclaimPolicy(around.space()::status, storage.space()::defragment, System::nanoTime),
                 core,
@@ -244,6 +249,14 @@ final class ReplicaThreads {
     /** Whether the state is damaged and a replacement is being fetched. */
     boolean isRepairing() {
         return repair.isNeeded();
+    }
+
+    AppliedLog log() {
+        return log;
+    }
+
+    LogHold hold() {
+        return hold;
     }
 
     Snapshots snapshots() {

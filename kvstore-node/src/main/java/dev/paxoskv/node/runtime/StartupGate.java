@@ -1,14 +1,17 @@
 package dev.paxoskv.node.runtime;
 
+import dev.paxoskv.node.codec.LogPage;
 import dev.paxoskv.node.paxos.Effect.Role;
 import dev.paxoskv.node.paxos.model.Ballot;
 import dev.paxoskv.node.paxos.model.Change;
 import dev.paxoskv.node.paxos.model.ChangeOutcome;
 import dev.paxoskv.node.paxos.model.ClusterId;
 import dev.paxoskv.node.paxos.model.MemberId;
+import dev.paxoskv.node.paxos.model.Stamp;
 import dev.paxoskv.node.replica.ClusterAdmin;
 import dev.paxoskv.node.replica.ClusterView;
 import dev.paxoskv.node.replica.KeyValueService;
+import dev.paxoskv.node.replica.LogService;
 import dev.paxoskv.node.replica.NodeAdmin;
 import dev.paxoskv.node.replica.NodeStatus;
 import dev.paxoskv.node.replica.NodeStatus.State;
@@ -34,7 +37,7 @@ import org.jspecify.annotations.Nullable;
  * The store and the cluster for clients, from the start of the process. Rejects requests with the reason until the replica
  * runs.
  */
-public final class StartupGate implements KeyValueService, ClusterAdmin, NodeAdmin, SnapshotService {
+public final class StartupGate implements KeyValueService, ClusterAdmin, NodeAdmin, SnapshotService, LogService {
     /** The status of a node that has not opened its data, or does not take part in its cluster yet. */
     static final String STARTING = "the node is starting";
 
@@ -131,6 +134,29 @@ public final class StartupGate implements KeyValueService, ClusterAdmin, NodeAdm
     public CompletableFuture<SnapshotHandle> snapshot(SnapshotFormat newest) {
         Replica running = replica;
         return running == null ? rejected() : running.snapshot(newest);
+    }
+
+    @Override
+    public Stamp clock() {
+        return running().clock();
+    }
+
+    @Override
+    public LogPage readLog(long fromSlot, int maxBytes, long millis) {
+        return running().readLog(fromSlot, maxBytes, millis);
+    }
+
+    @Override
+    public void keepLog(long fromSlot) {
+        running().keepLog(fromSlot);
+    }
+
+    private Replica running() {
+        Replica running = replica;
+        if (running == null) {
+            throw notServing();
+        }
+        return running;
     }
 
     @Override
