@@ -54,7 +54,7 @@ from collections import deque
 from collections.abc import ItemsView, Iterable, Iterator, Mapping, MutableMapping, ValuesView
 from contextlib import closing, contextmanager, suppress
 from dataclasses import dataclass, field, replace
-from datetime import timedelta
+from datetime import datetime, timedelta
 from decimal import Decimal
 from typing import Any, Callable, TypeVar, Union
 
@@ -231,6 +231,8 @@ class Change:
     raw_key: bytes
     entry: Entry | None
     """The key with its new value; None if it was deleted."""
+    time: datetime | None = field(default=None, compare=False)
+    """The second in which the revision was written; None if that is unknown."""
 
     @property
     def key(self) -> str:
@@ -303,7 +305,12 @@ def _entry_of_json(item: dict[str, str], key: bytes | None = None) -> Entry:
 
 
 def _version_of_json(item: dict[str, str], key: bytes) -> Change:
-    return Change(int(item["mod_revision"]), key, None if item.get("deleted") else _entry_of_json(item, key))
+    entry = None if item.get("deleted") else _entry_of_json(item, key)
+    return Change(int(item["mod_revision"]), key, entry, _time_of_json(item))
+
+
+def _time_of_json(dated: dict[str, Any]) -> datetime | None:
+    return datetime.fromisoformat(dated["time"].replace("Z", "+00:00")) if "time" in dated else None
 
 
 def _lease_of_json(lease: dict[str, Any]) -> Lease:
@@ -342,6 +349,7 @@ def _status_of_json(cluster: dict[str, Any]) -> Status:
 Text = Union[str, bytes]
 Value = Text  # deprecated
 Duration = Union[float, str, timedelta]
+Point = Union[int, str, datetime, timedelta]
 
 _UNITS = {"ms": Decimal("0.001"), "s": Decimal(1), "m": Decimal(60), "h": Decimal(3600), "d": Decimal(86400)}
 _NUMBER = r"[0-9]+(?:\.[0-9]+)?"
@@ -376,6 +384,23 @@ def _ttl_of(duration: Duration) -> int:
     if not seconds.is_integer():
         raise ValueError(f"invalid ttl {duration!r}: expected whole seconds")
     return int(seconds)
+
+
+def _point_of(point: Point | None) -> str | None:
+    """Converts a point in time. A datetime without a time zone is local time, and so is a text such as '10:42'."""
+    if isinstance(point, str):
+        local = re.fullmatch(r"([0-9]{4}-[0-9-]{5})?[T ]?([0-9]{1,2})((?::[0-9]{2}){1,2})", point.strip())
+        if local is None:
+            return point
+        day = local[1] or datetime.now().astimezone().date().isoformat()
+        point = datetime.fromisoformat(f"{day}T{int(local[2]):02d}{local[3]}")
+    if isinstance(point, datetime):
+        return point.astimezone().isoformat()
+    if isinstance(point, timedelta):
+        return f"-{abs(point) // timedelta(milliseconds=1)}ms"
+    if isinstance(point, bool) or not (point is None or isinstance(point, int)):
+        raise TypeError(f"expected a revision, a datetime, a timedelta or a text, not {type(point).__name__}")
+    return None if point is None else str(point)
 
 
 def _limit_of(limit: int | None) -> int | None:
@@ -1144,7 +1169,7 @@ def _parse_events(lines: Iterable[bytes]) -> Iterator[_Event]:
 def _changes_of(revision: dict[str, Any]) -> Iterator[Change]:
     for change in revision["changes"]:
         entry = _entry_of_json(change) if change["type"] == "put" else None
-        yield Change(int(revision["revision"]), _field(change, "key"), entry)
+        yield Change(int(revision["revision"]), _field(change, "key"), entry, _time_of_json(revision))
 
 
 # ===== _lock.py
@@ -1292,13 +1317,15 @@ class Client(_TokenRoutes):
 
     # --- one key
 
-    def get(self, key: Text, *, revision: int | None = None, stale: bool = False) -> Entry | None:
+    def get(
+        self, key: Text, *, revision: int | None = None, at: Point | None = None, stale: bool = False
+    ) -> Entry | None:
         """Returns a key with its value, or None if it does not exist.
 
         `revision` reads the store as it was at an older revision. `stale` reads what the member knows, without asking
-        other members: faster, but possibly out of date.
+        other members: faster, but possibly out of date. `at` reads the store at a point in time: see `revision_at`.
         """
-        query = _query(revision=revision, consistency="stale" if stale else None)
+        query = _query(revision=revision, at=_point_of(at), consistency="stale" if stale else None)
         answer = self._transport.send(_Request("GET", f"/api/v1/kv/{_quoted(key)}{query}"))
         return None if answer.code == "key_not_found" else answer.entry(_bytes(key))
 
@@ -1346,6 +1373,14 @@ class Client(_TokenRoutes):
         _, items = self._pages("/api/v1/history", options, limit, page_size)
         return (_version_of_json(item, _bytes(key)) for item in items)
 
+    def revision_at(self, point: Point) -> int:
+        """Returns the revision that the store had at a point in time.
+
+        A point is a revision, a datetime, a timedelta before now, or a text such as '10:42' or '-5m'. Raises
+        `Compacted` if the point is before the history that the store has.
+        """
+        return int(self._transport.get("/api/v1/revision" + _query(at=_point_of(point)))["revision"])
+
     # --- ranges
 
     def entries(
@@ -1355,6 +1390,7 @@ class Client(_TokenRoutes):
         start: Text = "",
         end: Text = "",
         revision: int | None = None,
+        at: Point | None = None,
         keys_only: bool = False,
         limit: int | None = None,
         stale: bool = False,
@@ -1365,6 +1401,7 @@ class Client(_TokenRoutes):
         `start` is the first key and `end` the first one that is not included. Pages are requested when they are needed.
         """
         options = {"revision": revision, "keys_only": keys_only or None, "consistency": "stale" if stale else None}
+        options["at"] = _point_of(at)
         _, items = self._pages("/api/v1/kv", {**_range(prefix, start, end), **options}, limit, page_size)
         return (_entry_of_json(item) for item in items)
 

@@ -3,6 +3,8 @@
 from __future__ import annotations
 
 import json
+from datetime import datetime, timedelta, timezone
+from urllib.parse import parse_qs, urlsplit
 
 from paxoskv import Change, Client, Compare, Delete, Entry, Get, Lease, Member, OperationResult, Put
 from test_paxoskv import Answer, WithNode, problem
@@ -19,9 +21,11 @@ class WithAnswers(WithNode):
         """The node gives these responses in turn, and records the headers and bodies of the requests."""
         self.headers: list[dict[str, str]] = []
         self.bodies: list[object] = []
+        self.paths: list[str] = []
         left = iter(answers)
 
         def answer(method: str, path: str, headers: dict[str, str], body: bytes) -> Answer:
+            self.paths.append(path)
             self.headers.append(headers)
             self.bodies.append(json.loads(body) if body.startswith(b"{") else body)
             return next(left)
@@ -137,3 +141,39 @@ class ReadTest(WithAnswers):
 
         self.assertEqual("ä", next(self.client.watch(prefix="")).key)
         self.assertEqual("4", self.headers[1]["Last-Event-ID"])
+
+
+class PointsInTimeTest(WithAnswers):
+    def sent(self) -> str:
+        return parse_qs(urlsplit(self.paths[-1]).query)["at"][0]
+
+    def test_the_forms_of_a_point(self) -> None:
+        local = datetime.fromisoformat("2026-03-01T09:42").astimezone()
+        forms = [
+            (7, "7"),
+            ("-5m", "-5m"),
+            (timedelta(minutes=5), "-300000ms"),
+            (timedelta(minutes=-5), "-300000ms"),
+            (local, local.isoformat()),
+            ("2026-03-01 9:42", local.isoformat()),
+        ]
+        for point, text in forms:
+            self.answer_with(ok({"revision": "41"}))
+            self.assertEqual(self.client.revision_at(point), 41)
+            self.assertEqual(self.sent(), text)
+
+    def test_reads_send_the_point(self) -> None:
+        self.answer_with(problem(404, "key_not_found"), ok({"revision": "4", "items": []}))
+
+        self.assertIsNone(self.client.get("a", at="-1m"))
+        self.assertEqual(self.sent(), "-1m")
+        self.assertEqual(list(self.client.entries(at="-2m")), [])
+        self.assertEqual(self.sent(), "-2m")
+
+    def test_changes_have_times(self) -> None:
+        items = [{"mod_revision": "7", "deleted": True, "time": "2026-03-01T10:42:07Z"}, NUMBERS]
+        self.answer_with(ok({"revision": "7", "items": items}))
+
+        times = [change.time for change in self.client.history("a")]
+
+        self.assertEqual(times, [datetime(2026, 3, 1, 10, 42, 7, tzinfo=timezone.utc), None])

@@ -6,13 +6,14 @@ import base64
 import math
 import re
 import urllib.parse
-from datetime import timedelta
+from datetime import datetime, timedelta
 from decimal import Decimal
 from typing import Union
 
 Text = Union[str, bytes]
 Value = Text  # deprecated
 Duration = Union[float, str, timedelta]
+Point = Union[int, str, datetime, timedelta]
 
 _UNITS = {"ms": Decimal("0.001"), "s": Decimal(1), "m": Decimal(60), "h": Decimal(3600), "d": Decimal(86400)}
 _NUMBER = r"[0-9]+(?:\.[0-9]+)?"
@@ -47,6 +48,23 @@ def _ttl_of(duration: Duration) -> int:
     if not seconds.is_integer():
         raise ValueError(f"invalid ttl {duration!r}: expected whole seconds")
     return int(seconds)
+
+
+def _point_of(point: Point | None) -> str | None:
+    """Converts a point in time. A datetime without a time zone is local time, and so is a text such as '10:42'."""
+    if isinstance(point, str):
+        local = re.fullmatch(r"([0-9]{4}-[0-9-]{5})?[T ]?([0-9]{1,2})((?::[0-9]{2}){1,2})", point.strip())
+        if local is None:
+            return point
+        day = local[1] or datetime.now().astimezone().date().isoformat()
+        point = datetime.fromisoformat(f"{day}T{int(local[2]):02d}{local[3]}")
+    if isinstance(point, datetime):
+        return point.astimezone().isoformat()
+    if isinstance(point, timedelta):
+        return f"-{abs(point) // timedelta(milliseconds=1)}ms"
+    if isinstance(point, bool) or not (point is None or isinstance(point, int)):
+        raise TypeError(f"expected a revision, a datetime, a timedelta or a text, not {type(point).__name__}")
+    return None if point is None else str(point)
 
 
 def _limit_of(limit: int | None) -> int | None:

@@ -12,12 +12,14 @@ from typing import Any
 from ._answer import _condition_failed
 from ._arguments import (
     Duration,
+    Point,
     Text,
     _base64,
     _bytes,
     _if_match,
     _lease_id,
     _limit_of,
+    _point_of,
     _query,
     _quoted,
     _range,
@@ -101,13 +103,15 @@ class Client(_TokenRoutes):
 
     # --- one key
 
-    def get(self, key: Text, *, revision: int | None = None, stale: bool = False) -> Entry | None:
+    def get(
+        self, key: Text, *, revision: int | None = None, at: Point | None = None, stale: bool = False
+    ) -> Entry | None:
         """Returns a key with its value, or None if it does not exist.
 
         `revision` reads the store as it was at an older revision. `stale` reads what the member knows, without asking
-        other members: faster, but possibly out of date.
+        other members: faster, but possibly out of date. `at` reads the store at a point in time: see `revision_at`.
         """
-        query = _query(revision=revision, consistency="stale" if stale else None)
+        query = _query(revision=revision, at=_point_of(at), consistency="stale" if stale else None)
         answer = self._transport.send(_Request("GET", f"/api/v1/kv/{_quoted(key)}{query}"))
         return None if answer.code == "key_not_found" else answer.entry(_bytes(key))
 
@@ -155,6 +159,14 @@ class Client(_TokenRoutes):
         _, items = self._pages("/api/v1/history", options, limit, page_size)
         return (_version_of_json(item, _bytes(key)) for item in items)
 
+    def revision_at(self, point: Point) -> int:
+        """Returns the revision that the store had at a point in time.
+
+        A point is a revision, a datetime, a timedelta before now, or a text such as '10:42' or '-5m'. Raises
+        `Compacted` if the point is before the history that the store has.
+        """
+        return int(self._transport.get("/api/v1/revision" + _query(at=_point_of(point)))["revision"])
+
     # --- ranges
 
     def entries(
@@ -164,6 +176,7 @@ class Client(_TokenRoutes):
         start: Text = "",
         end: Text = "",
         revision: int | None = None,
+        at: Point | None = None,
         keys_only: bool = False,
         limit: int | None = None,
         stale: bool = False,
@@ -174,6 +187,7 @@ class Client(_TokenRoutes):
         `start` is the first key and `end` the first one that is not included. Pages are requested when they are needed.
         """
         options = {"revision": revision, "keys_only": keys_only or None, "consistency": "stale" if stale else None}
+        options["at"] = _point_of(at)
         _, items = self._pages("/api/v1/kv", {**_range(prefix, start, end), **options}, limit, page_size)
         return (_entry_of_json(item) for item in items)
 

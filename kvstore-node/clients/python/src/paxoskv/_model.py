@@ -3,7 +3,8 @@
 from __future__ import annotations
 
 import base64
-from dataclasses import dataclass
+from dataclasses import dataclass, field
+from datetime import datetime
 from typing import Any
 
 
@@ -39,6 +40,8 @@ class Change:
     raw_key: bytes
     entry: Entry | None
     """The key with its new value; None if it was deleted."""
+    time: datetime | None = field(default=None, compare=False)
+    """The second in which the revision was written; None if that is unknown."""
 
     @property
     def key(self) -> str:
@@ -111,7 +114,12 @@ def _entry_of_json(item: dict[str, str], key: bytes | None = None) -> Entry:
 
 
 def _version_of_json(item: dict[str, str], key: bytes) -> Change:
-    return Change(int(item["mod_revision"]), key, None if item.get("deleted") else _entry_of_json(item, key))
+    entry = None if item.get("deleted") else _entry_of_json(item, key)
+    return Change(int(item["mod_revision"]), key, entry, _time_of_json(item))
+
+
+def _time_of_json(dated: dict[str, Any]) -> datetime | None:
+    return datetime.fromisoformat(dated["time"].replace("Z", "+00:00")) if "time" in dated else None
 
 
 def _lease_of_json(lease: dict[str, Any]) -> Lease:

@@ -14,7 +14,7 @@ from typing import Any
 from ._answer import _ERRORS, _Answer, _detail_of
 from ._endpoint import _Endpoint
 from ._errors import KVError, Unavailable
-from ._model import Change, _entry_of_json, _field
+from ._model import Change, _entry_of_json, _field, _time_of_json
 from ._transport import _Transport
 
 # A member sends something on each watch every 15 seconds.
@@ -112,4 +112,4 @@ def _parse_events(lines: Iterable[bytes]) -> Iterator[_Event]:
 def _changes_of(revision: dict[str, Any]) -> Iterator[Change]:
     for change in revision["changes"]:
         entry = _entry_of_json(change) if change["type"] == "put" else None
-        yield Change(int(revision["revision"]), _field(change, "key"), entry)
+        yield Change(int(revision["revision"]), _field(change, "key"), entry, _time_of_json(revision))

@@ -17,6 +17,7 @@ public final class RestPaths {
     public static final String ADMIN_STATUS = "/api/v1/admin/status";
     public static final String TXN = "/api/v1/txn";
     public static final String WATCH = "/api/v1/watch";
+    public static final String REVISION = "/api/v1/revision";
     public static final String HISTORY = "/api/v1/history";
     public static final String COMPACTIONS = "/api/v1/admin/compactions";
     private static final String KV = "/api/v1/kv";

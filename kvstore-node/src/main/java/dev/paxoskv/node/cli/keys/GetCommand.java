@@ -27,6 +27,7 @@ import picocli.CommandLine.Parameters;
             "Examples:",
             "  paxoskv get greeting",
             "  paxoskv get greeting --revision 7 -o json   # an old value, with its revisions",
+            "  paxoskv get greeting --at -2m               # the value two minutes ago",
             "  paxoskv get --prefix app/                   # key, tab and value of every key that starts with app/"
         })
 public final class GetCommand implements Callable<Integer> {
@@ -58,10 +59,10 @@ public final class GetCommand implements Callable<Integer> {
     public Integer call() {
         try (RestClient client = endpoints.connect()) {
             if (prefix) {
-                KeyPages.read(client, read.query(), key, false, Long.MAX_VALUE, this::print);
+                KeyPages.read(client, read.query(client), key, false, Long.MAX_VALUE, this::print);
                 return ExitCode.OK;
             }
-            Answer answer = client.read(RestPaths.ofKey(key) + read.query());
+            Answer answer = client.read(RestPaths.ofKey(key) + read.query(client));
             if (output.isRaw() || (output.isText() && !output.isWide())) {
                 console.out().writeBytes(answer.body());
             } else {

@@ -45,6 +45,9 @@ public final class HistoryCommand implements Callable<Integer> {
     private long limit = Long.MAX_VALUE;
 
     @Mixin
+    private TimeColumn time = new TimeColumn();
+
+    @Mixin
     private Output output = new Output();
 
     public HistoryCommand(Console console) {
@@ -86,7 +89,7 @@ public final class HistoryCommand implements Callable<Integer> {
             String before = output.isWide()
                     ? OneLine.revisions(version).substring(1)
                     : version.path("mod_revision").asText();
-            output.print(console, before + "\t" + value, "", () -> version);
+            output.print(console, time.of(version) + before + "\t" + value, "", () -> version);
         } else if (!deleted) {
             Output.printBytes(console, Json.bytesOf(version, "value"));
         }

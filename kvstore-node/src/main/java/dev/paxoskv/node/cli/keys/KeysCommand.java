@@ -73,7 +73,7 @@ public final class KeysCommand implements Callable<Integer> {
         }
         String prefix = option == null ? argument : PrefixOption.prefix(argument, option);
         try (RestClient client = endpoints.connect()) {
-            KeyPages.read(client, read.query(), prefix, true, limit, this::print);
+            KeyPages.read(client, read.query(client), prefix, true, limit, this::print);
         }
         return ExitCode.OK;
     }

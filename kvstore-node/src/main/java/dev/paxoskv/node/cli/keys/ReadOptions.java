@@ -1,6 +1,11 @@
 package dev.paxoskv.node.cli.keys;
 
+import dev.paxoskv.node.cli.client.Points;
+import dev.paxoskv.node.cli.client.RestClient;
 import dev.paxoskv.node.cli.client.RestPaths;
+import dev.paxoskv.node.cli.console.CommandFailure;
+import dev.paxoskv.node.cli.console.ExitCode;
+import dev.paxoskv.node.input.PointInTime;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
@@ -13,6 +18,13 @@ final class ReadOptions {
     private @Nullable Long revision;
 
     @Option(
+            names = "--at",
+            paramLabel = "POINT",
+            converter = Points.Converter.class,
+            description = "Read the store as it was at " + Points.FORMS + ".")
+    private @Nullable PointInTime at;
+
+    @Option(
             names = "--consistency",
             paramLabel = "HOW",
             defaultValue = "linearizable",
@@ -20,9 +32,16 @@ final class ReadOptions {
                     + " (default: ${DEFAULT-VALUE}).")
     private Consistency consistency = Consistency.LINEARIZABLE;
 
-    RestPaths.Query query() {
-        return new RestPaths.Query()
-                .with("revision", revision)
-                .with("consistency", consistency == Consistency.LINEARIZABLE ? null : consistency);
+    /** Returns the parameters of a read. The first call asks for the revision of a time, and later ones keep it. */
+    RestPaths.Query query(RestClient client) {
+        Consistency unusual = consistency == Consistency.LINEARIZABLE ? null : consistency;
+        if (at != null) {
+            if (revision != null) {
+                throw new CommandFailure(ExitCode.USAGE, "give either --revision or --at");
+            }
+            revision = Points.resolve(client, at, unusual);
+            at = null;
+        }
+        return new RestPaths.Query().with("revision", revision).with("consistency", unusual);
     }
 }

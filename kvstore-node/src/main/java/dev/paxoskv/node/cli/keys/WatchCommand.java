@@ -63,6 +63,9 @@ public final class WatchCommand implements Callable<Integer> {
     private long limit = Long.MAX_VALUE;
 
     @Mixin
+    private TimeColumn time = new TimeColumn();
+
+    @Mixin
     private Output output = new Output();
 
     public WatchCommand(Console console) {
@@ -94,7 +97,7 @@ public final class WatchCommand implements Callable<Integer> {
     private boolean print(String data) {
         JsonNode revision = Json.parse(data);
         for (JsonNode change : revision.path("changes")) {
-            print(revision.path("revision"), change);
+            print(revision, change);
             limit--;
             if (limit == 0) {
                 return false;
@@ -105,7 +108,11 @@ public final class WatchCommand implements Callable<Integer> {
 
     private void print(JsonNode revision, JsonNode change) {
         if (!output.isRaw()) {
-            output.print(console, line(revision.asText(), change), "", () -> withRevision(revision, change));
+            output.print(
+                    console,
+                    time.of(revision) + line(revision.path("revision").asText(), change),
+                    "",
+                    () -> withRevision(revision, change));
         } else if (hasValue(change)) {
             Output.printBytes(console, Json.bytesOf(change, "value"));
         }
@@ -122,7 +129,10 @@ public final class WatchCommand implements Callable<Integer> {
 
     private static ObjectNode withRevision(JsonNode revision, JsonNode change) {
         ObjectNode line = Json.object();
-        line.set("revision", revision);
+        line.set("revision", revision.path("revision"));
+        if (revision.has("time")) {
+            line.set("time", revision.path("time"));
+        }
         change.properties().forEach(field -> line.set(field.getKey(), field.getValue()));
         return line;
     }

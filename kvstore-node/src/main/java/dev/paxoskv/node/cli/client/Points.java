@@ -1,0 +1,51 @@
+package dev.paxoskv.node.cli.client;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.paxoskv.node.cli.console.CommandFailure;
+import dev.paxoskv.node.cli.console.ExitCode;
+import dev.paxoskv.node.input.PointInTime;
+import java.time.Clock;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.ITypeConverter;
+import picocli.CommandLine.TypeConversionException;
+
+/** Points in time on the command line. */
+public final class Points {
+
+    /** The forms of a point, for the help of an option. */
+    public static final String FORMS =
+            "a revision, a time such as 2026-03-01T10:42:00Z, a local time such as 10:42, or a distance such as -5m";
+
+    private Points() {}
+
+    /** Reads the value of an option. Local times are in the time zone of this machine. */
+    public static final class Converter implements ITypeConverter<PointInTime> {
+        @Override
+        public PointInTime convert(String text) {
+            try {
+                return PointInTime.parse(text, Clock.systemDefaultZone());
+            } catch (IllegalArgumentException invalid) {
+                throw new TypeConversionException(invalid.getMessage());
+            }
+        }
+    }
+
+    /** Returns the revision of a point. Ask once for a command, because a distance means a later time each time. */
+    public static long resolve(RestClient client, PointInTime point) {
+        return resolve(client, point, null);
+    }
+
+    /** The same with another consistency than {@code linearizable}. */
+    public static long resolve(RestClient client, PointInTime point, @Nullable Object consistency) {
+        if (point instanceof PointInTime.Revision(long revision)) {
+            return revision;
+        }
+        RestPaths.Query query = new RestPaths.Query().with("at", point.text()).with("consistency", consistency);
+        JsonNode answer = Json.objectOf(client.read(RestPaths.REVISION + query));
+        long revision = answer.path("revision").asLong();
+        if (revision < 1) {
+            throw new CommandFailure(ExitCode.ERROR, "the node did not name the revision of " + point.text());
+        }
+        return revision;
+    }
+}
