@@ -5,6 +5,7 @@ import dev.paxoskv.node.cli.console.CommandFailure;
 import dev.paxoskv.node.cli.console.ExitCode;
 import dev.paxoskv.node.input.PointInTime;
 import java.time.Clock;
+import java.time.ZoneId;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
@@ -23,7 +24,7 @@ public final class Points {
         @Override
         public PointInTime convert(String text) {
             try {
-                return PointInTime.parse(text, Clock.systemDefaultZone());
+                return PointInTime.parse(text, Clock.system(ZoneId.systemDefault()));
             } catch (IllegalArgumentException invalid) {
                 throw new TypeConversionException(invalid.getMessage());
             }
