@@ -45,7 +45,7 @@ class LogHoldTest {
     void theLogIsTruncatedBeyondTheLimit() {
         LogTail tail = new LogTail(new ReplicaOptions.Tail(10, 1_000));
         hold.keep(1);
-        for (int run = 0; run < 6; run++) {
+        for (long run = 0; run < 6; run++) {
             tail.add(run * LogTail.RUN + 1L, LogHold.MAX_BYTES / 4);
         }
 
