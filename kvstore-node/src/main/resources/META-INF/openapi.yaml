@@ -203,6 +203,7 @@ paths:
         headers.
       parameters:
         - $ref: '#/components/parameters/Revision'
+        - $ref: '#/components/parameters/At'
         - $ref: '#/components/parameters/Consistency'
         - name: If-None-Match
           in: header
@@ -427,6 +428,7 @@ paths:
           schema:
             type: string
         - $ref: '#/components/parameters/Revision'
+        - $ref: '#/components/parameters/At'
         - name: keys_only
           in: query
           description: Omit the values
@@ -595,6 +597,42 @@ paths:
           $ref: '#/components/responses/Unavailable'
         '504':
           $ref: '#/components/responses/Unknown'
+  /api/v1/revision:
+    get:
+      tags:
+        - Ranges
+      operationId: getRevisionAt
+      summary: Find the revision at a point in time
+      description: Requires `at`. The state at a time has no write of that time or later, and may lack those of the same second.
+      parameters:
+        - $ref: '#/components/parameters/At'
+        - $ref: '#/components/parameters/Consistency'
+      responses:
+        '200':
+          description: The revision
+          content:
+            application/json:
+              schema:
+                type: object
+                title: DatedRevision
+                required:
+                  - revision
+                properties:
+                  revision:
+                    type: string
+                  time:
+                    type: string
+                    description: The second in which it was written, in RFC 3339; missing if that is unknown
+        '400':
+          $ref: '#/components/responses/BadRequest'
+        '409':
+          $ref: '#/components/responses/Conflict'
+        '410':
+          $ref: '#/components/responses/Gone'
+        '503':
+          $ref: '#/components/responses/Unavailable'
+        '504':
+          $ref: '#/components/responses/Unknown'
   /api/v1/watch:
     get:
       tags:
@@ -602,7 +640,8 @@ paths:
       operationId: watch
       summary: Stream the changes of a key or a prefix
       description: |
-        Server-Sent Events, one for each revision with changes. The id of an event is its revision. To resume at any node, send
+        Server-Sent Events, one for each revision with changes, with its `time` if that is known.
+        The id of an event is its revision. To resume at any node, send
         the last id in the header `Last-Event-ID`. Events of the type `progress` report the revision of the store. An event of
         the type `problem` is the last one.
 
@@ -1807,6 +1846,54 @@ paths:
           $ref: '#/components/responses/Unavailable'
         '504':
           $ref: '#/components/responses/Unknown'
+  /api/v1/admin/log:
+    get:
+      tags:
+        - Admin
+      operationId: getLogPage
+      summary: Read a page of the applied log
+      description: For programs that copy the log. Needs the role `root`.
+      parameters:
+        - name: from
+          in: query
+          description: The first log index; without it, the page has no entries
+          schema:
+            type: integer
+            format: int64
+            minimum: 1
+        - name: max_bytes
+          in: query
+          description: The size of the entries; at most 4 MiB are sent, and at least one entry
+          schema:
+            type: integer
+            format: int64
+            minimum: 1
+        - name: keep
+          in: query
+          description: Asks the node to keep its log from this index on
+          schema:
+            type: integer
+            format: int64
+            minimum: 1
+        - $ref: '#/components/parameters/Consistency'
+      responses:
+        '200':
+          description: The page. It has no entries if the node no longer has the first one, or not yet
+          content:
+            application/octet-stream:
+              schema:
+                type: string
+                format: binary
+        '400':
+          $ref: '#/components/responses/BadRequest'
+        '403':
+          $ref: '#/components/responses/Forbidden'
+        '429':
+          $ref: '#/components/responses/Overloaded'
+        '503':
+          $ref: '#/components/responses/Unavailable'
+        '504':
+          $ref: '#/components/responses/Unknown'
   /api/v1/admin/snapshot:
     get:
       tags:
@@ -1971,6 +2058,12 @@ components:
         type: integer
         format: int64
         minimum: 1
+    At:
+      name: at
+      in: query
+      description: A revision, a time in RFC 3339, or a distance from now such as `-5m`. Not together with `revision`
+      schema:
+        type: string
     Consistency:
       name: consistency
       in: query
@@ -2632,9 +2725,12 @@ components:
               mod_revision:
                 type: string
                 description: The revision that wrote this version, or deleted the key
+              time:
+                type: string
+                description: The second of that revision, in RFC 3339; missing if it is unknown
               deleted:
                 type: boolean
-                description: The key was deleted; there are no other fields then
+                description: The key was deleted; there are no further fields then
               value:
                 type: string
               value_base64:

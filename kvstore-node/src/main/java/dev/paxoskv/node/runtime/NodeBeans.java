@@ -72,6 +72,7 @@ final class NodeBeans {
             Authenticator authenticator,
             NodeTls tls,
             AuditLog audit) {
-        return new Services(new Services.Backend(node, node, node, node, watches, leases), authenticator, tls, audit);
+        return new Services(
+                new Services.Backend(node, node, node, node, node, watches, leases), authenticator, tls, audit);
     }
 }

@@ -3,6 +3,7 @@ package dev.paxoskv.node.service;
 import dev.paxoskv.node.api.lock.StoreException;
 import dev.paxoskv.node.replica.KeyValueService.Consistency;
 import dev.paxoskv.node.statemachine.ReadView;
+import dev.paxoskv.node.statemachine.RevisionTimes;
 import dev.paxoskv.node.statemachine.command.KeyValue;
 import dev.paxoskv.node.statemachine.command.Operation.Range;
 import dev.paxoskv.node.statemachine.command.Reply.RangeReply;
@@ -91,14 +92,15 @@ public final class Listings {
     }
 
     /** The versions of a key, the newest first. They can only be read while the encoder runs. */
-    public record History(long revision, long compactRevision, VersionCursor versions) {}
+    public record History(long revision, long compactRevision, RevisionTimes times, VersionCursor versions) {}
 
     /** Reads the versions of a key at or below a revision. */
     public <T> CompletableFuture<T> history(
             RequestContext request, byte[] key, long from, Consistency consistency, Function<History, T> encoder) {
         return access.readLong(request, consistency, view -> {
             try (ReadView.Hold _ = view.hold()) {
-                return encoder.apply(new History(view.revision(), view.compactRevision(), view.history(key, from)));
+                return encoder.apply(
+                        new History(view.revision(), view.compactRevision(), view.times(), view.history(key, from)));
             }
         });
     }

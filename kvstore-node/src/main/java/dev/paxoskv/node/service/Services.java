@@ -4,6 +4,7 @@ import dev.paxoskv.node.api.audit.AuditLog;
 import dev.paxoskv.node.api.auth.Authenticator;
 import dev.paxoskv.node.replica.ClusterAdmin;
 import dev.paxoskv.node.replica.KeyValueService;
+import dev.paxoskv.node.replica.LogService;
 import dev.paxoskv.node.replica.NodeAdmin;
 import dev.paxoskv.node.replica.NodeStatus;
 import dev.paxoskv.node.replica.SnapshotService;
@@ -26,11 +27,14 @@ public final class Services implements AutoCloseable {
     private final Quotas quotas;
     private final Members members;
     private final Maintenance maintenance;
+    private final PointsInTime pointsInTime;
+    private final LogPages logPages;
 
     /** The parts of a node below the services. */
     public record Backend(
             KeyValueService store,
             SnapshotService snapshots,
+            LogService log,
             ClusterAdmin cluster,
             NodeAdmin node,
             Watches watches,
@@ -49,6 +53,8 @@ public final class Services implements AutoCloseable {
         users = new Users(access, authenticator);
         quotas = new Quotas(access);
         members = new Members(access, backend.cluster(), backend.node());
+        pointsInTime = new PointsInTime(access, backend.log());
+        logPages = new LogPages(access, backend.log());
         maintenance = new Maintenance(access, backend.snapshots(), backend.node());
     }
 
@@ -90,6 +96,14 @@ public final class Services implements AutoCloseable {
 
     public Members members() {
         return members;
+    }
+
+    public PointsInTime pointsInTime() {
+        return pointsInTime;
+    }
+
+    public LogPages logPages() {
+        return logPages;
     }
 
     public Maintenance maintenance() {

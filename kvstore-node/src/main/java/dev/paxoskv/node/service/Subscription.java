@@ -10,6 +10,7 @@ import dev.paxoskv.node.watch.ProgressRequest;
 import dev.paxoskv.node.watch.WatchRequest;
 import dev.paxoskv.node.watch.Watcher;
 import dev.paxoskv.node.watch.Watches;
+import java.time.Instant;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -76,6 +77,11 @@ public final class Subscription<M> implements AutoCloseable {
     /** The newest revision that watchers can know. */
     public long revision() {
         return watches.revision();
+    }
+
+    /** Returns the second in which a revision was written; null if that is unknown. */
+    public @Nullable Instant timeOf(long revision) {
+        return PointsInTime.timeOf(watches.times(), revision);
     }
 
     /** Why the client must not watch these keys; null if it may. */

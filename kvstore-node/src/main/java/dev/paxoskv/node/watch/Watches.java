@@ -2,6 +2,7 @@ package dev.paxoskv.node.watch;
 
 import dev.paxoskv.node.memory.MemoryPlan;
 import dev.paxoskv.node.statemachine.ReadView;
+import dev.paxoskv.node.statemachine.RevisionTimes;
 import dev.paxoskv.node.statemachine.command.Principal;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -75,6 +76,11 @@ public final class Watches implements AutoCloseable {
     /** The revision that this node has reached. */
     public long revision() {
         return newest.get().revision();
+    }
+
+    /** The times of the revisions that watchers can know. */
+    public RevisionTimes times() {
+        return newest.get().times();
     }
 
     /**

@@ -1,5 +1,6 @@
 package dev.paxoskv.node.api;
 
+import dev.paxoskv.node.codec.LogPage;
 import dev.paxoskv.node.paxos.Effect;
 import dev.paxoskv.node.paxos.message.Envelope;
 import dev.paxoskv.node.paxos.model.Ballot;
@@ -8,7 +9,9 @@ import dev.paxoskv.node.paxos.model.Configuration;
 import dev.paxoskv.node.paxos.model.Genesis;
 import dev.paxoskv.node.paxos.model.Member;
 import dev.paxoskv.node.paxos.model.MemberId;
+import dev.paxoskv.node.paxos.model.Stamp;
 import dev.paxoskv.node.replica.KeyValueService;
+import dev.paxoskv.node.replica.LogService;
 import dev.paxoskv.node.replica.NodeStatus;
 import dev.paxoskv.node.replica.SnapshotHandle;
 import dev.paxoskv.node.replica.SnapshotService;
@@ -42,7 +45,7 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /** A store in one process: the real state machine, with a lock instead of a log. Tests can make its requests fail. */
-public final class LocalKeyValueService implements KeyValueService, SnapshotService {
+public final class LocalKeyValueService implements KeyValueService, SnapshotService, LogService {
 
     public static final MemberId MEMBER = new MemberId(0x00c0ffee00000001L);
     public static final ClusterId CLUSTER = new ClusterId(0xfeed000000000002L);
@@ -60,6 +63,7 @@ public final class LocalKeyValueService implements KeyValueService, SnapshotServ
     private long slot;
     private long sequence;
     private long millis;
+    private long keptSlot;
     private RequestException.@Nullable Kind failure;
     private boolean led = true;
     private NodeStatus.State state = NodeStatus.State.SERVING;
@@ -99,6 +103,7 @@ public final class LocalKeyValueService implements KeyValueService, SnapshotServ
         slot = 0;
         sequence = 0;
         millis = 0;
+        keptSlot = 0;
         space = SpaceStatus.UNLIMITED;
         failure = null;
         led = true;
@@ -134,7 +139,7 @@ public final class LocalKeyValueService implements KeyValueService, SnapshotServ
         failure = kind;
     }
 
-    /** Gives later writes this time, in milliseconds since 1970. Until then, they have none. */
+    /** Gives later writes this time, in milliseconds since 1970. Until then, they have none. It is also the time of the clock. */
     public synchronized void dateWrites(long time) {
         millis = time;
     }
@@ -261,6 +266,28 @@ public final class LocalKeyValueService implements KeyValueService, SnapshotServ
                 0,
                 20480,
                 space);
+    }
+
+    @Override
+    public synchronized Stamp clock() {
+        return new Stamp(millis, 0);
+    }
+
+    /** This store has no log, so every applied slot is gone. */
+    @Override
+    public synchronized LogPage readLog(long fromSlot, int maxBytes, long time) {
+        long from = fromSlot == 0 ? slot + 1 : fromSlot;
+        return new LogPage(CLUSTER.value(), slot + 1, slot, time, from, List.of(), new TreeMap<>());
+    }
+
+    @Override
+    public synchronized void keepLog(long fromSlot) {
+        keptSlot = fromSlot;
+    }
+
+    /** The slot of the last {@link #keepLog}; 0 for none. */
+    public synchronized long keptSlot() {
+        return keptSlot;
     }
 
     /** Returns a genesis whose snapshots can have the newest format. */

@@ -23,7 +23,7 @@ final class LocalServices {
         LocalClusterAdmin admin = new LocalClusterAdmin(store);
         LeaseKeeper leases = new LeaseKeeper(store, RenewalBackup.NONE, System::nanoTime);
         return new Services(
-                new Services.Backend(store, store, admin, admin, store.watches(), leases),
+                new Services.Backend(store, store, store, admin, admin, store.watches(), leases),
                 new Authenticator(store, 1000, System::currentTimeMillis, List.of()),
                 tls,
                 audit);

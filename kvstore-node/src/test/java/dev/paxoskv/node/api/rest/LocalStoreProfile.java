@@ -149,7 +149,7 @@ public final class LocalStoreProfile implements QuarkusTestProfile {
         @Singleton
         Services services(LeaseKeeper leases, Authenticator authenticator, NodeTls tls, AuditLog audit) {
             return new Services(
-                    new Services.Backend(store, store, admin, admin, store.watches(), leases),
+                    new Services.Backend(store, store, store, admin, admin, store.watches(), leases),
                     authenticator,
                     tls,
                     audit);

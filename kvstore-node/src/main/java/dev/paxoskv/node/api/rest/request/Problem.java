@@ -8,6 +8,7 @@ import dev.paxoskv.node.api.metrics.RequestMetrics.Outcome;
 import dev.paxoskv.node.paxos.model.ChangeOutcome;
 import dev.paxoskv.node.replica.NodeStatus;
 import dev.paxoskv.node.replica.request.RequestException;
+import dev.paxoskv.node.service.TimeException;
 import dev.paxoskv.node.statemachine.DeniedException;
 import dev.paxoskv.node.statemachine.ReadView;
 import dev.paxoskv.node.statemachine.command.ErrorCode;
@@ -227,6 +228,7 @@ public record Problem(int status, String code, String detail, Effect effect) {
             case LostPlaceException _ -> noLease();
             case RequestException rejected -> of(rejected);
             case AdminException rejected -> of(rejected);
+            case TimeException rejected -> of(rejected);
             case CancellationException _ -> none(CANCELED, "canceled", "the client has disconnected");
             case ReadView.ExpiredException expired -> overloaded(String.valueOf(expired.getMessage()));
             case DamagedStateException _ ->
@@ -270,6 +272,15 @@ public record Problem(int status, String code, String detail, Effect effect) {
 
     public static Problem bootstrapRejected(String detail) {
         return none(409, "bootstrap_rejected", detail);
+    }
+
+    private static Problem of(TimeException rejected) {
+        String detail = String.valueOf(rejected.getMessage());
+        return switch (rejected.kind()) {
+            case TOO_EARLY -> none(410, "compacted", detail);
+            case FUTURE -> none(400, "future_time", detail);
+            case UNKNOWN -> none(409, "time_unknown", detail);
+        };
     }
 
     private static Problem of(AdminException rejected) {

@@ -8,6 +8,8 @@ import dev.paxoskv.node.statemachine.command.KeyValue;
 import dev.paxoskv.node.statemachine.store.Version;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.time.Instant;
+import org.jspecify.annotations.Nullable;
 
 /** Keys with their values and revisions as JSON. */
 final class EntryJson {
@@ -34,7 +36,7 @@ final class EntryJson {
     }
 
     /** One version of a key, or its deletion. */
-    static void write(JsonGenerator json, Version version) throws IOException {
+    static void write(JsonGenerator json, Version version, @Nullable Instant time) throws IOException {
         json.writeStartObject();
         if (version.isTombstone()) {
             json.writeStringField("mod_revision", Long.toString(version.modRevision()));
@@ -43,7 +45,15 @@ final class EntryJson {
             writeBytes(json, "value", version.value());
             writeRevisions(json, version.createRevision(), version.modRevision(), version.version(), version.lease());
         }
+        writeTime(json, time);
         json.writeEndObject();
+    }
+
+    /** Writes the time of a revision, if it is known. */
+    static void writeTime(JsonGenerator json, @Nullable Instant time) throws IOException {
+        if (time != null) {
+            json.writeStringField("time", time.toString());
+        }
     }
 
     private static void writeRevisions(JsonGenerator json, long created, long modified, long version, long lease)

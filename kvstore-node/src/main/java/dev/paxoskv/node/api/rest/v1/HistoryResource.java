@@ -9,6 +9,7 @@ import dev.paxoskv.node.api.rest.request.Parameters;
 import dev.paxoskv.node.api.rest.request.Problem;
 import dev.paxoskv.node.api.rest.request.RequestTarget;
 import dev.paxoskv.node.service.Listings;
+import dev.paxoskv.node.service.PointsInTime;
 import dev.paxoskv.node.service.Services;
 import dev.paxoskv.node.statemachine.store.VersionCursor;
 import io.vertx.ext.web.RoutingContext;
@@ -70,7 +71,10 @@ public class HistoryResource {
             VersionCursor versions = history.versions();
             boolean more = versions.next();
             for (long left = limit; more && left > 0 && out.size() < ListResource.ENOUGH_BYTES; left--) {
-                EntryJson.write(json, versions.version());
+                EntryJson.write(
+                        json,
+                        versions.version(),
+                        PointsInTime.timeOf(history.times(), versions.info().modRevision()));
                 json.flush();
                 more = versions.next();
             }

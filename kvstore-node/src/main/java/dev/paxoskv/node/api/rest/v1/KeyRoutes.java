@@ -37,12 +37,16 @@ public record KeyRoutes(Services services) {
     /** Sends the value of a key. */
     public void get(Exchange exchange) {
         RequestTarget target =
-                exchange.onlyReads().target().requireOnly(RequestTarget.KEY_BASE64, "revision", "consistency");
+                exchange.onlyReads().target().requireOnly(RequestTarget.KEY_BASE64, "revision", "at", "consistency");
         Range key = Range.of(key(target));
         Consistency consistency = target.consistency();
         Range range = key.withRevision(target.positive("revision", 0));
         exchange.when(
-                services.keyValues().range(exchange.context(), range, consistency, Function.identity()),
+                RevisionResource.readAt(
+                        services,
+                        exchange,
+                        range,
+                        read -> services.keyValues().range(exchange.context(), read, consistency, Function.identity())),
                 reply -> answerRead(exchange, reply));
     }
 

@@ -24,7 +24,16 @@ final class ListRequest {
     /** Parses the parameters of a list. A cursor contains the range and the revision, and overrides those parameters. */
     static Range read(RequestTarget target) {
         target.requireOnly(
-                "prefix", "start", "end", "limit", "cursor", "revision", "keys_only", "count_only", "consistency");
+                "prefix",
+                "start",
+                "end",
+                "limit",
+                "cursor",
+                "revision",
+                "at",
+                "keys_only",
+                "count_only",
+                "consistency");
         long limit = target.positive("limit", DEFAULT_LIMIT);
         if (limit > MAX_LIMIT) {
             throw Problem.invalid(

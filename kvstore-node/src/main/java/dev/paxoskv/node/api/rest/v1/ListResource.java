@@ -46,7 +46,12 @@ public class ListResource {
     public CompletionStage<byte[]> list(RoutingContext http) {
         RequestTarget target = Exchange.of(http).onlyReads().target();
         Range range = ListRequest.read(target);
-        return services.listings().page(context(http), range, target.consistency(), page -> encode(page, range));
+        return RevisionResource.readAt(
+                services,
+                Exchange.of(http),
+                range,
+                read -> services.listings()
+                        .page(context(http), read, target.consistency(), page -> encode(page, read)));
     }
 
     private static byte[] encode(Listings.Page page, Range range) {

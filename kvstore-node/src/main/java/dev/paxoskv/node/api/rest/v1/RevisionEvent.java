@@ -11,7 +11,9 @@ import io.vertx.core.buffer.Buffer;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.time.Instant;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** The Server-Sent Event with the changes of a revision. It can be written in parts, so that only one part is in memory. */
 final class RevisionEvent {
@@ -22,13 +24,14 @@ final class RevisionEvent {
     private final long revision;
 
     /** Begins an event. */
-    RevisionEvent(long revision) {
+    RevisionEvent(long revision, @Nullable Instant time) {
         this.revision = revision;
         out.writeBytes("data: ".getBytes(UTF_8));
         try {
             json = JSON.createGenerator(out);
             json.writeStartObject();
             json.writeStringField("revision", Long.toString(revision));
+            EntryJson.writeTime(json, time);
             json.writeArrayFieldStart("changes");
         } catch (IOException e) {
             throw new UncheckedIOException(e);

@@ -90,7 +90,7 @@ final class WatchSending implements Subscription.Client<Void> {
     @Override
     public void part(Watcher watcher, List<Change> changes, long revision, boolean last) {
         quiet = false;
-        RevisionEvent event = large == null ? new RevisionEvent(revision) : large;
+        RevisionEvent event = large == null ? new RevisionEvent(revision, subscription.timeOf(revision)) : large;
         large = last ? null : event;
         response.write(event.add(changes, last));
     }

@@ -1,0 +1,75 @@
+package dev.paxoskv.node.api.rest.v1;
+
+import dev.paxoskv.node.api.rest.request.Exchange;
+import dev.paxoskv.node.api.rest.request.Measured;
+import dev.paxoskv.node.api.rest.request.Problem;
+import dev.paxoskv.node.api.rest.request.RequestTarget;
+import dev.paxoskv.node.input.PointInTime;
+import dev.paxoskv.node.service.PointsInTime;
+import dev.paxoskv.node.service.Services;
+import dev.paxoskv.node.statemachine.command.Operation.Range;
+import io.vertx.ext.web.RoutingContext;
+import jakarta.inject.Singleton;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.core.MediaType;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/** The revision at a point in time, and the parameter {@code at} of reads. */
+@Singleton
+@Path("/api/v1/revision")
+@Produces(MediaType.APPLICATION_JSON)
+public class RevisionResource {
+
+    private final Services services;
+
+    RevisionResource(Services services) {
+        this.services = services;
+    }
+
+    record Dated(long revision, @Nullable String time) {}
+
+    /** Returns the revision of a point. */
+    @GET
+    @Measured("revision")
+    public CompletionStage<Dated> revision(RoutingContext http) {
+        Exchange exchange = Exchange.of(http).onlyReads();
+        exchange.target().requireOnly("at", "consistency");
+        return resolve(services, exchange)
+                .thenApply(point -> new Dated(point.revision(), Objects.toString(point.time(), null)));
+    }
+
+    /** Starts a read, at the point {@code at} if the request has one. A cursor has its own revision. */
+    static <T> CompletableFuture<T> readAt(
+            Services services, Exchange exchange, Range range, Function<Range, CompletableFuture<T>> read) {
+        RequestTarget target = exchange.target();
+        if (target.text("at") == null || target.text("cursor") != null) {
+            return read.apply(range);
+        }
+        if (range.revision() != 0) {
+            throw Problem.invalid("give either revision or at");
+        }
+        return resolve(services, exchange).thenCompose(point -> read.apply(range.withRevision(point.revision())));
+    }
+
+    private static CompletableFuture<PointsInTime.Point> resolve(Services services, Exchange exchange) {
+        RequestTarget target = exchange.target();
+        return services.pointsInTime().resolve(exchange.context(), point(target.text("at")), target.consistency());
+    }
+
+    private static PointInTime point(@Nullable String text) {
+        if (text == null) {
+            throw Problem.invalid("the parameter at is missing: give a revision, a time, or a distance such as -5m");
+        }
+        try {
+            return PointInTime.parse(text);
+        } catch (IllegalArgumentException invalid) {
+            throw Problem.invalid("invalid at: " + invalid.getMessage());
+        }
+    }
+}

@@ -1,0 +1,28 @@
+package dev.paxoskv.node.service;
+
+/** The store has no state for a time. The message is for the client. */
+public final class TimeException extends RuntimeException {
+
+    private static final long serialVersionUID = 1L;
+
+    /** The reason. */
+    public enum Kind {
+        /** The time is before the retained history. */
+        TOO_EARLY,
+        /** The time has not come yet. */
+        FUTURE,
+        /** The recorded times do not tell. */
+        UNKNOWN
+    }
+
+    private final Kind kind;
+
+    TimeException(Kind kind, String message) {
+        super(message, null, false, false);
+        this.kind = kind;
+    }
+
+    public Kind kind() {
+        return kind;
+    }
+}
