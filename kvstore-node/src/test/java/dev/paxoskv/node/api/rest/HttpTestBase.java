@@ -52,6 +52,10 @@ abstract class HttpTestBase {
                 .noContentType()
                 .header("Connection", "close")
                 .filter((request, expected, rest) -> {
+                    Object body = request.getBody();
+                    if (body instanceof String text && request.getContentType() == null) {
+                        request.body(text.getBytes(StandardCharsets.UTF_8)); // a text would need a media type
+                    }
                     Response response = rest.next(request, expected);
                     // REST Assured would read the body, and so release the connection, only when a test asks for it
                     response.asByteArray();
