@@ -1,13 +1,10 @@
 package dev.paxoskv.node.runtime;
 
 import dev.paxoskv.node.api.audit.AuditLog;
-import dev.paxoskv.node.api.auth.Authenticator;
 import dev.paxoskv.node.api.sites.KnownHosts;
 import dev.paxoskv.node.config.NodeConfig;
-import dev.paxoskv.node.replica.lease.LeaseKeeper;
 import dev.paxoskv.node.service.Services;
 import dev.paxoskv.node.tls.NodeTls;
-import dev.paxoskv.node.watch.Watches;
 import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Singleton;
 
@@ -41,38 +38,13 @@ final class NodeBeans {
 
     @Produces
     @Singleton
-    static Authenticator authenticator() {
-        return Server.current().authenticator();
-    }
-
-    @Produces
-    @Singleton
     static AuditLog auditLog() {
         return Server.current().auditLog();
     }
 
     @Produces
     @Singleton
-    static LeaseKeeper leases() {
-        return Server.current().leases();
-    }
-
-    @Produces
-    @Singleton
-    static Watches watches() {
-        return Server.current().watches();
-    }
-
-    @Produces
-    @Singleton
-    static Services services(
-            StartupGate node,
-            Watches watches,
-            LeaseKeeper leases,
-            Authenticator authenticator,
-            NodeTls tls,
-            AuditLog audit) {
-        return new Services(
-                new Services.Backend(node, node, node, node, node, watches, leases), authenticator, tls, audit);
+    static Services services() {
+        return Server.current().services();
     }
 }

@@ -1,6 +1,5 @@
 package dev.paxoskv.node.runtime;
 
-import dev.paxoskv.node.api.admin.Membership;
 import dev.paxoskv.node.api.audit.AuditLog;
 import dev.paxoskv.node.api.auth.Authenticator;
 import dev.paxoskv.node.api.etcd.EtcdServer;
@@ -12,6 +11,7 @@ import dev.paxoskv.node.config.NodeConfig;
 import dev.paxoskv.node.replica.KeyValueService.Consistency;
 import dev.paxoskv.node.replica.lease.LeaseKeeper;
 import dev.paxoskv.node.replica.peers.TokenUses;
+import dev.paxoskv.node.service.Services;
 import dev.paxoskv.node.tls.NodeTls;
 import dev.paxoskv.node.transport.PeerEndpoint;
 import dev.paxoskv.node.transport.PeerServer;
@@ -49,6 +49,7 @@ public final class Server {
     private final NodeTls tls;
     private final AuditLog audit;
     private final KnownHosts knownHosts;
+    private final Services services;
     private final EtcdServer etcd;
     private final PeerServer peers;
     private final ClusterMember node;
@@ -76,18 +77,12 @@ public final class Server {
         endpoint.shareTokenUses(new TokenUses(authenticator::recentTokens, authenticator::tokensUsedElsewhere));
         this.audit = audit;
         knownHosts = new KnownHosts(config.hostNames(), tls::isCertifiedFor);
-        etcd = new EtcdServer(
-                service,
-                leases,
-                service,
-                watches,
-                new Membership(service, service),
-                new RequestMetrics(registry),
-                etcdMetrics,
-                tls,
+        services = new Services(
+                new Services.Backend(service, service, service, service, service, watches, leases),
                 authenticator,
-                audit,
-                knownHosts);
+                tls,
+                audit);
+        etcd = new EtcdServer(services, new RequestMetrics(registry), etcdMetrics, tls, audit, knownHosts);
         peers = new PeerServer(
                 config.peerBind().host(),
                 config.peerBind().port(),
@@ -164,12 +159,8 @@ public final class Server {
         return service;
     }
 
-    Watches watches() {
-        return watches;
-    }
-
-    Authenticator authenticator() {
-        return authenticator;
+    Services services() {
+        return services;
     }
 
     AuditLog auditLog() {
@@ -178,10 +169,6 @@ public final class Server {
 
     KnownHosts knownHosts() {
         return knownHosts;
-    }
-
-    LeaseKeeper leases() {
-        return leases;
     }
 
     private void fail(String reason) {
@@ -210,6 +197,7 @@ public final class Server {
         readyFile.close();
         watches.close();
         etcd.stop(PATIENCE);
+        services.close();
         leases.close();
         authenticator.close();
         node.stop(PATIENCE);

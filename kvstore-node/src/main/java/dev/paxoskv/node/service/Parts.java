@@ -16,6 +16,7 @@ public final class Parts<T> implements AutoCloseable {
     private final RequestContext request;
     private final Supplier<Optional<T>> source;
     private final Runnable release;
+    private volatile boolean begun;
     private boolean reading;
     private boolean closed;
 
@@ -34,7 +35,10 @@ public final class Parts<T> implements AutoCloseable {
 
     /** Reads the next part on the threads for long reads; empty after the last one. One call at a time. */
     public CompletableFuture<Optional<T>> next() {
-        return threads.run(request, this::read);
+        // an answer that has begun is not rejected because others wait
+        boolean admitted = begun;
+        begun = true;
+        return admitted ? threads.runShort(request, this::read) : threads.run(request, this::read);
     }
 
     private Optional<T> read() {

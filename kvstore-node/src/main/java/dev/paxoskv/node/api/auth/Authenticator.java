@@ -96,11 +96,6 @@ public final class Authenticator implements AutoCloseable {
         return passwords.hash(password);
     }
 
-    /** A hash that no password has. Unlike an empty hash, it allows the user to get a password later. */
-    public static byte[] hashOfNoPassword() {
-        return new byte[] {0};
-    }
-
     /** Whether this is a bcrypt hash that logins can be checked against. */
     public static boolean isHashOfEtcd(byte[] hash) {
         return EtcdPassword.isHash(hash);

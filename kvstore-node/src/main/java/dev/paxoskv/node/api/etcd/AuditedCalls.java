@@ -1,8 +1,8 @@
 package dev.paxoskv.node.api.etcd;
 
-import dev.paxoskv.node.api.audit.AuditLog;
-import dev.paxoskv.node.api.audit.AuditedRequest;
 import dev.paxoskv.node.api.etcd.http.ClientConnection;
+import dev.paxoskv.node.service.Logins;
+import dev.paxoskv.node.service.RequestContext;
 import dev.paxoskv.node.statemachine.command.ErrorCode;
 import io.grpc.Context;
 import io.grpc.Contexts;
@@ -18,47 +18,39 @@ import java.util.Set;
 
 /** Gives every call to the audit log. Runs before {@link Callers}. */
 final class AuditedCalls implements ServerInterceptor {
-    private static final Context.Key<AuditedRequest> REQUEST = Context.keyWithDefault("audited", AuditedRequest.NONE);
-
     /** etcd has no status of its own for these. */
     private static final Set<String> REJECTIONS =
             Set.of(ErrorCode.USER_NAME_EMPTY.message(), ErrorCode.LOGIN_FAILED.message());
 
-    private final AuditLog log;
+    private final Logins logins;
 
-    AuditedCalls(AuditLog log) {
-        this.log = log;
-    }
-
-    /** The call that this thread works on. */
-    static AuditedRequest current() {
-        return REQUEST.get();
+    AuditedCalls(Logins logins) {
+        this.logins = logins;
     }
 
     @Override
     public <Q, A> ServerCall.Listener<Q> interceptCall(
             ServerCall<Q, A> call, Metadata metadata, ServerCallHandler<Q, A> next) {
-        if (!log.isOn()) {
+        if (!logins.areAudited()) {
             return next.startCall(call, metadata);
         }
-        AuditedRequest request = new AuditedRequest(
-                log,
+        RequestContext request = logins.begin(
                 "etcd",
                 ClientConnection.text(call.getAttributes().get(Grpc.TRANSPORT_ATTR_REMOTE_ADDR)),
                 call.getMethodDescriptor().getFullMethodName());
         ServerCall<Q, A> audited = new SimpleForwardingServerCall<>(call) {
             @Override
             public void close(Status status, Metadata trailers) {
-                request.ended(status.getCode().name(), isRejection(status));
+                request.answered(status.getCode().name(), isRejection(status));
                 super.close(status, trailers);
             }
         };
         ServerCall.Listener<Q> service =
-                Contexts.interceptCall(Context.current().withValue(REQUEST, request), audited, metadata, next);
+                Contexts.interceptCall(Context.current().withValue(Callers.REQUEST, request), audited, metadata, next);
         return new SimpleForwardingServerCallListener<>(service) {
             @Override
             public void onCancel() {
-                request.ended(Status.Code.CANCELLED.name(), false);
+                request.answered(Status.Code.CANCELLED.name(), false);
                 super.onCancel();
             }
         };

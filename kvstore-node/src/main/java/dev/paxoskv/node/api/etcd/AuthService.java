@@ -39,15 +39,9 @@ import dev.paxoskv.etcd.AuthenticateRequest;
 import dev.paxoskv.etcd.AuthenticateResponse;
 import dev.paxoskv.etcd.Permission;
 import dev.paxoskv.etcd.ResponseHeader;
-import dev.paxoskv.node.api.auth.Authenticator;
-import dev.paxoskv.node.api.auth.ClientStore;
-import dev.paxoskv.node.api.metrics.RequestMetrics;
-import dev.paxoskv.node.api.metrics.RequestMetrics.Recorder;
-import dev.paxoskv.node.replica.KeyValueService.Consistency;
-import dev.paxoskv.node.statemachine.DeniedException;
-import dev.paxoskv.node.statemachine.ReadView;
-import dev.paxoskv.node.statemachine.Role;
-import dev.paxoskv.node.statemachine.User;
+import dev.paxoskv.node.service.RequestContext;
+import dev.paxoskv.node.service.Services;
+import dev.paxoskv.node.service.Users;
 import dev.paxoskv.node.statemachine.command.ErrorCode;
 import dev.paxoskv.node.statemachine.command.Operation.AddRole;
 import dev.paxoskv.node.statemachine.command.Operation.AddUser;
@@ -61,167 +55,147 @@ import dev.paxoskv.node.statemachine.command.Operation.RevokePermission;
 import dev.paxoskv.node.statemachine.command.Operation.RevokeRole;
 import dev.paxoskv.node.statemachine.command.Operation.SwitchAuth;
 import dev.paxoskv.node.statemachine.command.Permission.Access;
+import dev.paxoskv.node.statemachine.command.Reply.AuthReply;
 import io.grpc.stub.StreamObserver;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.BiFunction;
 import java.util.function.Function;
-import java.util.function.Supplier;
 
 /** etcd's service {@code Auth}: users, roles, and logins. */
 final class AuthService extends AuthGrpc.AuthImplBase {
     private static final byte[] NO_PASSWORD = {};
 
-    private final ClientStore service;
-    private final Authenticator authenticator;
-    private final NewPasswords passwords;
+    private final Services services;
+    private final Users users;
     private final Headers headers;
-    private final Recorder requests;
+    private final Calls.Kind requests;
 
-    AuthService(ClientStore service, Authenticator authenticator, RequestMetrics metrics) {
-        this.service = service;
-        this.authenticator = authenticator;
-        passwords = new NewPasswords(authenticator);
-        headers = new Headers(service);
-        requests = metrics.recorder("etcd", "auth");
+    AuthService(Calls calls) {
+        services = calls.services();
+        users = services.users();
+        headers = calls.headers();
+        requests = calls.of("auth");
     }
 
-    /** Needs no login: clients ask first whether they need one. */
     @Override
     public void authStatus(AuthStatusRequest request, StreamObserver<AuthStatusResponse> observer) {
-        read(
-                observer,
-                (view, header) -> AuthStatusResponse.newBuilder()
-                        .setHeader(header)
-                        .setEnabled(view.auth().isEnabled())
-                        .setAuthRevision(view.auth().revision())
-                        .build());
+        requests.begin(observer)
+                .answer(
+                        users::status,
+                        status -> AuthStatusResponse.newBuilder()
+                                .setHeader(headers.at(status.revision()))
+                                .setEnabled(status.value().enabled())
+                                .setAuthRevision(status.value().authRevision())
+                                .build());
     }
 
     @Override
     public void authEnable(AuthEnableRequest request, StreamObserver<AuthEnableResponse> observer) {
-        write(
-                observer,
-                new SwitchAuth(true),
-                header -> AuthEnableResponse.newBuilder().setHeader(header).build());
+        change(observer, AuthEnableResponse.newBuilder()::setHeader, new SwitchAuth(true));
     }
 
     @Override
     public void authDisable(AuthDisableRequest request, StreamObserver<AuthDisableResponse> observer) {
-        write(
-                observer,
-                new SwitchAuth(false),
-                header -> AuthDisableResponse.newBuilder().setHeader(header).build());
+        change(observer, AuthDisableResponse.newBuilder()::setHeader, new SwitchAuth(false));
     }
 
     @Override
     public void authenticate(AuthenticateRequest request, StreamObserver<AuthenticateResponse> observer) {
-        Call<AuthenticateResponse> call = new Call<>(observer, requests);
-        AuditedCalls.current().logsIn(request.getName());
-        call.attempt(() -> call.when(
-                authenticator.login(request.getName(), request.getPassword()),
-                token -> call.answer(AuthenticateResponse.newBuilder()
-                        .setHeader(headers.at(service.status().revision()))
-                        .setToken(token)
-                        .build())));
+        requests.begin(observer)
+                .answer(
+                        context -> services.logins().login(context, request.getName(), request.getPassword()),
+                        token -> AuthenticateResponse.newBuilder()
+                                .setHeader(headers.at(services.status().revision()))
+                                .setToken(token)
+                                .build());
     }
 
+    /** As in etcd, a new user may have the empty password. */
     @Override
     public void userAdd(AuthUserAddRequest request, StreamObserver<AuthUserAddResponse> observer) {
-        Function<ResponseHeader, AuthUserAddResponse> answer =
-                header -> AuthUserAddResponse.newBuilder().setHeader(header).build();
-        if (request.getOptions().getNoPassword()) {
-            write(observer, new AddUser(request.getName(), NO_PASSWORD), answer);
-        } else {
-            writeHashed(observer, () -> passwords.of(request), hash -> new AddUser(request.getName(), hash), answer);
-        }
+        Function<byte[], AuthOperation> change = hash -> new AddUser(request.getName(), hash);
+        answer(observer, AuthUserAddResponse.newBuilder()::setHeader, context -> {
+            if (request.getOptions().getNoPassword()) {
+                return users.change(context, change.apply(NO_PASSWORD));
+            }
+            return request.getPassword().isEmpty()
+                            && !request.getHashedPassword().isEmpty()
+                    ? users.changeIfValid(context, () -> change.apply(NewPasswords.hash(request.getHashedPassword())))
+                    : users.changeWithPassword(context, request.getPassword(), change);
+        });
     }
 
     @Override
     public void userGet(AuthUserGetRequest request, StreamObserver<AuthUserGetResponse> observer) {
-        read(observer, (view, header) -> {
-            view.authorization().requireSightOfUser(request.getName());
-            User user = view.auth().user(request.getName());
-            if (user == null) {
-                throw new DeniedException(ErrorCode.USER_NOT_FOUND);
-            }
-            return AuthUserGetResponse.newBuilder()
-                    .setHeader(header)
-                    .addAllRoles(user.roles())
-                    .build();
-        });
+        requests.begin(observer)
+                .answer(
+                        context -> users.user(context, request.getName()),
+                        user -> AuthUserGetResponse.newBuilder()
+                                .setHeader(headers.at(user.revision()))
+                                .addAllRoles(user.value().roles())
+                                .build());
     }
 
     @Override
     public void userList(AuthUserListRequest request, StreamObserver<AuthUserListResponse> observer) {
-        read(observer, (view, header) -> {
-            view.authorization().requireAdministrator();
-            return AuthUserListResponse.newBuilder()
-                    .setHeader(header)
-                    .addAllUsers(view.auth().users().keySet())
-                    .build();
-        });
+        requests.begin(observer)
+                .answer(
+                        users::users,
+                        names -> AuthUserListResponse.newBuilder()
+                                .setHeader(headers.at(names.revision()))
+                                .addAllUsers(names.value())
+                                .build());
     }
 
     @Override
     public void userDelete(AuthUserDeleteRequest request, StreamObserver<AuthUserDeleteResponse> observer) {
-        write(
-                observer,
-                new DeleteUser(request.getName()),
-                header -> AuthUserDeleteResponse.newBuilder().setHeader(header).build());
+        change(observer, AuthUserDeleteResponse.newBuilder()::setHeader, new DeleteUser(request.getName()));
     }
 
     @Override
     public void userChangePassword(
             AuthUserChangePasswordRequest request, StreamObserver<AuthUserChangePasswordResponse> observer) {
-        writeHashed(
+        Function<byte[], AuthOperation> change = hash -> new ChangePassword(request.getName(), hash);
+        answer(
                 observer,
-                () -> passwords.of(request),
-                hash -> new ChangePassword(request.getName(), hash),
-                header -> AuthUserChangePasswordResponse.newBuilder()
-                        .setHeader(header)
-                        .build());
+                AuthUserChangePasswordResponse.newBuilder()::setHeader,
+                context -> request.getPassword().isEmpty()
+                        ? users.changeIfValid(
+                                context, () -> change.apply(NewPasswords.hash(request.getHashedPassword())))
+                        : users.changeWithPassword(context, request.getPassword(), change));
     }
 
     @Override
     public void userGrantRole(AuthUserGrantRoleRequest request, StreamObserver<AuthUserGrantRoleResponse> observer) {
-        write(
+        change(
                 observer,
-                new GrantRole(request.getUser(), request.getRole()),
-                header ->
-                        AuthUserGrantRoleResponse.newBuilder().setHeader(header).build());
+                AuthUserGrantRoleResponse.newBuilder()::setHeader,
+                new GrantRole(request.getUser(), request.getRole()));
     }
 
     @Override
     public void userRevokeRole(AuthUserRevokeRoleRequest request, StreamObserver<AuthUserRevokeRoleResponse> observer) {
-        write(
+        change(
                 observer,
-                new RevokeRole(request.getName(), request.getRole()),
-                header -> AuthUserRevokeRoleResponse.newBuilder()
-                        .setHeader(header)
-                        .build());
+                AuthUserRevokeRoleResponse.newBuilder()::setHeader,
+                new RevokeRole(request.getName(), request.getRole()));
     }
 
     @Override
     public void roleAdd(AuthRoleAddRequest request, StreamObserver<AuthRoleAddResponse> observer) {
-        write(
-                observer,
-                new AddRole(request.getName()),
-                header -> AuthRoleAddResponse.newBuilder().setHeader(header).build());
+        change(observer, AuthRoleAddResponse.newBuilder()::setHeader, new AddRole(request.getName()));
     }
 
     @Override
     public void roleGet(AuthRoleGetRequest request, StreamObserver<AuthRoleGetResponse> observer) {
-        read(observer, (view, header) -> {
-            view.authorization().requireSightOfRole(request.getRole());
-            Role role = view.auth().roles().get(request.getRole());
-            if (role == null) {
-                throw new DeniedException(ErrorCode.ROLE_NOT_FOUND);
-            }
-            AuthRoleGetResponse.Builder answer =
-                    AuthRoleGetResponse.newBuilder().setHeader(header);
-            role.effective().forEach(permission -> answer.addPerm(message(permission)));
-            return answer.build();
-        });
+        requests.begin(observer)
+                .answer(
+                        context -> users.role(context, request.getRole()),
+                        role -> AuthRoleGetResponse.newBuilder()
+                                .setHeader(headers.at(role.revision()))
+                                .addAllPerm(role.value().stream()
+                                        .map(AuthService::message)
+                                        .toList())
+                                .build());
     }
 
     private static Permission message(dev.paxoskv.node.statemachine.command.Permission permission) {
@@ -239,96 +213,67 @@ final class AuthService extends AuthGrpc.AuthImplBase {
 
     @Override
     public void roleList(AuthRoleListRequest request, StreamObserver<AuthRoleListResponse> observer) {
-        read(observer, (view, header) -> {
-            view.authorization().requireAdministrator();
-            return AuthRoleListResponse.newBuilder()
-                    .setHeader(header)
-                    .addAllRoles(view.auth().roles().keySet())
-                    .build();
-        });
+        requests.begin(observer)
+                .answer(
+                        users::roles,
+                        names -> AuthRoleListResponse.newBuilder()
+                                .setHeader(headers.at(names.revision()))
+                                .addAllRoles(names.value())
+                                .build());
     }
 
     @Override
     public void roleDelete(AuthRoleDeleteRequest request, StreamObserver<AuthRoleDeleteResponse> observer) {
-        write(
-                observer,
-                new DeleteRole(request.getRole()),
-                header -> AuthRoleDeleteResponse.newBuilder().setHeader(header).build());
+        change(observer, AuthRoleDeleteResponse.newBuilder()::setHeader, new DeleteRole(request.getRole()));
     }
 
     @Override
     public void roleGrantPermission(
             AuthRoleGrantPermissionRequest request, StreamObserver<AuthRoleGrantPermissionResponse> observer) {
-        if (!request.hasPerm()) {
-            Call<?> call = new Call<>(observer, requests);
-            call.attempt(() -> {
-                service.requireClusterAdministrator();
-                throw new DeniedException(ErrorCode.PERMISSION_NOT_GIVEN);
-            });
-            return;
-        }
-        Permission given = request.getPerm();
+        answer(
+                observer,
+                AuthRoleGrantPermissionResponse.newBuilder()::setHeader,
+                context -> request.hasPerm()
+                        ? users.change(context, new GrantPermission(request.getName(), permission(request.getPerm())))
+                        : users.changeIfValid(context, () -> {
+                            throw EtcdErrors.of(ErrorCode.PERMISSION_NOT_GIVEN);
+                        }));
+    }
+
+    private static dev.paxoskv.node.statemachine.command.Permission permission(Permission given) {
         Access access = switch (given.getPermType()) {
             case READ, UNRECOGNIZED -> Access.READ;
             case WRITE -> Access.WRITE;
             case READWRITE -> Access.READWRITE;
         };
-        write(
-                observer,
-                new GrantPermission(
-                        request.getName(),
-                        new dev.paxoskv.node.statemachine.command.Permission(
-                                access,
-                                given.getKey().toByteArray(),
-                                given.getRangeEnd().toByteArray())),
-                header -> AuthRoleGrantPermissionResponse.newBuilder()
-                        .setHeader(header)
-                        .build());
+        return new dev.paxoskv.node.statemachine.command.Permission(
+                access, given.getKey().toByteArray(), given.getRangeEnd().toByteArray());
     }
 
     @Override
     public void roleRevokePermission(
             AuthRoleRevokePermissionRequest request, StreamObserver<AuthRoleRevokePermissionResponse> observer) {
-        write(
+        change(
                 observer,
+                AuthRoleRevokePermissionResponse.newBuilder()::setHeader,
                 new RevokePermission(
                         request.getRole(),
                         request.getKey().toByteArray(),
-                        request.getRangeEnd().toByteArray()),
-                header -> AuthRoleRevokePermissionResponse.newBuilder()
-                        .setHeader(header)
-                        .build());
+                        request.getRangeEnd().toByteArray()));
     }
 
-    private <T extends Message> void read(StreamObserver<T> observer, BiFunction<ReadView, ResponseHeader, T> message) {
-        Call<T> call = new Call<>(observer, requests);
-        call.attempt(() -> call.when(
-                service.read(Consistency.LINEARIZABLE),
-                view -> call.answer(message.apply(view, headers.at(view.revision())))));
+    private <T extends Message> void change(
+            StreamObserver<T> observer, Function<ResponseHeader, Message.Builder> response, AuthOperation change) {
+        answer(observer, response, context -> users.change(context, change));
     }
 
-    private <T extends Message> void write(
-            StreamObserver<T> observer, AuthOperation operation, Function<ResponseHeader, T> message) {
-        Call<T> call = new Call<>(observer, requests);
-        call.attempt(() -> write(call, operation, message));
-    }
-
-    private <T extends Message> void write(Call<T> call, AuthOperation operation, Function<ResponseHeader, T> message) {
-        call.when(
-                service.write(operation),
-                reply -> call.answer(reply, done -> message.apply(headers.at(done.revision()))));
-    }
-
-    /** Hashes a password after the check of permissions, because hashing takes long. */
-    private <T extends Message> void writeHashed(
+    /** Answers a change with a message that has only a header. */
+    @SuppressWarnings("unchecked") // each caller passes the builder of its response
+    private <T extends Message> void answer(
             StreamObserver<T> observer,
-            Supplier<CompletableFuture<byte[]>> hashed,
-            Function<byte[], AuthOperation> operation,
-            Function<ResponseHeader, T> message) {
-        Call<T> call = new Call<>(observer, requests);
-        call.attempt(() -> {
-            service.requireClusterAdministrator();
-            call.when(hashed.get(), hash -> write(call, operation.apply(hash), message));
-        });
+            Function<ResponseHeader, Message.Builder> response,
+            Function<RequestContext, CompletableFuture<AuthReply>> work) {
+        requests.begin(observer).answer(work, done ->
+                (T) response.apply(headers.at(done.revision())).build());
     }
 }

@@ -1,139 +1,109 @@
 package dev.paxoskv.node.api.etcd;
 
+import dev.paxoskv.node.api.etcd.EventLoops.EventLoop;
 import dev.paxoskv.node.api.metrics.RequestMetrics.Outcome;
 import dev.paxoskv.node.api.metrics.RequestMetrics.Recorder;
-import dev.paxoskv.node.replica.KeyValueService;
-import dev.paxoskv.node.statemachine.command.Reply;
-import io.grpc.Context;
-import io.grpc.Status;
+import dev.paxoskv.node.service.RequestContext;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
-import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A request that waits for its response, which is sent exactly once. If the client cancels the call or its deadline passes,
- * the remaining work is skipped.
+ * the services skip the remaining work.
  *
  * @param <T> the message type of the response
  */
 final class Call<T> {
+    private final ServerCallStreamObserver<T> observer;
+    private final RequestContext request;
+    private final EventLoop loop;
 
-    private final StreamObserver<T> observer;
-    private final Recorder recorder;
-    private final Executor executor;
-    private final long started = System.nanoTime();
-
-    /** Holds the principal of the client: see {@link Callers}. All parts of the work run with it. */
-    private final Context context = Context.current();
-
-    private volatile boolean canceled;
-    private volatile @Nullable CompletableFuture<?> awaited;
-
-    /** A call whose response is sent by the thread that has the result. */
-    Call(StreamObserver<T> observer, Recorder recorder) {
-        this(observer, recorder, Runnable::run);
+    /** Create it while the call starts, because callbacks for client events can only be registered then. */
+    Call(StreamObserver<T> observer, Recorder recorder, EventLoop loop) {
+        this.observer = (ServerCallStreamObserver<T>) observer;
+        this.loop = loop;
+        request = Callers.request().on(loop).measuredBy(recorder);
+        this.observer.setOnCancelHandler(this::canceled);
     }
 
-    /** A call that continues on this executor when a future completes. */
-    Call(StreamObserver<T> observer, Recorder recorder, Executor executor) {
-        this.observer = observer;
-        this.recorder = recorder;
-        this.executor = executor;
-        if (observer instanceof ServerCallStreamObserver<T> call) {
-            call.setOnCancelHandler(this::canceled);
-        }
+    /** Calls a service, and sends the message that it completes with. The thread that has the message also encodes it. */
+    void answer(Function<RequestContext, CompletableFuture<T>> work) {
+        run(work, this::send);
     }
 
-    /** Continues with the value of a future, or fails with its exception. */
-    <V> void when(CompletableFuture<V> future, Step<V> next) {
-        awaited = future;
-        var _ = future.whenCompleteAsync(
-                (value, failure) -> {
-                    if (failure == null) {
-                        attempt(() -> next.run(value));
-                    } else {
-                        fail(failure);
-                    }
-                },
-                executor);
+    /** The same, with a function that creates the message. */
+    <V> void answer(Function<RequestContext, CompletableFuture<V>> work, Function<V, T> message) {
+        run(work, result -> send(message.apply(result)));
     }
 
-    /** Runs a step of the call; an exception fails the call. */
-    void attempt(Runnable part) {
-        if (canceled) {
+    /** The same for a service that answers immediately. */
+    void answerNow(Function<RequestContext, T> work) {
+        answer(context -> CompletableFuture.completedFuture(work.apply(context)));
+    }
+
+    /** Starts the work when the event loop has read all requests that have arrived, so that the node gets them together. */
+    void answerInBatch(Function<RequestContext, CompletableFuture<T>> work) {
+        loop.afterReading(() -> answer(work));
+    }
+
+    /** Calls a service, and sends its parts as fast as the client reads. */
+    <P> void stream(Function<RequestContext, CompletableFuture<StreamedAnswer.Source<P, T>>> work) {
+        StreamedAnswer<P, T> answer = new StreamedAnswer<>(observer, this, loop);
+        run(work, answer::send);
+    }
+
+    private <V> void run(Function<RequestContext, CompletableFuture<V>> work, Consumer<V> next) {
+        if (request.isCanceled()) {
             return;
         }
-        Context before = context.attach();
         try {
-            part.run();
+            var _ = work.apply(request).whenComplete((result, failure) -> finish(result, failure, next));
         } catch (RuntimeException e) {
             fail(e);
-        } finally {
-            context.detach(before);
         }
     }
 
-    /** Sends a reply of the store, or fails with its error. */
-    void answer(Reply reply, Function<Reply, T> message) {
-        if (reply instanceof Reply.Failure failure) {
-            fail(EtcdErrors.of(failure.code()));
-        } else {
-            answer(message.apply(reply));
-        }
-    }
-
-    void answer(T message) {
-        if (canceled) {
+    private <V> void finish(V result, @Nullable Throwable failure, Consumer<V> next) {
+        if (failure != null) {
+            // the consensus thread may fail thousands of requests at once
+            loop.execute(() -> fail(failure));
             return;
         }
-        recorder.record(Outcome.OK, started, () -> KeyValueService.stages(awaited));
-        observer.onNext(message);
-        observer.onCompleted();
+        try {
+            next.accept(result);
+        } catch (RuntimeException e) {
+            fail(e);
+        }
+    }
+
+    private void send(T message) {
+        if (!request.isCanceled()) {
+            request.ended(Outcome.OK);
+            observer.onNext(message);
+            observer.onCompleted();
+        }
     }
 
     /** Completes a response whose parts were already sent. */
     void complete() {
-        recorder.record(Outcome.OK, started, () -> KeyValueService.stages(awaited));
+        request.ended(Outcome.OK);
         observer.onCompleted();
     }
 
     /** The client has canceled the call. */
     void canceled() {
-        canceled = true;
-        CompletableFuture<?> unwanted = awaited;
-        recorder.record(Outcome.CANCELED, started, () -> KeyValueService.stages(unwanted));
-        if (unwanted != null) {
-            unwanted.cancel(false);
-        }
-    }
-
-    /**
-     * Ends a step whose result the client no longer needs.
-     *
-     * @throws CancellationException if the client has canceled the call; {@link #attempt} ignores it
-     */
-    void requireClient() {
-        if (canceled) {
-            throw new CancellationException();
-        }
+        request.ended(Outcome.CANCELED);
+        request.cancel();
     }
 
     void fail(Throwable failure) {
-        if (canceled) {
-            return;
+        if (!request.isCanceled()) {
+            request.ended(EtcdErrors.outcomeOf(failure));
+            observer.onError(EtcdErrors.logged(failure).asRuntimeException());
         }
-        Status status = EtcdErrors.logged(failure);
-        recorder.record(EtcdErrors.outcomeOf(failure), started, () -> KeyValueService.stages(awaited));
-        observer.onError(status.asRuntimeException());
-    }
-
-    /** Processes the value of a future. */
-    @FunctionalInterface
-    interface Step<V> {
-        void run(V value);
     }
 }

@@ -2,10 +2,12 @@ package dev.paxoskv.node.api.etcd;
 
 import dev.paxoskv.node.api.admin.AdminException;
 import dev.paxoskv.node.api.auth.ProtectedAdministrationException;
+import dev.paxoskv.node.api.lock.LostPlaceException;
 import dev.paxoskv.node.api.lock.StoreException;
 import dev.paxoskv.node.api.metrics.RequestMetrics.Outcome;
 import dev.paxoskv.node.paxos.model.ChangeOutcome;
 import dev.paxoskv.node.replica.request.RequestException;
+import dev.paxoskv.node.service.MemberChanges;
 import dev.paxoskv.node.statemachine.DeniedException;
 import dev.paxoskv.node.statemachine.ReadView;
 import dev.paxoskv.node.statemachine.command.ErrorCode;
@@ -13,6 +15,7 @@ import dev.paxoskv.node.statemachine.store.DamagedStateException;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import java.util.concurrent.CancellationException;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import org.jboss.logging.Logger;
 
@@ -38,6 +41,28 @@ final class EtcdErrors {
         return status.withDescription(code.message()).asRuntimeException();
     }
 
+    /** etcd's locks and elections return their errors, and those of the store, without a status. */
+    static StatusRuntimeException withoutStatus(String text) {
+        return Status.UNKNOWN.withDescription(text).asRuntimeException();
+    }
+
+    /** The same answer, with the errors of etcd's locks and elections. */
+    static <T> CompletableFuture<T> ofLock(CompletableFuture<T> answer) {
+        return answer.exceptionallyCompose(failure -> {
+            Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
+            return switch (cause) {
+                case StoreException rejected ->
+                    throw withoutStatus(rejected.failure().code().message());
+                case LostPlaceException _ -> throw withoutStatus("mutex: session is expired");
+                case null, default -> answer;
+            };
+        });
+    }
+
+    static StatusRuntimeException serverStopped() {
+        return statusOf(RequestException.Kind.NOT_SERVING).asRuntimeException();
+    }
+
     /** Returns the status for any failure of a request. A defect keeps its cause, and does not show it to the client. */
     static Status statusOf(Throwable failure) {
         return switch (failure) {
@@ -49,8 +74,7 @@ final class EtcdErrors {
             case MemberChanges.Rejection rejected -> statusOf(rejected.reason());
             case AdminException rejected -> statusOf(rejected);
             case ReadView.ExpiredException _ -> statusOf(RequestException.Kind.OVERLOADED);
-            // etcd's locks and elections pass on errors of the store without their status
-            case StoreException rejected -> Status.UNKNOWN.withDescription(rejected.getMessage());
+            case StoreException rejected -> of(rejected.failure().code()).getStatus();
             case DamagedStateException _ -> statusOf(RequestException.Kind.NOT_SERVING);
             // the client has left, for example the queue for a lock
             case CancellationException _ -> Status.CANCELLED;

@@ -7,15 +7,16 @@ import dev.paxoskv.etcd.DeleteRangeResponse;
 import dev.paxoskv.etcd.KeyValue;
 import dev.paxoskv.etcd.PutResponse;
 import dev.paxoskv.etcd.RangeResponse;
+import dev.paxoskv.etcd.RangeStreamResponse;
 import dev.paxoskv.etcd.ResponseHeader;
 import dev.paxoskv.etcd.ResponseOp;
 import dev.paxoskv.etcd.TxnResponse;
+import dev.paxoskv.node.service.KeyValues;
 import dev.paxoskv.node.statemachine.command.Reply;
 import dev.paxoskv.node.statemachine.command.Reply.DeleteReply;
 import dev.paxoskv.node.statemachine.command.Reply.PutReply;
 import dev.paxoskv.node.statemachine.command.Reply.RangeReply;
 import dev.paxoskv.node.statemachine.command.Reply.TxnReply;
-import java.util.List;
 
 /** Converts replies of the store to etcd's messages. Keys and values are not copied, because the store never changes them. */
 final class EtcdReplies {
@@ -26,37 +27,37 @@ final class EtcdReplies {
         this.headers = headers;
     }
 
-    RangeResponse range(Reply reply) {
-        RangeReply range = as(RangeReply.class, reply);
+    RangeResponse range(RangeReply range) {
         return range(range, headers.at(range.revision()));
     }
 
-    /** Converts entries for a part of a larger response. */
-    static RangeResponse entries(List<dev.paxoskv.node.statemachine.command.KeyValue> entries) {
-        RangeResponse.Builder response = RangeResponse.newBuilder();
-        entries.forEach(entry -> response.addKvs(keyValue(entry)));
-        return response.build();
+    /** Only the last part of a range has the header, the count and whether there are more keys. */
+    RangeStreamResponse part(KeyValues.RangePart part) {
+        RangeResponse all = range(part.reply());
+        return RangeStreamResponse.newBuilder()
+                .setRangeResponse(
+                        part.last()
+                                ? all
+                                : RangeResponse.newBuilder()
+                                        .addAllKvs(all.getKvsList())
+                                        .build())
+                .build();
     }
 
     PutResponse put(Reply reply) {
-        PutReply put = as(PutReply.class, reply);
-        return put(put, headers.at(put.revision()));
+        return put((PutReply) reply, headers.at(reply.revision()));
     }
 
     DeleteRangeResponse delete(Reply reply) {
-        DeleteReply delete = as(DeleteReply.class, reply);
-        return delete(delete, headers.at(delete.revision()));
+        return delete((DeleteReply) reply, headers.at(reply.revision()));
     }
 
-    TxnResponse txn(Reply reply) {
-        TxnReply txn = as(TxnReply.class, reply);
+    TxnResponse txn(TxnReply txn) {
         return txn(txn, headers.at(txn.revision()));
     }
 
-    CompactionResponse compact(Reply reply) {
-        return CompactionResponse.newBuilder()
-                .setHeader(headers.at(reply.revision()))
-                .build();
+    CompactionResponse compact(long revision) {
+        return CompactionResponse.newBuilder().setHeader(headers.at(revision)).build();
     }
 
     private static RangeResponse range(RangeReply reply, ResponseHeader header) {
@@ -126,12 +127,5 @@ final class EtcdReplies {
 
     private static ByteString wrap(byte[] bytes) {
         return UnsafeByteOperations.unsafeWrap(bytes);
-    }
-
-    private static <R extends Reply> R as(Class<R> type, Reply reply) {
-        if (!type.isInstance(reply)) {
-            throw new IllegalStateException("expected a " + type.getSimpleName() + ", got " + reply);
-        }
-        return type.cast(reply);
     }
 }

@@ -1,7 +1,6 @@
 package dev.paxoskv.node.api.etcd;
 
 import com.google.protobuf.ByteString;
-import dev.paxoskv.etcd.CompactionRequest;
 import dev.paxoskv.etcd.DeleteRangeRequest;
 import dev.paxoskv.etcd.PutRequest;
 import dev.paxoskv.etcd.RangeRequest;
@@ -10,8 +9,6 @@ import dev.paxoskv.etcd.TxnRequest;
 import dev.paxoskv.node.codec.Bytes;
 import dev.paxoskv.node.statemachine.command.Compare;
 import dev.paxoskv.node.statemachine.command.ErrorCode;
-import dev.paxoskv.node.statemachine.command.Operation;
-import dev.paxoskv.node.statemachine.command.Operation.Compact;
 import dev.paxoskv.node.statemachine.command.Operation.DeleteRange;
 import dev.paxoskv.node.statemachine.command.Operation.Put;
 import dev.paxoskv.node.statemachine.command.Operation.Range;
@@ -83,10 +80,6 @@ final class EtcdRequests {
     }
 
     /** The data is always deleted in the background, whether or not the client asks to wait for it. */
-    static Compact compact(CompactionRequest request) {
-        return new Compact(request.getRevision());
-    }
-
     static Txn txn(TxnRequest request) {
         return new Txn(
                 request.getCompareList().stream().map(EtcdRequests::compare).toList(),
@@ -191,26 +184,6 @@ final class EtcdRequests {
     private static boolean areSerializable(List<RequestOp> operations) {
         return operations.stream()
                 .allMatch(operation -> operation.getRequestRange().getSerializable());
-    }
-
-    /**
-     * Returns whether an operation is cheap enough for an event loop. Such an operation reads at most one key, or
-     * counts keys at the current revision, which needs no scan. A transaction may also compare one key.
-     */
-    static boolean isSmall(Operation operation) {
-        return switch (operation) {
-            case Range range -> range.rangeEnd().length == 0 || (range.countOnly() && range.revision() <= 0);
-            case Txn txn ->
-                txn.compare().size() <= 1
-                        && txn.compare().stream().allMatch(compare -> compare.rangeEnd().length == 0)
-                        && isSmall(txn.success())
-                        && isSmall(txn.failure());
-            default -> false;
-        };
-    }
-
-    private static boolean isSmall(List<TxnOperation> branch) {
-        return branch.isEmpty() || (branch.size() == 1 && branch.getFirst() instanceof Range range && isSmall(range));
     }
 
     private static byte[] bytes(ByteString bytes) {

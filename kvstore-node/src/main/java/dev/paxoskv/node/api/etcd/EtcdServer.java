@@ -1,25 +1,17 @@
 package dev.paxoskv.node.api.etcd;
 
-import dev.paxoskv.node.api.admin.Membership;
 import dev.paxoskv.node.api.audit.AuditLog;
-import dev.paxoskv.node.api.auth.Authenticator;
-import dev.paxoskv.node.api.auth.ClientStore;
 import dev.paxoskv.node.api.etcd.http.HttpPort;
 import dev.paxoskv.node.api.etcd.http.WebPageGuard;
-import dev.paxoskv.node.api.lock.Queues;
 import dev.paxoskv.node.api.metrics.EtcdMetrics;
 import dev.paxoskv.node.api.metrics.GrpcMetrics;
 import dev.paxoskv.node.api.metrics.RequestMetrics;
 import dev.paxoskv.node.api.sites.KnownHosts;
 import dev.paxoskv.node.network.Sockets;
 import dev.paxoskv.node.paxos.model.Ballot;
-import dev.paxoskv.node.replica.KeyValueService;
 import dev.paxoskv.node.replica.NodeStatus;
-import dev.paxoskv.node.replica.SnapshotService;
-import dev.paxoskv.node.replica.lease.LeaseKeeper;
-import dev.paxoskv.node.statemachine.command.Limits;
+import dev.paxoskv.node.service.Services;
 import dev.paxoskv.node.tls.NodeTls;
-import dev.paxoskv.node.watch.Watches;
 import io.grpc.Server;
 import io.grpc.ServerInterceptor;
 import io.grpc.ServerInterceptors;
@@ -58,16 +50,11 @@ public final class EtcdServer {
     private static final int RESETS_SECONDS = 30;
     private static final long KEEPALIVE_SECONDS = 5;
 
-    private final KeyValueService service;
-    private final LeaseKeeper leases;
-    private final SnapshotService snapshots;
-    private final Watches watches;
-    private final Membership membership;
+    private final Services services;
     private final RequestMetrics metrics;
     private final EtcdMetrics etcdMetrics;
     private final NodeTls tls;
     private final ClientLimits limits;
-    private final Authenticator authenticator;
     private final AuditLog audit;
     private final KnownHosts hosts;
     private @Nullable Running prepared;
@@ -77,68 +64,36 @@ public final class EtcdServer {
     /**
      * Creates a server that is not listening.
      *
-     * @param service the store
-     * @param leases renews its leases
-     * @param snapshots the same store as a whole
-     * @param watches the same store for watchers
-     * @param membership the cluster's members
+     * @param services what the calls are passed to
      * @param metrics counts the requests
      * @param etcdMetrics counts the calls under etcd's names
      * @param tls secures the port; client certificates are optional
-     * @param authenticator tells who clients are
-     * @param audit records logins, rejected calls and administration
+     * @param audit records the rejected requests of foreign web pages
      * @param hosts the host names that HTTP clients may use for this node
      */
     public EtcdServer(
-            KeyValueService service,
-            LeaseKeeper leases,
-            SnapshotService snapshots,
-            Watches watches,
-            Membership membership,
+            Services services,
             RequestMetrics metrics,
             EtcdMetrics etcdMetrics,
             NodeTls tls,
-            Authenticator authenticator,
             AuditLog audit,
             KnownHosts hosts) {
-        this(
-                service,
-                leases,
-                snapshots,
-                watches,
-                membership,
-                metrics,
-                etcdMetrics,
-                tls,
-                authenticator,
-                audit,
-                hosts,
-                ClientLimits.ofNode());
+        this(services, metrics, etcdMetrics, tls, audit, hosts, ClientLimits.ofNode());
     }
 
     EtcdServer(
-            KeyValueService service,
-            LeaseKeeper leases,
-            SnapshotService snapshots,
-            Watches watches,
-            Membership membership,
+            Services services,
             RequestMetrics metrics,
             EtcdMetrics etcdMetrics,
             NodeTls tls,
-            Authenticator authenticator,
             AuditLog audit,
             KnownHosts hosts,
             ClientLimits limits) {
         this.limits = limits;
-        this.service = service;
-        this.leases = leases;
-        this.snapshots = snapshots;
-        this.watches = watches;
-        this.membership = membership;
+        this.services = services;
         this.metrics = metrics;
         this.etcdMetrics = etcdMetrics;
         this.tls = tls;
-        this.authenticator = authenticator;
         this.audit = audit;
         this.hosts = hosts;
     }
@@ -211,34 +166,26 @@ public final class EtcdServer {
         }
     }
 
-    private List<ServerServiceDefinition> services(LargeReads largeReads, LargeReads hashes, EventLoopGroup workers) {
-        EventLoops loops = new EventLoops(workers);
-        ClientStore clients =
-                new ClientStore(service, Callers::current, AuditedCalls::current, tls.protectsAdministration());
-        Contests contests = new Contests(clients, new Queues(clients, watches, largeReads));
-        ServerInterceptor callers = new Callers(authenticator, tls);
-        ServerInterceptor audited = new AuditedCalls(audit);
+    private List<ServerServiceDefinition> adapters(EventLoops loops, EventLoopGroup timer) {
+        Calls calls = new Calls(services, loops, metrics);
+        ServerInterceptor callers = new Callers(services.logins());
+        ServerInterceptor audited = new AuditedCalls(services.logins());
         return Stream.of(
-                        new KvService(clients, Limits.DEFAULT, largeReads, loops, metrics).definition(),
-                        new WatchService(clients, watches, loops, workers, limits.watchersOfConnection()).definition(),
-                        new LeaseService(clients, leases, largeReads, loops, metrics).bindService(),
-                        new LockService(clients, contests, loops, metrics).bindService(),
-                        new ElectionService(clients, contests, watches, largeReads, loops, metrics).bindService(),
-                        new ClusterService(clients, membership, metrics, tls.scheme()).bindService(),
-                        new MaintenanceService(
-                                        clients,
-                                        membership,
-                                        new WholeStore(clients, snapshots, largeReads, hashes, metrics),
-                                        metrics)
-                                .bindService(),
-                        new AuthService(clients, authenticator, metrics).bindService())
+                        new KvService(calls).definition(),
+                        new WatchService(calls, timer, limits.watchersOfConnection()).definition(),
+                        new LeaseService(calls).bindService(),
+                        new LockService(calls).bindService(),
+                        new ElectionService(calls).bindService(),
+                        new ClusterService(calls, tls.scheme()).bindService(),
+                        new MaintenanceService(calls).bindService(),
+                        new AuthService(calls).bindService())
                 .map(each -> ServerInterceptors.intercept(each, callers, tls.clientGuard(), audited))
                 .toList();
     }
 
     /** Returns the metrics of PaxosKV and those with etcd's names; empty while the node starts. */
     private Optional<String> exposition() {
-        NodeStatus status = service.status();
+        NodeStatus status = services.status();
         boolean hasLeader = !status.leader().equals(Ballot.ZERO);
         EtcdMetrics.State state = new EtcdMetrics.State(
                 hasLeader,
@@ -259,11 +206,6 @@ public final class EtcdServer {
 
         private final EventLoopGroup acceptor = Sockets.eventLoops(1, "etcd-accept");
         private final EventLoopGroup workers = Sockets.eventLoops(EVENT_LOOP_THREADS, "etcd-io");
-        private final LargeReads largeReads = new LargeReads("etcd-read-", 2);
-
-        /** A hash reads the whole store, and must not delay other reads. */
-        private final LargeReads hashes = new LargeReads("etcd-hash-", 1);
-
         private final HealthService health;
         private final HttpPort http;
         private final Server server;
@@ -271,9 +213,10 @@ public final class EtcdServer {
         Running(InetSocketAddress address, EtcdServer its) {
             ClientLimits limits = its.limits;
             CallLimits callLimits = new CallLimits(limits);
-            health = new HealthService(its.service::status, new EventLoops(workers), workers);
+            EventLoops loops = new EventLoops(workers);
+            health = new HealthService(its.services::status, loops, workers);
             List<ServerServiceDefinition> services = Stream.concat(
-                            its.services(largeReads, hashes, workers).stream(), Stream.of(health.bindService()))
+                            its.adapters(loops, workers).stream(), Stream.of(health.bindService()))
                     .map(service -> ServerInterceptors.intercept(service, callLimits))
                     .toList();
             GrpcMetrics calls = its.etcdMetrics.calls();
@@ -282,9 +225,9 @@ public final class EtcdServer {
                     services.stream()
                             .map(service -> CountedCalls.of(service, calls))
                             .toList(),
-                    its.service::status,
+                    its.services::status,
                     its::exposition,
-                    largeReads,
+                    its.services.workers(),
                     limits.callsOfConnection(),
                     limits.memory());
             NettyServerBuilder builder = its.tls
@@ -334,8 +277,6 @@ public final class EtcdServer {
         }
 
         private void end() {
-            largeReads.stop();
-            hashes.stop();
             var _ = acceptor.shutdownGracefully(0, 1, TimeUnit.SECONDS);
             var _ = workers.shutdownGracefully(0, 1, TimeUnit.SECONDS);
         }

@@ -1,9 +1,9 @@
 package dev.paxoskv.node.api.etcd;
 
 import dev.paxoskv.etcd.ResponseHeader;
-import dev.paxoskv.node.replica.KeyValueService;
 import dev.paxoskv.node.replica.NodeStatus;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 
 /**
  * Creates the headers of responses: the ids of the node and cluster, and the revision. etcd's "raft term" is the ballot's
@@ -16,18 +16,18 @@ final class Headers {
 
     private static final long MAX_AGE_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
 
-    private final KeyValueService service;
+    private final Supplier<NodeStatus> node;
     private volatile Names names;
 
-    Headers(KeyValueService service) {
-        this.service = service;
-        names = Names.of(service.status());
+    Headers(Supplier<NodeStatus> node) {
+        this.node = node;
+        names = Names.of(node.get());
     }
 
     ResponseHeader at(long revision) {
         Names current = names;
         if (System.nanoTime() - current.lookedUp > MAX_AGE_NANOS) {
-            current = Names.of(service.status());
+            current = Names.of(node.get());
             names = current;
         }
         return current.header(revision);

@@ -102,9 +102,7 @@ final class HealthService extends HealthGrpc.HealthImplBase {
 
         private void end() {
             if (streams.remove(this)) {
-                client.onError(Status.UNAVAILABLE
-                        .withDescription("etcdserver: server stopped")
-                        .asRuntimeException());
+                client.onError(EtcdErrors.serverStopped());
             }
         }
     }

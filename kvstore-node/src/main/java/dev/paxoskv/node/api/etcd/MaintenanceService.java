@@ -1,5 +1,6 @@
 package dev.paxoskv.node.api.etcd;
 
+import com.google.protobuf.UnsafeByteOperations;
 import dev.paxoskv.etcd.AlarmRequest;
 import dev.paxoskv.etcd.AlarmResponse;
 import dev.paxoskv.etcd.DefragmentRequest;
@@ -14,22 +15,26 @@ import dev.paxoskv.etcd.HashResponse;
 import dev.paxoskv.etcd.MaintenanceGrpc;
 import dev.paxoskv.etcd.MoveLeaderRequest;
 import dev.paxoskv.etcd.MoveLeaderResponse;
+import dev.paxoskv.etcd.ResponseHeader;
 import dev.paxoskv.etcd.SnapshotRequest;
 import dev.paxoskv.etcd.SnapshotResponse;
 import dev.paxoskv.etcd.StatusRequest;
 import dev.paxoskv.etcd.StatusResponse;
 import dev.paxoskv.node.api.admin.EtcdProbe;
-import dev.paxoskv.node.api.admin.Membership;
-import dev.paxoskv.node.api.auth.ClientStore;
-import dev.paxoskv.node.api.metrics.RequestMetrics;
-import dev.paxoskv.node.api.metrics.RequestMetrics.Recorder;
 import dev.paxoskv.node.paxos.model.ChangeOutcome;
 import dev.paxoskv.node.paxos.model.ChangeOutcome.Reason;
 import dev.paxoskv.node.paxos.model.MemberId;
+import dev.paxoskv.node.replica.KeyValueService.Consistency;
 import dev.paxoskv.node.replica.NodeStatus;
 import dev.paxoskv.node.replica.request.RequestException;
+import dev.paxoskv.node.service.Maintenance;
+import dev.paxoskv.node.service.MemberChanges;
+import dev.paxoskv.node.service.Members;
+import dev.paxoskv.node.snapshot.SnapshotFormat;
 import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
 import io.grpc.stub.StreamObserver;
+import java.util.List;
 import java.util.regex.Pattern;
 
 /**
@@ -41,59 +46,61 @@ final class MaintenanceService extends MaintenanceGrpc.MaintenanceImplBase {
 
     private static final Pattern VERSION = Pattern.compile("[0-9]+\\.[0-9]+(\\.[0-9]+)?");
 
-    private final ClientStore service;
-    private final Membership membership;
-    private final WholeStore wholeStore;
+    private final Maintenance maintenance;
+    private final Members members;
     private final Headers headers;
-    private final Recorder statuses;
-    private final Recorder transfers;
-    private final Recorder alarms;
-    private final Recorder defragmentations;
-    private final Recorder downgrades;
+    private final Calls.Kind statuses;
+    private final Calls.Kind transfers;
+    private final Calls.Kind alarms;
+    private final Calls.Kind defragmentations;
+    private final Calls.Kind downgrades;
+    private final Calls.Kind snapshots;
+    private final Calls.Kind hashes;
 
-    MaintenanceService(ClientStore service, Membership membership, WholeStore wholeStore, RequestMetrics metrics) {
-        this.service = service;
-        this.membership = membership;
-        this.wholeStore = wholeStore;
-        headers = new Headers(service);
-        statuses = metrics.recorder("etcd", "status");
-        transfers = metrics.recorder("etcd", "move_leader");
-        alarms = metrics.recorder("etcd", "alarm");
-        defragmentations = metrics.recorder("etcd", "defragment");
-        downgrades = metrics.recorder("etcd", "downgrade");
+    MaintenanceService(Calls calls) {
+        maintenance = calls.services().maintenance();
+        members = calls.services().members();
+        headers = calls.headers();
+        statuses = calls.of("status");
+        transfers = calls.of("move_leader");
+        alarms = calls.of("alarm");
+        defragmentations = calls.of("defragment");
+        downgrades = calls.of("downgrade");
+        snapshots = calls.of("snapshot");
+        hashes = calls.of("hash");
     }
 
     @Override
     public void status(StatusRequest request, StreamObserver<StatusResponse> observer) {
-        Call<StatusResponse> call = new Call<>(observer, statuses);
-        call.attempt(() -> {
-            service.rights().requireLogin();
-            call.answer(response(service.status()));
-        });
+        statuses.begin(observer).answerNow(context -> response(maintenance.status(context)));
     }
 
     /** Transfers the leadership. Like etcd, rejects an empty target. */
     @Override
     public void moveLeader(MoveLeaderRequest request, StreamObserver<MoveLeaderResponse> observer) {
-        Call<MoveLeaderResponse> call = new Call<>(observer, transfers);
         MemberId target = new MemberId(request.getTargetID());
-        call.attempt(() -> call.when(service.administerCluster("transfer the leadership to " + target), _ -> {
-            if (target.equals(MemberId.NONE)) {
-                throw new MemberChanges.Rejection(Reason.BAD_TARGET);
-            }
-            call.when(membership.transfer(target), outcome -> moved(call, outcome));
-        }));
+        transfers
+                .begin(observer)
+                .answer(
+                        context -> members.administer(context, "transfer the leadership to " + target)
+                                .thenCompose(membership -> {
+                                    if (target.equals(MemberId.NONE)) {
+                                        throw new MemberChanges.Rejection(Reason.BAD_TARGET);
+                                    }
+                                    return membership.transfer(target);
+                                }),
+                        MaintenanceService::moved);
     }
 
-    private static void moved(Call<MoveLeaderResponse> call, ChangeOutcome outcome) {
-        switch (outcome) {
-            case ChangeOutcome.Done _ -> call.answer(MoveLeaderResponse.getDefaultInstance());
+    private static MoveLeaderResponse moved(ChangeOutcome outcome) {
+        return switch (outcome) {
+            case ChangeOutcome.Done _ -> MoveLeaderResponse.getDefaultInstance();
             case ChangeOutcome.Unknown _ ->
-                call.fail(new RequestException(RequestException.Kind.UNKNOWN, "the leadership transfer timed out"));
+                throw new RequestException(RequestException.Kind.UNKNOWN, "the leadership transfer timed out");
             case ChangeOutcome.Rejected rejected ->
-                call.fail(new MemberChanges.Rejection(
-                        rejected.reason() == Reason.NO_SUCH_MEMBER ? Reason.BAD_TARGET : rejected.reason()));
-        }
+                throw new MemberChanges.Rejection(
+                        rejected.reason() == Reason.NO_SUCH_MEMBER ? Reason.BAD_TARGET : rejected.reason());
+        };
     }
 
     /**
@@ -102,72 +109,89 @@ final class MaintenanceService extends MaintenanceGrpc.MaintenanceImplBase {
      */
     @Override
     public void alarm(AlarmRequest request, StreamObserver<AlarmResponse> observer) {
-        Call<AlarmResponse> call = new Call<>(observer, alarms);
-        call.attempt(() -> {
-            if (request.getAction() == AlarmRequest.AlarmAction.GET) {
-                service.rights().requireLogin();
-            } else {
-                service.rights().requireAdministrator();
-            }
+        boolean lists = request.getAction() == AlarmRequest.AlarmAction.GET;
+        alarms.begin(observer).answerNow(context -> {
+            NodeStatus status = lists ? maintenance.status(context) : maintenance.statusForAdministrator(context);
             if (request.getAction() == AlarmRequest.AlarmAction.ACTIVATE) {
-                throw Status.INVALID_ARGUMENT
-                        .withDescription("etcdserver: clients cannot activate alarms")
-                        .asRuntimeException();
+                throw invalid("clients cannot activate alarms");
             }
-            NodeStatus status = service.status();
-            AlarmResponse.Builder response = AlarmResponse.newBuilder().setHeader(headers.at(status.revision()));
-            if (request.getAction() == AlarmRequest.AlarmAction.GET) {
-                response.addAllAlarms(Alarms.listed(status.space(), request));
-            }
-            call.answer(response.build());
+            return AlarmResponse.newBuilder()
+                    .setHeader(headers.at(status.revision()))
+                    .addAllAlarms(lists ? Alarms.listed(status.space(), request) : List.of())
+                    .build();
         });
     }
 
     /** Returns immediately: the storage compacts its file all the time. */
     @Override
     public void defragment(DefragmentRequest request, StreamObserver<DefragmentResponse> observer) {
-        Call<DefragmentResponse> call = new Call<>(observer, defragmentations);
-        call.attempt(() -> {
-            service.rights().requireAdministrator();
-            call.answer(DefragmentResponse.getDefaultInstance());
+        defragmentations.begin(observer).answerNow(context -> {
+            var _ = maintenance.statusForAdministrator(context);
+            return DefragmentResponse.getDefaultInstance();
         });
     }
 
     /** A cluster of these nodes cannot be downgraded to an older etcd, so every request is rejected. */
     @Override
     public void downgrade(DowngradeRequest request, StreamObserver<DowngradeResponse> observer) {
-        Call<DowngradeResponse> call = new Call<>(observer, downgrades);
-        call.attempt(() -> {
-            service.rights().requireAdministrator();
+        downgrades.begin(observer).answerNow(context -> {
+            NodeStatus status = maintenance.statusForAdministrator(context);
             if (request.getAction() != DowngradeRequest.DowngradeAction.CANCEL) {
                 boolean known = VERSION.matcher(request.getVersion()).matches();
-                throw Status.INVALID_ARGUMENT
-                        .withDescription("etcdserver: "
-                                + (known
-                                        ? "invalid downgrade target version"
-                                        : "wrong downgrade target version format"))
-                        .asRuntimeException();
+                throw invalid(known ? "invalid downgrade target version" : "wrong downgrade target version format");
             }
-            call.answer(DowngradeResponse.newBuilder()
-                    .setHeader(headers.at(service.status().revision()))
+            return DowngradeResponse.newBuilder()
+                    .setHeader(headers.at(status.revision()))
                     .setVersion("3.7")
-                    .build());
+                    .build();
         });
     }
 
-    @Override
-    public void snapshot(SnapshotRequest request, StreamObserver<SnapshotResponse> observer) {
-        wholeStore.snapshot(observer);
+    private static StatusRuntimeException invalid(String text) {
+        return Status.INVALID_ARGUMENT.withDescription("etcdserver: " + text).asRuntimeException();
     }
 
+    /** The snapshot has PaxosKV's own format. Its length and its SHA-256 are as etcd's clients expect. */
+    @Override
+    public void snapshot(SnapshotRequest request, StreamObserver<SnapshotResponse> observer) {
+        snapshots.begin(observer).stream(
+                context -> maintenance.snapshot(context, SnapshotFormat.NEWEST).thenApply(this::messages));
+    }
+
+    private StreamedAnswer.Source<byte[], SnapshotResponse> messages(Maintenance.Snapshot snapshot) {
+        ResponseHeader header = headers.at(snapshot.revision());
+        return new StreamedAnswer.Source<>(
+                snapshot.bytes(),
+                part -> SnapshotResponse.newBuilder()
+                        .setHeader(header)
+                        .setBlob(UnsafeByteOperations.unsafeWrap(part))
+                        .setVersion(EtcdProbe.API_VERSION)
+                        .build());
+    }
+
+    /** Returns the hash of this node's state, without contacting other nodes. */
     @Override
     public void hash(HashRequest request, StreamObserver<HashResponse> observer) {
-        wholeStore.hash(observer);
+        hashes.begin(observer)
+                .answer(
+                        context -> maintenance.hash(context, Consistency.STALE, 0),
+                        hash -> HashResponse.newBuilder()
+                                .setHeader(headers.at(hash.storeRevision()))
+                                .setHash(Long.hashCode(hash.value()))
+                                .build());
     }
 
     @Override
     public void hashKV(HashKVRequest request, StreamObserver<HashKVResponse> observer) {
-        wholeStore.hashAt(request.getRevision(), observer);
+        hashes.begin(observer)
+                .answer(
+                        context -> maintenance.hash(context, Consistency.STALE, request.getRevision()),
+                        hash -> HashKVResponse.newBuilder()
+                                .setHeader(headers.at(hash.storeRevision()))
+                                .setHash(Long.hashCode(hash.value()))
+                                .setCompactRevision(hash.compactRevision())
+                                .setHashRevision(hash.revision())
+                                .build());
     }
 
     private static StatusResponse response(NodeStatus status) {

@@ -1,54 +1,27 @@
 package dev.paxoskv.node.api.etcd;
 
-import dev.paxoskv.etcd.AuthUserAddRequest;
-import dev.paxoskv.etcd.AuthUserChangePasswordRequest;
-import dev.paxoskv.node.api.auth.Authenticator;
+import dev.paxoskv.node.service.Users;
 import io.grpc.Status;
-import io.grpc.StatusRuntimeException;
 import java.util.Base64;
-import java.util.concurrent.CompletableFuture;
 
-/** Turns the password of a request into the hash to store. A request has a password, or a hash of it. */
+/** Reads the hash of a password that a client has made itself. */
 final class NewPasswords {
-
-    private final Authenticator authenticator;
-
-    NewPasswords(Authenticator authenticator) {
-        this.authenticator = authenticator;
-    }
-
-    /** As in etcd, a new user may have the empty password. */
-    CompletableFuture<byte[]> of(AuthUserAddRequest request) {
-        String hash = request.getHashedPassword();
-        return request.getPassword().isEmpty() && !hash.isEmpty()
-                ? given(hash)
-                : authenticator.hash(request.getPassword());
-    }
+    private NewPasswords() {}
 
     /** As in etcd, no password is valid after a change without a password and a hash. */
-    CompletableFuture<byte[]> of(AuthUserChangePasswordRequest request) {
-        if (!request.getPassword().isEmpty()) {
-            return authenticator.hash(request.getPassword());
+    static byte[] hash(String encoded) {
+        if (encoded.isEmpty()) {
+            return Users.hashOfNoPassword();
         }
-        String hash = request.getHashedPassword();
-        return hash.isEmpty() ? CompletableFuture.completedFuture(Authenticator.hashOfNoPassword()) : given(hash);
-    }
-
-    private static CompletableFuture<byte[]> given(String encoded) {
-        byte[] hash;
         try {
-            hash = Base64.getDecoder().decode(encoded);
+            byte[] hash = Base64.getDecoder().decode(encoded);
+            if (Users.isHashOfEtcd(hash)) {
+                return hash;
+            }
         } catch (IllegalArgumentException _) {
-            throw invalidHash();
+            // rejected below, like any other invalid hash
         }
-        if (!Authenticator.isHashOfEtcd(hash)) {
-            throw invalidHash();
-        }
-        return CompletableFuture.completedFuture(hash);
-    }
-
-    private static StatusRuntimeException invalidHash() {
-        return Status.INVALID_ARGUMENT
+        throw Status.INVALID_ARGUMENT
                 .withDescription("invalid hashedPassword: expected a bcrypt hash with a cost of 4 to 16, in base64")
                 .asRuntimeException();
     }

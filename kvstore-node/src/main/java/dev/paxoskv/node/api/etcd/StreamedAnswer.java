@@ -1,152 +1,99 @@
 package dev.paxoskv.node.api.etcd;
 
 import dev.paxoskv.node.replica.request.RequestException;
+import dev.paxoskv.node.service.Parts;
 import io.grpc.stub.ServerCallStreamObserver;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Streams a large response to a client as fast as it reads, with only one part in memory. The threads for large reads create
- * and send the parts, one at a time. A client that reads nothing for a minute is disconnected, because an open state uses
- * disk space.
+ * Streams a large response to a client as fast as it reads. A client that reads nothing for a minute is disconnected, because
+ * an open state uses disk space. The thread that has read a part sends it; all else runs on the event loop.
  *
- * @param <T> the message type of a part
+ * @param <P> the type of a part
+ * @param <T> its message type
  */
-final class StreamedAnswer<T> {
+final class StreamedAnswer<P, T> {
     private static final Executor A_MINUTE_LATER = CompletableFuture.delayedExecutor(1, TimeUnit.MINUTES);
 
     private final ServerCallStreamObserver<T> observer;
     private final Call<T> call;
-    private final LargeReads threads;
-    private @Nullable Parts<T> parts;
+    private final Executor loop;
+    private @Nullable Source<P, T> source;
     private boolean sending;
     private boolean over;
     private long turns;
 
-    /** The parts to send. */
-    interface Parts<T> extends AutoCloseable {
-        /** Returns the next part, or null after the last one. */
-        @Nullable T next();
+    /** The parts, and the message for each. */
+    record Source<P, T>(Parts<P> parts, Function<P, T> message) {}
 
-        @Override
-        void close();
-    }
-
-    /**
-     * Creates a response without parts. Call it while the call starts, because callbacks for client events can only be
-     * registered then.
-     */
-    StreamedAnswer(ServerCallStreamObserver<T> observer, Call<T> call, LargeReads threads) {
+    StreamedAnswer(ServerCallStreamObserver<T> observer, Call<T> call, Executor loop) {
         this.observer = observer;
         this.call = call;
-        this.threads = threads;
+        this.loop = loop;
         observer.setOnReadyHandler(this::continueWhenReady);
-        observer.setOnCancelHandler(this::canceled);
+        observer.setOnCancelHandler(() -> end(call::canceled));
     }
 
-    /** Starts to send, unless the client has disconnected. Closes the parts at the end. */
-    synchronized void send(Parts<T> made) {
-        if (over) {
-            made.close();
-            return;
-        }
-        parts = made;
-        continueWhenReady();
-    }
-
-    private synchronized void continueWhenReady() {
-        if (parts == null || sending || over) {
-            return;
-        }
-        turns++;
-        if (observer.isReady()) {
-            sending = true;
-            threads.run(this::sendParts, this::rejected);
-        } else {
-            long waitsSince = turns;
-            A_MINUTE_LATER.execute(() -> cutOffUnlessMoved(waitsSince));
-        }
-    }
-
-    private void sendParts() {
-        Parts<T> from = parts;
-        if (from == null) {
-            return;
-        }
-        try {
-            boolean more = true;
-            while (more && !isOver() && observer.isReady()) {
-                T part = from.next();
-                more = part != null;
-                if (part != null) {
-                    observer.onNext(part);
-                }
-            }
-            if (more) {
-                paused();
-            } else {
-                end(call::complete);
-            }
-        } catch (RuntimeException e) {
-            end(() -> call.fail(e));
-        }
-    }
-
-    private void paused() {
-        synchronized (this) {
-            sending = false;
+    /** Starts to send, unless the client has disconnected. Closes the parts at the end. Thread-safe. */
+    void send(Source<P, T> made) {
+        loop.execute(() -> {
+            source = made;
             if (over) {
-                closeParts();
+                made.parts().close();
             }
+            continueWhenReady();
+        });
+    }
+
+    private void continueWhenReady() {
+        Source<P, T> from = source;
+        if (from == null || sending || over) {
+            return;
         }
-        continueWhenReady();
-    }
-
-    private synchronized boolean isOver() {
-        return over;
-    }
-
-    private synchronized void canceled() {
-        over = true;
-        if (!sending) {
-            closeParts();
+        long turn = ++turns;
+        if (!observer.isReady()) {
+            A_MINUTE_LATER.execute(() -> loop.execute(() -> cutOffUnlessMoved(turn)));
+            return;
         }
-        call.canceled();
+        sending = true;
+        var _ = from.parts()
+                .next()
+                .thenApply(part -> {
+                    part.map(from.message()).ifPresent(observer::onNext);
+                    return part.isPresent();
+                })
+                .whenCompleteAsync(this::sent, loop);
     }
 
-    private void rejected(RequestException rejection) {
-        end(() -> call.fail(rejection));
-    }
-
-    private void cutOffUnlessMoved(long waitsSince) {
-        boolean stuck;
-        synchronized (this) {
-            stuck = turns == waitsSince && !sending && !over;
+    private void sent(@Nullable Boolean more, @Nullable Throwable failure) {
+        sending = false;
+        if (failure != null) {
+            end(() -> call.fail(failure));
+        } else if (Boolean.TRUE.equals(more)) {
+            continueWhenReady();
+        } else {
+            end(call::complete);
         }
-        if (stuck) {
-            rejected(new RequestException(
-                    RequestException.Kind.NOT_SERVING, "the client has read nothing of the answer for a minute"));
+    }
+
+    private void cutOffUnlessMoved(long turn) {
+        if (turns == turn) {
+            end(() -> call.fail(new RequestException(
+                    RequestException.Kind.NOT_SERVING, "the client has read nothing of the answer for a minute")));
         }
     }
 
     private void end(Runnable answer) {
-        synchronized (this) {
-            sending = false;
-            closeParts();
-            if (over) {
-                return;
-            }
+        if (!over) {
             over = true;
-        }
-        answer.run();
-    }
-
-    private void closeParts() {
-        Parts<T> held = parts;
-        if (held != null) {
-            held.close();
+            if (source != null) {
+                source.parts().close();
+            }
+            answer.run();
         }
     }
 }

@@ -3,10 +3,8 @@ package dev.paxoskv.node.api.etcd;
 import dev.paxoskv.etcd.WatchGrpc;
 import dev.paxoskv.etcd.WatchRequest;
 import dev.paxoskv.etcd.WatchResponse;
-import dev.paxoskv.node.api.auth.ClientStore;
 import dev.paxoskv.node.api.etcd.http.ClientConnection;
 import dev.paxoskv.node.paxos.model.Ballot;
-import dev.paxoskv.node.watch.Watches;
 import io.grpc.Context;
 import io.grpc.Contexts;
 import io.grpc.Metadata;
@@ -38,10 +36,7 @@ final class WatchService extends WatchGrpc.WatchImplBase implements ServerInterc
     private static final int LEADER_CHECKS = 3;
     private static final long PROGRESS_SECONDS = 600;
 
-    private final ClientStore service;
-    private final Watches watches;
-    private final EventLoops loops;
-    private final Headers headers;
+    private final Calls calls;
     private final Set<WatchStream> streams = ConcurrentHashMap.newKeySet();
     private final Set<WatchStream> needLeader = ConcurrentHashMap.newKeySet();
     private final int mostWatchers;
@@ -53,13 +48,9 @@ final class WatchService extends WatchGrpc.WatchImplBase implements ServerInterc
      * @param timer for what happens now and then
      * @param mostWatchers the limit for each connection
      */
-    WatchService(
-            ClientStore service, Watches watches, EventLoops loops, ScheduledExecutorService timer, int mostWatchers) {
+    WatchService(Calls calls, ScheduledExecutorService timer, int mostWatchers) {
+        this.calls = calls;
         this.mostWatchers = mostWatchers;
-        this.service = service;
-        this.watches = watches;
-        this.loops = loops;
-        headers = new Headers(service);
         var _ = timer.scheduleAtFixedRate(this::checkLeader, 1, 1, TimeUnit.SECONDS);
         var _ = timer.scheduleAtFixedRate(this::reportProgress, PROGRESS_SECONDS, PROGRESS_SECONDS, TimeUnit.SECONDS);
     }
@@ -80,7 +71,7 @@ final class WatchService extends WatchGrpc.WatchImplBase implements ServerInterc
     }
 
     private boolean hasLeader() {
-        return !service.status().leader().equals(Ballot.ZERO);
+        return !calls.services().status().leader().equals(Ballot.ZERO);
     }
 
     private static StatusRuntimeException noLeader() {
@@ -100,8 +91,7 @@ final class WatchService extends WatchGrpc.WatchImplBase implements ServerInterc
     public StreamObserver<WatchRequest> watch(StreamObserver<WatchResponse> responses) {
         ServerCallStreamObserver<WatchResponse> observer = (ServerCallStreamObserver<WatchResponse>) responses;
         WatcherCount count = new WatcherCount(CONNECTION.get().watchers(), mostWatchers);
-        WatchStream stream = new WatchStream(
-                observer, service.forThisRequest(), watches, headers, loops.current(), count, this::ended);
+        WatchStream stream = new WatchStream(observer, calls, count, this::ended);
         streams.add(stream);
         if (NEEDS_LEADER.get()) {
             needLeader.add(stream);

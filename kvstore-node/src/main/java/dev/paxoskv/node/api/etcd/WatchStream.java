@@ -4,25 +4,17 @@ import dev.paxoskv.etcd.Event;
 import dev.paxoskv.etcd.WatchCreateRequest;
 import dev.paxoskv.etcd.WatchRequest;
 import dev.paxoskv.etcd.WatchResponse;
-import dev.paxoskv.node.api.auth.ClientStore;
 import dev.paxoskv.node.api.etcd.EventLoops.EventLoop;
+import dev.paxoskv.node.service.Subscription;
 import dev.paxoskv.node.statemachine.command.ErrorCode;
 import dev.paxoskv.node.watch.Change;
-import dev.paxoskv.node.watch.Item;
-import dev.paxoskv.node.watch.LargeRevision;
-import dev.paxoskv.node.watch.Outbox;
-import dev.paxoskv.node.watch.ProgressRequest;
 import dev.paxoskv.node.watch.Watcher;
-import dev.paxoskv.node.watch.Watches;
-import io.grpc.Status;
-import io.grpc.StatusRuntimeException;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
 
 /**
  * A stream of etcd's service {@code Watch} with all its watchers. Runs on the event loop of the connection.
@@ -30,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Responses and events are sent in one order. While the client does not read, events stay in the store, and further
  * requests are not read.
  */
-final class WatchStream implements StreamObserver<WatchRequest> {
+final class WatchStream implements StreamObserver<WatchRequest>, Subscription.Client<WatchResponse> {
     private static final long NO_ID = -1;
 
     /** The maximum number of requests to process before the client reads the responses. */
@@ -40,51 +32,38 @@ final class WatchStream implements StreamObserver<WatchRequest> {
     private static final int FRAGMENT_BYTES = 2 << 20;
 
     private final ServerCallStreamObserver<WatchResponse> observer;
-    private final ClientStore client;
-    private final Watches watches;
     private final Headers headers;
     private final EventLoop loop;
     private final WatcherCount count;
     private final Consumer<WatchStream> onEnd;
-    private final Outbox<WatchResponse> outbox;
+    private final Subscription<WatchResponse> subscription;
     private final Map<Long, Watcher> watchers = new HashMap<>();
 
     /** The watchers that want progress notifications, and whether they have had no events since the last one. */
     private final Map<Watcher, Boolean> quiet = new HashMap<>();
 
     private long nextId;
-
-    /** A revision that is being sent in parts. Nothing else is sent meanwhile. */
-    private @Nullable LargeRevision large;
-
-    private boolean reading;
     private boolean over;
 
     /**
      * A stream that has just begun.
      *
      * @param count counts the watchers of the connection
-     * @param client the store with the rights of the client
      * @param onEnd told once that it has ended
      */
     WatchStream(
             ServerCallStreamObserver<WatchResponse> observer,
-            ClientStore client,
-            Watches watches,
-            Headers headers,
-            EventLoop loop,
+            Calls calls,
             WatcherCount count,
             Consumer<WatchStream> onEnd) {
         this.count = count;
         this.observer = observer;
-        this.client = client;
-        this.watches = watches;
-        this.headers = headers;
-        this.loop = loop;
         this.onEnd = onEnd;
-        outbox = watches.open(() -> loop.afterReading(this::send));
+        headers = calls.headers();
+        loop = calls.loops().current();
+        subscription = calls.services().subscriptions().open(Callers.request(), loop::afterReading, this);
         observer.disableAutoRequest();
-        observer.setOnReadyHandler(this::send);
+        observer.setOnReadyHandler(subscription::send);
         observer.setOnCancelHandler(this::end);
         observer.request(REQUESTS_AT_ONCE);
     }
@@ -113,10 +92,10 @@ final class WatchStream implements StreamObserver<WatchRequest> {
     }
 
     private void create(WatchCreateRequest create) {
-        long present = watches.revision();
+        long present = subscription.revision();
         var request = WatchMessages.request(create, present);
         long wanted = create.getWatchId(); // 0 if the server chooses it
-        ErrorCode rejection = client.rights().checkRead(request.from(), request.to());
+        ErrorCode rejection = subscription.rejection(request);
         if (rejection != null) {
             reject(present, WatchMessages.reason(rejection));
         } else if (create.getStartRevision() < 0) {
@@ -129,8 +108,8 @@ final class WatchStream implements StreamObserver<WatchRequest> {
             reject(present, "this connection has " + count.limit() + " watchers, the limit; use more connections");
         } else {
             long id = wanted == 0 ? freeId() : wanted;
-            outbox.add(response(present, id).setCreated(true).build());
-            Watcher watcher = watches.watch(request, client.client(), outbox, id);
+            subscription.add(response(present, id).setCreated(true).build());
+            Watcher watcher = subscription.watch(request, id);
             watchers.put(id, watcher);
             if (create.getProgressNotify()) {
                 quiet.put(watcher, true);
@@ -146,7 +125,7 @@ final class WatchStream implements StreamObserver<WatchRequest> {
     }
 
     private void reject(long present, String reason) {
-        outbox.add(response(present, NO_ID)
+        subscription.add(response(present, NO_ID)
                 .setCreated(true)
                 .setCanceled(true)
                 .setCancelReason(reason)
@@ -160,16 +139,16 @@ final class WatchStream implements StreamObserver<WatchRequest> {
             return;
         }
         count.remove(1);
-        watches.cancel(watcher);
+        subscription.cancel(watcher);
         quiet.remove(watcher);
-        outbox.add(response(watches.revision(), id).setCanceled(true).build());
+        subscription.add(response(subscription.revision(), id).setCanceled(true).build());
     }
 
     private void report() {
         if (watchers.isEmpty()) {
             answered();
         } else {
-            watches.report(new ProgressRequest(List.copyOf(watchers.values()), NO_ID));
+            subscription.report(List.copyOf(watchers.values()), NO_ID);
         }
     }
 
@@ -181,7 +160,7 @@ final class WatchStream implements StreamObserver<WatchRequest> {
     private void reportToQuiet() {
         quiet.replaceAll((watcher, wasQuiet) -> {
             if (wasQuiet) {
-                watches.report(new ProgressRequest(List.of(watcher), watcher.id()));
+                subscription.report(List.of(watcher), watcher.id());
             }
             return true;
         });
@@ -194,38 +173,23 @@ final class WatchStream implements StreamObserver<WatchRequest> {
         }
     }
 
-    private void send() {
-        if (large != null) {
-            readPart(large);
-        }
-        while (!over && large == null && observer.isReady()) {
-            Item<WatchResponse> item = outbox.take();
-            if (item == null) {
-                return;
-            }
-            switch (item) {
-                case Item.Message<WatchResponse>(WatchResponse answer) -> {
-                    observer.onNext(answer);
-                    answered();
-                }
-                case Item.Events<WatchResponse> events -> send(events);
-                case Item.Large<WatchResponse>(LargeRevision revision) -> {
-                    large = revision;
-                    readPart(revision);
-                }
-                case Item.Progress<WatchResponse> progress -> send(progress);
-                case Item.Canceled<WatchResponse> canceled -> send(canceled);
-                case Item.End<WatchResponse> _ -> fail(serverStopped());
-            }
-        }
+    @Override
+    public boolean isReady() {
+        return observer.isReady();
     }
 
-    private void send(Item.Events<WatchResponse> events) {
-        Watcher watcher = events.watcher();
+    @Override
+    public void message(WatchResponse answer) {
+        observer.onNext(answer);
+        answered();
+    }
+
+    @Override
+    public void events(Watcher watcher, List<Change> changes, long revision) {
         quiet.replace(watcher, false);
-        WatchResponse.Builder response = response(events.revision(), watcher.id());
+        WatchResponse.Builder response = response(revision, watcher.id());
         long bytes = 0;
-        for (Change change : events.changes()) {
+        for (Change change : changes) {
             Event event = WatchMessages.event(change, watcher.request().previous());
             if (watcher.request().fragments() && bytes > 0 && bytes + event.getSerializedSize() > FRAGMENT_BYTES) {
                 observer.onNext(response.clone().setFragment(true).build());
@@ -238,53 +202,39 @@ final class WatchStream implements StreamObserver<WatchRequest> {
         observer.onNext(response.build());
     }
 
-    private void readPart(LargeRevision from) {
-        if (!reading && !over && observer.isReady()) {
-            reading = true;
-            from.read(changes -> loop.execute(() -> sendPart(from, changes)), () -> endWith(serverStopped()));
-        }
-    }
-
-    private void sendPart(LargeRevision from, List<Change> changes) {
-        reading = false;
-        if (over) {
-            return;
-        }
-        WatchResponse.Builder response =
-                response(from.revision(), from.watcher().id());
+    @Override
+    public void part(Watcher watcher, List<Change> changes, long revision, boolean last) {
+        WatchResponse.Builder response = response(revision, watcher.id());
         for (Change change : changes) {
-            response.addEvents(
-                    WatchMessages.event(change, from.watcher().request().previous()));
+            response.addEvents(WatchMessages.event(change, watcher.request().previous()));
         }
-        boolean last = from.isFinished();
         observer.onNext(response.setFragment(!last).build());
-        large = last ? null : from;
-        send();
     }
 
-    private void send(Item.Progress<WatchResponse> progress) {
-        long id = progress.request().id();
-        if (progress.revision() > 0) {
-            observer.onNext(response(progress.revision(), id).build());
+    @Override
+    public void progress(long id, long revision) {
+        if (revision > 0) {
+            observer.onNext(response(revision, id).build());
         }
         if (id == NO_ID) {
             answered();
         }
     }
 
-    private void send(Item.Canceled<WatchResponse> canceled) {
-        boolean compacted = canceled.compactRevision() > 0;
-        long revision = compacted ? 0 : watches.revision(); // as etcd does
-        ErrorCode rejection = canceled.watcher().rejection();
-        observer.onNext(response(revision, canceled.watcher().id())
+    @Override
+    public void canceled(Watcher watcher, long compactRevision, String reason) {
+        long revision = compactRevision > 0 ? 0 : subscription.revision(); // as etcd does
+        ErrorCode rejection = watcher.rejection();
+        observer.onNext(response(revision, watcher.id())
                 .setCanceled(true)
-                .setCompactRevision(canceled.compactRevision())
-                .setCancelReason(rejection == null ? canceled.reason() : WatchMessages.reason(rejection))
+                .setCompactRevision(compactRevision)
+                .setCancelReason(rejection == null ? reason : WatchMessages.reason(rejection))
                 .build());
     }
 
-    private static StatusRuntimeException serverStopped() {
-        return Status.UNAVAILABLE.withDescription("etcdserver: server stopped").asRuntimeException();
+    @Override
+    public void stopped() {
+        fail(EtcdErrors.serverStopped());
     }
 
     private WatchResponse.Builder response(long revision, long id) {
@@ -306,9 +256,8 @@ final class WatchStream implements StreamObserver<WatchRequest> {
     private void end() {
         if (!over) {
             over = true;
-            watchers.values().forEach(watches::cancel);
             count.remove(watchers.size());
-            watches.close(outbox);
+            subscription.close();
             onEnd.accept(this);
         }
     }

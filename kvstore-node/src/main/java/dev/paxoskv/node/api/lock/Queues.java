@@ -186,17 +186,6 @@ public final class Queues {
         return StoreException.unlessFailed(reply, TxnReply.class);
     }
 
-    /**
-     * Throws the error of a reply.
-     *
-     * @throws StoreException if the reply is an error
-     */
-    public static void requireDone(Reply reply) {
-        if (reply instanceof Reply.Failure failure) {
-            throw new StoreException(failure);
-        }
-    }
-
     /** Whether an entry below the name of a queue is the key of a contender. Other keys there block the queue too. */
     public static boolean isContender(byte[] name, KeyValue entry) {
         return entry.lease() != 0 && Arrays.equals(entry.key(), key(name, entry.lease()));

@@ -2,7 +2,6 @@ package dev.paxoskv.node.api.etcd;
 
 import dev.paxoskv.node.api.LocalClusterAdmin;
 import dev.paxoskv.node.api.LocalKeyValueService;
-import dev.paxoskv.node.api.admin.Membership;
 import dev.paxoskv.node.api.audit.AuditLog;
 import dev.paxoskv.node.api.auth.Authenticator;
 import dev.paxoskv.node.api.metrics.EtcdMetrics;
@@ -10,6 +9,7 @@ import dev.paxoskv.node.api.metrics.RequestMetrics;
 import dev.paxoskv.node.api.sites.KnownHosts;
 import dev.paxoskv.node.replica.lease.LeaseKeeper;
 import dev.paxoskv.node.replica.peers.RenewalBackup;
+import dev.paxoskv.node.service.Services;
 import dev.paxoskv.node.tls.NodeTls;
 import io.micrometer.core.instrument.composite.CompositeMeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
@@ -42,6 +42,8 @@ public final class LocalEtcd implements AutoCloseable {
     private final Authenticator authenticator = new Authenticator(store, 1000, System::currentTimeMillis, List.of());
     private final NodeTls tls;
     private final ClientLimits limits;
+    private final AuditLog audit = AuditLog.to(audited::add, InstantSource.system());
+    private final Services services;
     private final EtcdServer server;
 
     /** Starts a server on a port; 0 selects a free one. */
@@ -60,6 +62,11 @@ public final class LocalEtcd implements AutoCloseable {
     private LocalEtcd(int port, NodeTls tls, ClientLimits limits) throws IOException {
         this.limits = limits;
         this.tls = tls;
+        services = new Services(
+                new Services.Backend(store, store, store, cluster, cluster, store.watches(), leases),
+                authenticator,
+                tls,
+                audit);
         server = server();
         this.port = server.start("127.0.0.1", port);
     }
@@ -67,16 +74,11 @@ public final class LocalEtcd implements AutoCloseable {
     /** Creates another server for the same store, which does not listen yet. */
     EtcdServer server() {
         return new EtcdServer(
-                store,
-                leases,
-                store,
-                store.watches(),
-                new Membership(cluster, cluster),
+                services,
                 new RequestMetrics(meters),
                 new EtcdMetrics(),
                 tls,
-                authenticator,
-                AuditLog.to(audited::add, InstantSource.system()),
+                audit,
                 new KnownHosts(Set.of("kv.example.org"), tls::isCertifiedFor),
                 limits);
     }
@@ -95,6 +97,7 @@ public final class LocalEtcd implements AutoCloseable {
     @Override
     public void close() {
         server.stop(Duration.ofSeconds(5));
+        services.close();
         leases.close();
         authenticator.close();
     }

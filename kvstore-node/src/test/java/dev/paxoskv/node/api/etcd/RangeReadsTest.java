@@ -5,19 +5,20 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.util.concurrent.Uninterruptibles;
 import com.google.protobuf.ByteString;
-import com.google.protobuf.InvalidProtocolBufferException;
-import dev.paxoskv.etcd.RangeStreamResponse;
 import dev.paxoskv.node.api.LocalKeyValueService;
-import dev.paxoskv.node.api.limits.ReadThreads;
+import dev.paxoskv.node.api.rest.LocalServices;
 import dev.paxoskv.node.cluster.Await;
 import dev.paxoskv.node.replica.KeyValueService.Consistency;
+import dev.paxoskv.node.service.KeyValues;
+import dev.paxoskv.node.service.Parts;
+import dev.paxoskv.node.service.RequestContext;
 import dev.paxoskv.node.statemachine.ReadView;
+import dev.paxoskv.node.statemachine.command.KeyValue;
 import dev.paxoskv.node.statemachine.command.Operation.Compact;
 import dev.paxoskv.node.statemachine.command.Operation.Put;
 import dev.paxoskv.node.statemachine.command.Operation.Range;
 import dev.paxoskv.node.statemachine.command.Operation.Txn;
 import io.etcd.jetcd.api.KVGrpc;
-import io.etcd.jetcd.api.KeyValue;
 import io.etcd.jetcd.api.RangeRequest;
 import io.etcd.jetcd.api.RangeResponse;
 import java.util.ArrayList;
@@ -42,7 +43,7 @@ class RangeReadsTest {
 
     @Test
     void aBurstOfShortReadsWaitsForTheThreads() throws Exception {
-        int calls = 2 * ReadThreads.QUEUED;
+        int calls = 512; // twice the queue of long reads
         CountDownLatch disk = new CountDownLatch(1);
         try (LocalEtcd etcd = new LocalEtcd(0);
                 EtcdConnection connection = new EtcdConnection(etcd.port)) {
@@ -85,16 +86,18 @@ class RangeReadsTest {
     }
 
     @Test
-    void aStreamContinuesAfterALongPauseOfItsClient() throws InvalidProtocolBufferException {
+    void aStreamContinuesAfterALongPauseOfItsClient() {
         LocalKeyValueService store = new LocalKeyValueService();
         fill(store, 40);
         Range all = Range.of(new byte[] {'k'}, new byte[] {'l'});
         List<KeyValue> entries = new ArrayList<>();
-        try (RangeParts parts =
-                new RangeParts(store.read(Consistency.STALE).join(), all, new EtcdReplies(new Headers(store)))) {
-            for (RangeStreamResponse part = parts.next(); part != null; part = parts.next()) {
-                entries.addAll(RangeResponse.parseFrom(part.getRangeResponse().toByteString())
-                        .getKvsList());
+        try (Parts<KeyValues.RangePart> parts = LocalServices.of(store).keyValues().stream(
+                        new RequestContext(), all, Consistency.STALE)
+                .join()) {
+            for (var part = parts.next().join();
+                    part.isPresent();
+                    part = parts.next().join()) {
+                entries.addAll(part.get().reply().kvs());
                 for (int minute = 0; minute < 2; minute++) {
                     store.write(new Compact(store.write(Put.of("k9".getBytes(UTF_8), new byte[1]))
                                     .join()
@@ -104,7 +107,7 @@ class RangeReadsTest {
                 }
             }
         }
-        assertThat(entries).hasSize(40).allMatch(entry -> entry.getValue().size() == VALUE_BYTES);
+        assertThat(entries).hasSize(40).allMatch(entry -> entry.value().length == VALUE_BYTES);
         store.watches().close();
     }
 }

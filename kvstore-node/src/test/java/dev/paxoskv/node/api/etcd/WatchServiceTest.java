@@ -6,9 +6,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.protobuf.ByteString;
 import dev.paxoskv.node.api.LocalKeyValueService;
 import dev.paxoskv.node.api.audit.AuditLog;
-import dev.paxoskv.node.api.auth.ClientStore;
 import dev.paxoskv.node.api.etcd.http.HttpPort;
 import dev.paxoskv.node.api.etcd.http.WebPageGuard;
+import dev.paxoskv.node.api.metrics.RequestMetrics;
+import dev.paxoskv.node.api.rest.LocalServices;
 import dev.paxoskv.node.api.sites.KnownHosts;
 import dev.paxoskv.node.network.Sockets;
 import dev.paxoskv.node.statemachine.command.Operation.Put;
@@ -21,6 +22,7 @@ import io.grpc.Server;
 import io.grpc.netty.NettyServerBuilder;
 import io.grpc.stub.MetadataUtils;
 import io.grpc.stub.StreamObserver;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.netty.channel.EventLoopGroup;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -46,9 +48,7 @@ class WatchServiceTest {
     private final LocalKeyValueService store = new LocalKeyValueService();
     private final EventLoopGroup loops = Sockets.eventLoops(1, "test");
     private final WatchService service = new WatchService(
-            new ClientStore(store, Callers::current, AuditedCalls::current, false),
-            store.watches(),
-            new EventLoops(loops),
+            new Calls(LocalServices.of(store), new EventLoops(loops), new RequestMetrics(new SimpleMeterRegistry())),
             loops,
             100);
     private Server server;

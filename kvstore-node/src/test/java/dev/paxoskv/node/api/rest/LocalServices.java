@@ -15,11 +15,19 @@ import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.util.List;
 
 /** The services of a store in the same process, for tests that have a server of their own. */
-final class LocalServices {
+public final class LocalServices {
     private LocalServices() {}
 
+    /** The services without TLS and without an audit log. */
+    public static Services of(LocalKeyValueService store) {
+        return of(store, NodeTls.OFF, AuditLog.off());
+    }
+
     static Services of(NodeTls tls, AuditLog audit) {
-        LocalKeyValueService store = new LocalKeyValueService();
+        return of(new LocalKeyValueService(), tls, audit);
+    }
+
+    private static Services of(LocalKeyValueService store, NodeTls tls, AuditLog audit) {
         LocalClusterAdmin admin = new LocalClusterAdmin(store);
         LeaseKeeper leases = new LeaseKeeper(store, RenewalBackup.NONE, System::nanoTime);
         return new Services(

@@ -1,10 +1,10 @@
-package dev.paxoskv.node.api.auth;
+package dev.paxoskv.node.service;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.paxoskv.node.api.LocalKeyValueService;
-import dev.paxoskv.node.api.audit.AuditedRequest;
+import dev.paxoskv.node.api.auth.ProtectedAdministrationException;
 import dev.paxoskv.node.replica.KeyValueService.Consistency;
 import dev.paxoskv.node.replica.request.RequestException;
 import dev.paxoskv.node.statemachine.command.ErrorCode;
@@ -15,17 +15,11 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import org.junit.jupiter.api.Test;
 
-class ClientStoreTest {
+class AuthorizedStoreTest {
     private static final Operation PUT = Operation.Put.of(new byte[1], new byte[0]);
 
     private final LocalKeyValueService node = new LocalKeyValueService();
-    private final ClientStore client = new ClientStore(
-            node,
-            () -> Principal.UNCHECKED,
-            () -> {
-                throw new IllegalStateException("this is no administration");
-            },
-            false);
+    private final AuthorizedStore client = store(Principal.UNCHECKED, false);
 
     /** The node learns that authentication is enabled after the arrival of the request, and before it uses the store. */
     @Test
@@ -80,8 +74,14 @@ class ClientStoreTest {
                         failure -> assertThat(failure.code()).isEqualTo(code));
     }
 
-    private ClientStore protectedStore(Principal caller) {
-        return new ClientStore(node, () -> caller, () -> AuditedRequest.NONE, true);
+    private AuthorizedStore protectedStore(Principal caller) {
+        return store(caller, true);
+    }
+
+    private AuthorizedStore store(Principal caller, boolean protectsAdministration) {
+        RequestContext request = new RequestContext();
+        request.identify(caller);
+        return new AuthorizedStore(node, request, protectsAdministration);
     }
 
     private static void assertCanBeRepeated(CompletableFuture<?> answer) {
