@@ -633,6 +633,124 @@ paths:
           $ref: '#/components/responses/Unavailable'
         '504':
           $ref: '#/components/responses/Unknown'
+  /api/v1/diff:
+    get:
+      tags:
+        - Ranges
+      operationId: getDiff
+      summary: List the keys that differ between two points in time
+      description: A point is a revision, a time in RFC 3339, or a distance such as `-5m`. A page may be empty although more follow.
+      parameters:
+        - $ref: '#/components/parameters/Prefix'
+        - name: from
+          in: query
+          description: The older point; required without `cursor`
+          schema:
+            type: string
+        - name: to
+          in: query
+          description: The newer point; by default the current revision
+          schema:
+            type: string
+        - name: limit
+          in: query
+          description: Maximum number of keys to compare of each point
+          schema:
+            type: integer
+            minimum: 1
+            maximum: 1000
+            default: 1000
+        - name: cursor
+          in: query
+          description: The cursor of the previous page. It replaces the prefix and the points
+          schema:
+            type: string
+      responses:
+        '200':
+          description: A page of differences
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/Diff'
+        '400':
+          $ref: '#/components/responses/BadRequest'
+        '403':
+          $ref: '#/components/responses/Forbidden'
+        '409':
+          $ref: '#/components/responses/Conflict'
+        '410':
+          $ref: '#/components/responses/Gone'
+        '414':
+          $ref: '#/components/responses/UriTooLong'
+        '429':
+          $ref: '#/components/responses/Overloaded'
+        '503':
+          $ref: '#/components/responses/Unavailable'
+        '504':
+          $ref: '#/components/responses/Unknown'
+  /api/v1/revert:
+    post:
+      tags:
+        - Ranges
+      operationId: revert
+      summary: Put the keys of a prefix back as they were
+      description: |
+        Undoes the differences between `to` and `plan_revision` with new writes, and leaves keys alone that changed after
+        `plan_revision`. Each request executes a part, and is safe to repeat. Continue while the answer has a cursor.
+      parameters:
+        - name: prefix
+          in: query
+          description: The beginning of the keys; required without `cursor`. An empty prefix means all keys
+          schema:
+            type: string
+        - name: to
+          in: query
+          description: The point to go back to, usually `from_revision` of a diff; required without `cursor`
+          schema:
+            type: string
+        - name: plan_revision
+          in: query
+          description: The `revision` of that diff; required without `cursor`
+          schema:
+            type: integer
+            format: int64
+            minimum: 1
+        - name: include_leased
+          in: query
+          description: Also revert keys that had or have a lease. They are written without one
+          schema:
+            type: boolean
+            default: false
+        - name: cursor
+          in: query
+          description: The cursor of the previous part. It replaces the other parameters
+          schema:
+            type: string
+      responses:
+        '200':
+          description: What this request has done
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/RevertedPart'
+        '400':
+          $ref: '#/components/responses/BadRequest'
+        '403':
+          $ref: '#/components/responses/Forbidden'
+        '409':
+          $ref: '#/components/responses/Conflict'
+        '410':
+          $ref: '#/components/responses/Gone'
+        '414':
+          $ref: '#/components/responses/UriTooLong'
+        '429':
+          $ref: '#/components/responses/Overloaded'
+        '503':
+          $ref: '#/components/responses/Unavailable'
+        '504':
+          $ref: '#/components/responses/Unknown'
+        '507':
+          $ref: '#/components/responses/NoSpace'
   /api/v1/watch:
     get:
       tags:
@@ -2706,6 +2824,80 @@ components:
         more:
           type: boolean
           description: Whether a get found more keys than its limit
+    Diff:
+      type: object
+      required:
+        - from_revision
+        - revision
+        - items
+      properties:
+        from_revision:
+          type: string
+          description: The older revision of all pages
+        revision:
+          type: string
+          description: The newer revision of all pages
+        items:
+          type: array
+          items:
+            type: object
+            title: Difference
+            description: "`before` and `after` have no key, and are missing where the key does not exist"
+            required:
+              - change
+            properties:
+              change:
+                type: string
+                enum:
+                  - created
+                  - changed
+                  - deleted
+              key:
+                type: string
+              key_base64:
+                type: string
+              before:
+                $ref: '#/components/schemas/Entry'
+              after:
+                $ref: '#/components/schemas/Entry'
+        cursor:
+          type: string
+          description: Missing on the last page
+    RevertedPart:
+      type: object
+      required:
+        - reverted
+        - skipped
+        - left
+      properties:
+        reverted:
+          type: integer
+          format: int64
+          description: The number of keys that have their old state now
+        skipped:
+          type: integer
+          format: int64
+          description: The number of keys that were skipped for their lease
+        left:
+          type: array
+          items:
+            type: object
+            title: KeyLeftAlone
+            required:
+              - reason
+            properties:
+              key:
+                type: string
+              key_base64:
+                type: string
+              reason:
+                type: string
+                enum:
+                  - changed
+                  - too_large
+        cursor:
+          type: string
+          description: Missing after the last part
     History:
       type: object
       properties:

@@ -11,7 +11,7 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The rest of a comparison of a range at two revisions of the store. A node reads it page by page, and keeps nothing in
+ * The rest of a comparison of a prefix at two revisions of the store. A node reads it page by page, and keeps nothing in
  * between. Immutable.
  */
 public final class Comparison {
@@ -24,25 +24,30 @@ public final class Comparison {
 
     private final long older;
     private final long newer;
+    private final byte[] prefix;
     private final byte[] start;
     private final byte[] end;
 
-    /** @param end as in a {@link Range} */
-    public Comparison(long older, long newer, byte[] start, byte[] end) {
+    private Comparison(long older, long newer, byte[] prefix, byte[] start) {
         this.older = older;
         this.newer = newer;
+        this.prefix = prefix;
         this.start = start;
-        this.end = end;
+        this.end = Keys.prefixEnd(prefix);
     }
 
     /** Compares all keys with a prefix. */
     public static Comparison of(long older, long newer, byte[] prefix) {
-        return new Comparison(older, newer, prefix.length == 0 ? ZERO : prefix, Keys.prefixEnd(prefix));
+        return new Comparison(older, newer, prefix, prefix.length == 0 ? ZERO : prefix);
     }
 
     /** The same comparison without the keys before this one. */
     public Comparison from(byte[] key) {
-        return Keys.compare(key, start) > 0 ? new Comparison(older, newer, key, end) : this;
+        return Keys.compare(key, start) > 0 ? new Comparison(older, newer, prefix, key) : this;
+    }
+
+    public byte[] prefix() {
+        return prefix;
     }
 
     public long older() {
@@ -65,24 +70,7 @@ public final class Comparison {
      * @param rest null after the last page
      */
     public record Page(
-            List<Difference> differences, @Nullable Comparison rest) {
-
-        /** Executes the steps that grow, or the others. Returns how many keys it skipped for their lease. */
-        public int revert(boolean growing, boolean includeLeased, Batches.Store store, Batches.Listener listener) {
-            Batches batches = new Batches(store, listener);
-            int skipped = 0;
-            for (Difference difference : differences) {
-                Step step = difference.undo();
-                if (step.grows() == growing && difference.hasLease() && !includeLeased) {
-                    skipped++;
-                } else if (step.grows() == growing) {
-                    batches.add(step);
-                }
-            }
-            batches.flush();
-            return skipped;
-        }
-    }
+            List<Difference> differences, @Nullable Comparison rest) {}
 
     /**
      * Compares the next keys.

@@ -31,6 +31,11 @@ public record Step(byte[] key, byte @Nullable [] value, long seenRevision, boole
         return Compare.number(key, Compare.Target.MOD_REVISION, Compare.Result.EQUAL, seenRevision);
     }
 
+    /** Whether a key is as the plan saw it, so that the condition of this step holds. */
+    public boolean isPossibleFrom(@Nullable KeyValue current) {
+        return (current == null ? 0 : current.modRevision()) == seenRevision;
+    }
+
     private TxnOperation write() {
         return value == null ? DeleteRange.of(key) : Put.of(key, value);
     }

@@ -29,6 +29,7 @@ public final class Services implements AutoCloseable {
     private final Maintenance maintenance;
     private final PointsInTime pointsInTime;
     private final LogPages logPages;
+    private final Reverts reverts;
 
     /** The parts of a node below the services. */
     public record Backend(
@@ -54,6 +55,7 @@ public final class Services implements AutoCloseable {
         quotas = new Quotas(access);
         members = new Members(access, backend.cluster(), backend.node());
         pointsInTime = new PointsInTime(access, backend.log());
+        reverts = new Reverts(access, pointsInTime);
         logPages = new LogPages(access, backend.log());
         maintenance = new Maintenance(access, backend.snapshots(), backend.node());
     }
@@ -102,6 +104,10 @@ public final class Services implements AutoCloseable {
         return pointsInTime;
     }
 
+    public Reverts reverts() {
+        return reverts;
+    }
+
     public LogPages logPages() {
         return logPages;
     }
@@ -124,5 +130,6 @@ public final class Services implements AutoCloseable {
     @Override
     public void close() {
         access.close();
+        reverts.close();
     }
 }

@@ -11,6 +11,8 @@ public final class TimeException extends RuntimeException {
         TOO_EARLY,
         /** The time has not come yet. */
         FUTURE,
+        /** The start of a period is after its end. */
+        BACKWARDS,
         /** The recorded times do not tell. */
         UNKNOWN
     }

@@ -86,6 +86,7 @@ final class PackageTable {
             entry(
                     "service",
                     Set.of(
+                            "revert",
                             "api.admin",
                             "api.audit",
                             "api.auth",
@@ -102,6 +103,7 @@ final class PackageTable {
             entry(
                     "api.rest",
                     Set.of(
+                            "revert",
                             "network",
                             "service",
                             "input",

@@ -16,10 +16,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Random;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CancellationException;
 import org.jspecify.annotations.Nullable;
@@ -109,6 +111,30 @@ class RevertModelTest {
             }
         }
 
+        /** Repeats a part after a failure, as a client does. Returns the sum of the parts. */
+        PagedRevert.Result inParts(PagedRevert first, int limit) {
+            int reverted = 0;
+            int skipped = 0;
+            List<PagedRevert.Left> alone = new ArrayList<>();
+            for (PagedRevert rest = first; rest != null; ) {
+                try {
+                    PagedRevert.Result part = rest.next(plan -> page(plan, limit), this);
+                    reverted += part.reverted();
+                    skipped += part.skipped();
+                    alone.addAll(part.left());
+                    rest = part.rest();
+                } catch (CancellationException _) {
+                    // repeated by the next round
+                }
+            }
+            return new PagedRevert.Result(reverted, skipped, alone, null);
+        }
+
+        Comparison.Page page(Comparison plan, int limit) {
+            mayBreak();
+            return plan.page(range -> (Reply.RangeReply) machine.view().page(range), limit);
+        }
+
         @Override
         public boolean write(List<Step> steps) {
             mayBreak();
@@ -162,6 +188,47 @@ class RevertModelTest {
 
             assertThat(cluster.resumeUntilDone(plan).left()).as("seed %d", seed).isEqualTo(conflicts);
             assertThat(cluster.contents()).as("seed %d", seed).isEqualTo(expected);
+        }
+    }
+
+    @Test
+    void partsAgreeWithAMapAndCountEachKeyOnce() {
+        for (int seed = 0; seed < 40; seed++) {
+            Cluster cluster = new Cluster(seed);
+            cluster.change(cluster.random.nextInt(600));
+            Map<String, String> past = cluster.contents();
+            long older = cluster.machine.view().revision();
+            cluster.change(cluster.random.nextInt(900));
+            Map<String, String> expected = new TreeMap<>(past);
+            Set<String> leased = new HashSet<>();
+            cluster.apply(new Operation.GrantLease(7, 600));
+            for (int i = 0; i < seed % 30; i++) {
+                String key = cluster.someKey();
+                cluster.apply(new Operation.Put(key.getBytes(ISO_8859_1), new byte[0], 7, false, false, false));
+                leased.add(key);
+                expected.put(key, "");
+            }
+            Map<String, String> planned = cluster.contents();
+            Comparison plan = Comparison.of(older, cluster.machine.view().revision(), new byte[] {'k'});
+            Set<String> steps = new HashSet<>(past.keySet());
+            steps.addAll(planned.keySet());
+            steps.removeIf(key -> leased.contains(key) || Objects.equals(past.get(key), planned.get(key)));
+            Set<String> conflicts = new HashSet<>();
+            for (int i = 0; i < seed % 8; i++) {
+                String key = cluster.someKey();
+                cluster.put(key, "later");
+                expected.put(key, "later");
+                conflicts.add(key);
+            }
+            conflicts.retainAll(steps);
+
+            PagedRevert.Result all = cluster.inParts(new PagedRevert(plan, false, false), 1 + seed * seed);
+
+            assertThat(cluster.contents()).as("seed %d", seed).isEqualTo(expected);
+            assertThat(all.left().stream().map(each -> new String(each.key(), ISO_8859_1)))
+                    .containsExactlyInAnyOrderElementsOf(conflicts);
+            assertThat(all.reverted()).as("seed %d", seed).isEqualTo(steps.size() - conflicts.size());
+            assertThat(all.skipped()).as("seed %d", seed).isEqualTo(leased.size());
         }
     }
 

@@ -279,6 +279,7 @@ public record Problem(int status, String code, String detail, Effect effect) {
         return switch (rejected.kind()) {
             case TOO_EARLY -> none(410, "compacted", detail);
             case FUTURE -> none(400, "future_time", detail);
+            case BACKWARDS -> badRequest(detail);
             case UNKNOWN -> none(409, "time_unknown", detail);
         };
     }

@@ -59,17 +59,20 @@ public class RevisionResource {
 
     private static CompletableFuture<PointsInTime.Point> resolve(Services services, Exchange exchange) {
         RequestTarget target = exchange.target();
-        return services.pointsInTime().resolve(exchange.context(), point(target.text("at")), target.consistency());
+        return services.pointsInTime().resolve(exchange.context(), point("at", target), target.consistency());
     }
 
-    private static PointInTime point(@Nullable String text) {
+    /** Parses a required parameter that is a point in time. */
+    static PointInTime point(String name, RequestTarget target) {
+        String text = target.text(name);
         if (text == null) {
-            throw Problem.invalid("the parameter at is missing: give a revision, a time, or a distance such as -5m");
+            throw Problem.invalid(
+                    "the parameter " + name + " is missing: give a revision, a time, or a distance such as -5m");
         }
         try {
             return PointInTime.parse(text);
         } catch (IllegalArgumentException invalid) {
-            throw Problem.invalid("invalid at: " + invalid.getMessage());
+            throw Problem.invalid("invalid " + name + ": " + invalid.getMessage());
         }
     }
 }

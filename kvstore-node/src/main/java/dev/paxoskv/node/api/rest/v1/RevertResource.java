@@ -1,0 +1,89 @@
+package dev.paxoskv.node.api.rest.v1;
+
+import com.fasterxml.jackson.annotation.JsonFormat;
+import dev.paxoskv.node.api.rest.request.Exchange;
+import dev.paxoskv.node.api.rest.request.Measured;
+import dev.paxoskv.node.api.rest.request.Parameters;
+import dev.paxoskv.node.api.rest.request.Problem;
+import dev.paxoskv.node.api.rest.request.RequestTarget;
+import dev.paxoskv.node.api.rest.request.Utf8;
+import dev.paxoskv.node.input.PointInTime;
+import dev.paxoskv.node.revert.PagedRevert;
+import dev.paxoskv.node.service.Reverts;
+import dev.paxoskv.node.service.Services;
+import io.vertx.ext.web.RoutingContext;
+import jakarta.inject.Singleton;
+import jakarta.ws.rs.POST;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.core.MediaType;
+import java.util.List;
+import java.util.Locale;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import org.jspecify.annotations.Nullable;
+
+/** Undoes the differences that {@link DiffResource} has shown, part by part. */
+@Singleton
+@Path("/api/v1/revert")
+@Produces(MediaType.APPLICATION_JSON)
+public class RevertResource {
+
+    private final Reverts reverts;
+
+    RevertResource(Services services) {
+        reverts = services.reverts();
+    }
+
+    record Reverted(
+            @JsonFormat(shape = JsonFormat.Shape.NUMBER) long reverted,
+            @JsonFormat(shape = JsonFormat.Shape.NUMBER) long skipped,
+            List<Left> left,
+            @Nullable String cursor) {}
+
+    record Left(@Nullable String key, @Nullable String keyBase64, String reason) {}
+
+    /** Executes one part. */
+    @POST
+    @Measured("revert")
+    public CompletionStage<Reverted> revert(RoutingContext http) {
+        Exchange exchange = Exchange.of(http);
+        return start(exchange)
+                .thenCompose(revert -> reverts.revert(exchange.context(), revert))
+                .thenApply(RevertResource::encode);
+    }
+
+    private CompletableFuture<PagedRevert> start(Exchange exchange) {
+        RequestTarget target =
+                exchange.target().requireOnly("prefix", "to", "plan_revision", "include_leased", "cursor");
+        String cursor = target.text("cursor");
+        if (cursor != null) {
+            return CompletableFuture.completedFuture(RevertCursor.revert(cursor));
+        }
+        byte[] prefix = target.bytes("prefix");
+        if (prefix == null) {
+            throw Problem.invalid("the parameter prefix is missing; an empty one reverts all keys");
+        }
+        PointInTime to = RevisionResource.point("to", target);
+        long seen = target.positive("plan_revision", 0);
+        if (seen == 0) {
+            throw Problem.invalid("the parameter plan_revision is missing: give the revision of GET /api/v1/diff."
+                    + " Keys that changed after it are left alone");
+        }
+        boolean includeLeased = target.flag("include_leased");
+        return reverts.compare(
+                        exchange.context(), Parameters.key("the prefix", prefix), to, new PointInTime.Revision(seen))
+                .thenApply(plan -> new PagedRevert(plan, false, includeLeased));
+    }
+
+    private static Reverted encode(PagedRevert.Result result) {
+        List<Left> left = result.left().stream()
+                .map(each -> new Left(
+                        Utf8.textOrNull(each.key()),
+                        Utf8.base64OrNull(each.key()),
+                        each.reason().name().toLowerCase(Locale.ROOT)))
+                .toList();
+        PagedRevert rest = result.rest();
+        return new Reverted(result.reverted(), result.skipped(), left, rest == null ? null : RevertCursor.of(rest));
+    }
+}

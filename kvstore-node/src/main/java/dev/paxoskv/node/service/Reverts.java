@@ -1,0 +1,122 @@
+package dev.paxoskv.node.service;
+
+import dev.paxoskv.node.api.lock.StoreException;
+import dev.paxoskv.node.input.PointInTime;
+import dev.paxoskv.node.replica.KeyValueService.Consistency;
+import dev.paxoskv.node.revert.Batches;
+import dev.paxoskv.node.revert.Comparison;
+import dev.paxoskv.node.revert.PagedRevert;
+import dev.paxoskv.node.revert.Step;
+import dev.paxoskv.node.statemachine.ReadView;
+import dev.paxoskv.node.statemachine.command.KeyValue;
+import dev.paxoskv.node.statemachine.command.Reply.RangeReply;
+import dev.paxoskv.node.statemachine.command.Reply.TxnReply;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Compares a prefix at two revisions, and writes the older state back. Both work page by page, keep nothing between
+ * requests, and have only the rights of the client: to read the prefix, and to write the keys that differ.
+ */
+public final class Reverts {
+    /** The most keys of each revision that a page compares. */
+    public static final int MAX_KEYS = 1000;
+
+    private final Access access;
+    private final PointsInTime points;
+    /** A revert waits for its writes, and must not delay reads. Only one that runs has a page in memory. */
+    private final ReadPool threads = new ReadPool("client-revert-", 2);
+
+    Reverts(Access access, PointsInTime points) {
+        this.access = access;
+        this.points = points;
+    }
+
+    /**
+     * Begins a comparison. Fails as {@link PointsInTime#resolve} does, and if the points are in the wrong order.
+     *
+     * @param newer null for the current state
+     */
+    public CompletableFuture<Comparison> compare(
+            RequestContext request, byte[] prefix, PointInTime older, @Nullable PointInTime newer) {
+        return revision(request, older)
+                .thenCompose(from -> revision(request, newer).thenApply(to -> {
+                    if (from > to) {
+                        throw new TimeException(
+                                TimeException.Kind.BACKWARDS,
+                                "the older point is revision " + from + ", which is after the newer one, " + to);
+                    }
+                    return Comparison.of(from, to, prefix);
+                }));
+    }
+
+    private CompletableFuture<Long> revision(RequestContext request, @Nullable PointInTime point) {
+        return point == null
+                ? access.read(request, Consistency.LINEARIZABLE, ReadView::revision)
+                : points.resolve(request, point, Consistency.LINEARIZABLE).thenApply(PointsInTime.Point::revision);
+    }
+
+    /**
+     * Compares the next keys.
+     *
+     * @param limit at most {@link #MAX_KEYS}
+     * @param encoder runs on the thread that has read, because a page can be large
+     */
+    public <T> CompletableFuture<T> diff(
+            RequestContext request, Comparison comparison, int limit, Function<Comparison.Page, T> encoder) {
+        return access.readLong(request, Consistency.LINEARIZABLE, view -> encoder.apply(page(view, comparison, limit)));
+    }
+
+    /** Executes the next part of a revert. It is safe to repeat a part. */
+    public CompletableFuture<PagedRevert.Result> revert(RequestContext request, PagedRevert revert) {
+        return threads.run(request, () -> {
+            Target target = new Target(access.store(request));
+            return revert.next(plan -> page(target.view(), plan, MAX_KEYS), target);
+        });
+    }
+
+    private static Comparison.Page page(ReadView view, Comparison comparison, int limit) {
+        return comparison.page(range -> StoreException.unlessFailed(view.page(range), RangeReply.class), limit);
+    }
+
+    /** The store for one request. Its calls block. */
+    private static final class Target implements Batches.Store {
+        private final AuthorizedStore store;
+        /** The state since the last write of this request. */
+        private @Nullable ReadView view;
+
+        Target(AuthorizedStore store) {
+            this.store = store;
+        }
+
+        ReadView view() {
+            if (view == null) {
+                view = store.read(Consistency.LINEARIZABLE).join();
+            }
+            return view;
+        }
+
+        /** Sends no transaction that is known to fail, so a repeated request adds nothing to the log. */
+        @Override
+        public boolean write(List<Step> steps) {
+            if (!steps.stream().allMatch(step -> step.isPossibleFrom(read(step.key())))) {
+                return false;
+            }
+            view = null;
+            return StoreException.unlessFailed(
+                            store.write(Step.transaction(steps)).join(), TxnReply.class)
+                    .succeeded();
+        }
+
+        @Override
+        public @Nullable KeyValue read(byte[] key) {
+            return view().get(key);
+        }
+    }
+
+    void close() {
+        threads.stop();
+    }
+}
