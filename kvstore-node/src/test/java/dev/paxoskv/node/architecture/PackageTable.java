@@ -42,6 +42,18 @@ final class PackageTable {
                             "snapshot",
                             "snapshot.etcd",
                             "codec")),
+            // a client of a cluster: writes the continuous archive, and replays it
+            entry(
+                    "archive",
+                    Set.of(
+                            "apply",
+                            "input",
+                            "paxos.model",
+                            "paxos.message",
+                            "statemachine",
+                            "storage",
+                            "snapshot",
+                            "codec")),
             entry("apply", Set.of("paxos.model", "statemachine")),
             entry("watch", Set.of("statemachine", "memory")),
             entry("codec", Set.of("paxos.model", "paxos.message", "paxos.formation", "statemachine")),
@@ -197,6 +209,7 @@ final class PackageTable {
                             "snapshot.etcd",
                             "revert",
                             "recovery",
+                            "archive",
                             "codec",
                             "config",
                             "tls",

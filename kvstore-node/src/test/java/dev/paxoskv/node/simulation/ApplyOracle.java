@@ -21,6 +21,8 @@ final class ApplyOracle {
     private final List<Entry> entries = new ArrayList<>();
     private final List<Long> hashes = new ArrayList<>();
     private final TreeSet<Long> failed = new TreeSet<>();
+    private final List<Long> stateHashes = new ArrayList<>();
+    private boolean keepsStateHashes;
 
     ApplyOracle(Operations operations) {
         this.operations = operations;
@@ -28,6 +30,16 @@ final class ApplyOracle {
 
     ReferenceStore reference() {
         return reference;
+    }
+
+    /** Records the hash of the whole state after each slot, which is slow. Returns the growing list. */
+    List<Long> keepStateHashes() {
+        keepsStateHashes = true;
+        return stateHashes;
+    }
+
+    List<Entry> entries() {
+        return entries;
     }
 
     /** The last slot that any member has applied. */
@@ -72,6 +84,9 @@ final class ApplyOracle {
     private void checkFirst(String member, long slot, Entry entry, List<CommandOutcome> outcomes, ReplicaState state) {
         entries.add(entry);
         hashes.add(state.hash());
+        if (keepsStateHashes) {
+            stateHashes.add(state.stateHash());
+        }
         for (CommandOutcome result : outcomes) {
             if (result.outcome() instanceof Outcome.Applied applied) {
                 byte[] payload = Operations.payload(result.command());

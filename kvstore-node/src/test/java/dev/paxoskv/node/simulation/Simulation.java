@@ -1,6 +1,8 @@
 package dev.paxoskv.node.simulation;
 
 import dev.paxoskv.node.paxos.message.Envelope;
+import dev.paxoskv.node.paxos.model.Entry;
+import dev.paxoskv.node.paxos.model.Genesis;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -91,6 +93,21 @@ public final class Simulation {
     /** Runs a seed with a defect in every node. */
     public static Result run(long seed, Tamper.Factory tampers) {
         return new Simulation(seed, null, Trace.COUNT, tampers).run();
+    }
+
+    /** The log of a run, and the hash of the whole state after each of its slots. */
+    record Applied(Genesis genesis, List<Entry> entries, List<Long> stateHashes, Operations operations) {}
+
+    /** Runs a seed, which must hold, and returns what its members applied. */
+    static Applied runForItsLog(long seed) {
+        Simulation simulation = new Simulation(seed, null, Trace.COUNT, Tamper.Factory.NONE);
+        World world = simulation.world;
+        List<Long> stateHashes = world.oracles().apply().keepStateHashes();
+        Violation violation = simulation.run().violation();
+        if (violation != null) {
+            throw violation;
+        }
+        return new Applied(world.cast().genesis(), world.oracles().apply().entries(), stateHashes, world.operations());
     }
 
     /** Runs a seed with other faults than its own. */

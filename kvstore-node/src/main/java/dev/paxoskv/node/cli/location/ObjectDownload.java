@@ -43,9 +43,18 @@ final class ObjectDownload extends InputStream {
         return count;
     }
 
-    /** Does not read the rest first, which may be long. */
+    /** Does not read the rest first, which may be long. The connection of a complete download is kept for the next. */
     @Override
     public void close() {
-        content.abort();
+        Long expected = content.response().contentLength();
+        if (expected == null || received < expected) {
+            content.abort();
+            return;
+        }
+        try {
+            content.close();
+        } catch (IOException | SdkException _) {
+            // all data has arrived
+        }
     }
 }

@@ -58,8 +58,8 @@ final class ObjectUpload extends SnapshotOutput {
                                 .key(object.key())
                                 .uploadId(id)
                                 .partNumber(number)
-                                .contentMD5(md5()),
-                        body())
+                                .contentMD5(md5(buffer, filled)),
+                        body(buffer, filled))
                 .eTag());
         parts.add(CompletedPart.builder().partNumber(number).eTag(tag).build());
         filled = 0;
@@ -77,20 +77,19 @@ final class ObjectUpload extends SnapshotOutput {
     }
 
     /** Can be read again if a request is repeated. */
-    private RequestBody body() {
-        int length = filled;
+    static RequestBody body(byte[] buffer, int length) {
         return RequestBody.fromContentProvider(
                 () -> new ByteArrayInputStream(buffer, 0, length), length, "application/octet-stream");
     }
 
     /**
-     * Returns the Content-MD5 of the buffer, with which the service rejects a damaged upload. Buckets with Object Lock
+     * Returns the Content-MD5 of the start of a buffer, with which the service rejects a damaged upload. Buckets with Object Lock
      * require it. It is null in a Java runtime without MD5, such as one in FIPS mode.
      */
-    private @Nullable String md5() {
+    static @Nullable String md5(byte[] buffer, int length) {
         try {
             MessageDigest digest = MessageDigest.getInstance("MD5");
-            digest.update(buffer, 0, filled);
+            digest.update(buffer, 0, length);
             return Base64.getEncoder().encodeToString(digest.digest());
         } catch (NoSuchAlgorithmException _) {
             return null;
@@ -144,8 +143,8 @@ final class ObjectUpload extends SnapshotOutput {
         return s3.call(client -> client.putObject(
                         request -> request.bucket(object.bucket())
                                 .key(object.key())
-                                .contentMD5(md5()),
-                        body()))
+                                .contentMD5(md5(buffer, filled)),
+                        body(buffer, filled)))
                 .eTag();
     }
 

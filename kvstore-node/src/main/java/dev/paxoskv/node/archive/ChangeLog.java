@@ -1,0 +1,119 @@
+package dev.paxoskv.node.archive;
+
+import dev.paxoskv.node.statemachine.command.Operation;
+import dev.paxoskv.node.statemachine.store.Version;
+import dev.paxoskv.node.statemachine.store.VersionCursor;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.List;
+import java.util.function.Consumer;
+
+/**
+ * Finds who changed which keys, by a replay: only the state tells which branch a transaction took, and which keys a range or
+ * a lease had. Used by one thread.
+ */
+public final class ChangeLog {
+    private final ArchiveFiles files;
+    private final Catalog catalog;
+    private final byte[] prefix;
+
+    private final Reader reader;
+    private final Consumer<String> warnings;
+    private long revision;
+
+    /**
+     * The change of a key.
+     *
+     * @param millis the time of the leader; 0 if it is unknown
+     * @param user empty if nobody had logged in
+     * @param request the kind of the request, such as {@code txn} or {@code lease-expiry}
+     * @param version the new version, or a tombstone
+     */
+    public record Change(long millis, String user, String request, byte[] key, Version version) {}
+
+    /** Receives the result. */
+    public interface Reader {
+        /** Returns whether it wants more. */
+        boolean changed(Change change);
+
+        /** The changes in a gap are unknown. */
+        void skipped(Gap gap);
+    }
+
+    ChangeLog(ArchiveFiles files, Catalog catalog, byte[] prefix, Reader reader, Consumer<String> warnings) {
+        this.files = files;
+        this.catalog = catalog;
+        this.prefix = prefix;
+
+        this.reader = reader;
+        this.warnings = warnings;
+    }
+
+    void read(Target start, Target end, Path workDirectory) throws IOException {
+        List<Window> windows = catalog.windows();
+        int last = windows.indexOf(end.window());
+        for (int i = windows.indexOf(start.window()); i <= last; i++) {
+            Window window = windows.get(i);
+            Target from = window.equals(start.window()) ? start : new Target(window, window.firstSlot(), Target.ANY);
+            Target to = i == last ? end : Target.endOf(window);
+            if (!readWindow(from, to, workDirectory)) {
+                return;
+            }
+            if (i < catalog.gaps().size() && to.slot() == window.lastSlot()) {
+                reader.skipped(catalog.gaps().get(i));
+            }
+        }
+    }
+
+    /** Returns false if nothing more is wanted. */
+    private boolean readWindow(Target from, Target to, Path workDirectory) throws IOException {
+        try (Replay replay = Replay.towards(files, from, workDirectory, warnings)) {
+            if (from.revision() == Target.ANY) {
+                replay.advanceTo(from.slot());
+            }
+            revision = Math.max(replay.view().revision(), from.revision() == Target.ANY ? 0 : from.revision());
+            return replay.advanceTo(
+                    to.slot(),
+                    (operation, outcome) -> report(replay, operation, Target.revisionAfter(outcome), to.revision()));
+        }
+    }
+
+    private boolean report(Replay replay, Operation operation, long reached, long lastRevision) {
+        if (reached <= revision) {
+            return true;
+        }
+        String user = operation instanceof Operation.OnBehalf behalf
+                ? behalf.principal().user()
+                : "";
+        VersionCursor changes = replay.changes(revision + 1);
+        revision = reached;
+        while (changes.next() && changes.info().modRevision() <= lastRevision) {
+            byte[] key = changes.key();
+            boolean wanted = Arrays.equals(key, 0, Math.min(key.length, prefix.length), prefix, 0, prefix.length);
+            if (wanted
+                    && !reader.changed(new Change(replay.millis(), user, request(operation), key, changes.version()))) {
+                return false;
+            }
+        }
+        return revision < lastRevision;
+    }
+
+    private static String request(Operation operation) {
+        return switch (operation) {
+            case Operation.OnBehalf behalf -> request(behalf.operation());
+            case Operation.Put _ -> "put";
+            case Operation.DeleteRange _ -> "delete";
+            case Operation.Txn _ -> "txn";
+            case Operation.TokenWrite _ -> "token-write";
+            case Operation.RevokeLease _ -> "lease-revoke";
+            case Operation.LeaseOperation _ -> "lease-expiry";
+            case Operation.Range _,
+                    Operation.Compact _,
+                    Operation.OpenSession _,
+                    Operation.QuotaOperation _,
+                    Operation.AuthOperation _ ->
+                throw new IllegalStateException("changes no key: " + operation.getClass());
+        };
+    }
+}

@@ -1,0 +1,148 @@
+package dev.paxoskv.node.archive;
+
+import dev.paxoskv.node.codec.LogPage;
+import dev.paxoskv.node.paxos.model.Entry;
+import dev.paxoskv.node.paxos.model.Stamp;
+import java.io.IOException;
+import java.time.Clock;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/**
+ * Copies the log of a cluster to its archive. It keeps nothing that the archive does not tell, so after a failure a new
+ * copier takes its place, as after a crash. Used by one thread.
+ */
+final class LogCopier {
+    private static final long HEAD_EVERY_MILLIS = 10_000;
+
+    private final ArchiveFiles files;
+    private final ArchiveSource source;
+    private final Clock clock;
+    private final Consumer<String> events;
+    private final ClockWatch clocks;
+    private long stored;
+    private String link = "";
+    private long needsSnapshotAt;
+    private long millis;
+    private Head head;
+    private long headWritten;
+
+    /**
+     * How far the copy is.
+     *
+     * @param slot the last slot in the archive
+     * @param millis the time up to which it has all writes
+     * @param behind the number of slots that the cluster has beyond it
+     * @param needsSnapshotAt the log can only be replayed on a snapshot of this slot or a later one
+     * @param clusterMillis the time of the member that was read
+     */
+    record Position(long slot, long millis, long behind, long needsSnapshotAt, long clusterMillis) {}
+
+    /**
+     * Continues an archive, or begins one after the slots that the cluster has applied.
+     *
+     * @throws ArchiveException if the archive has another history
+     */
+    LogCopier(ArchiveFiles files, ArchiveSource source, Clock clock, Consumer<String> events) throws IOException {
+        this.files = files;
+        this.source = source;
+        this.clock = clock;
+        this.events = events;
+        Catalog catalog = Catalog.of(files);
+        clocks = new ClockWatch(catalog);
+        head = catalog.head();
+        stored = catalog.resumeAfter();
+        needsSnapshotAt =
+                catalog.skips().stream().mapToLong(Part.Skip::last).max().orElse(0);
+        if (head.slot() > stored && source.status().appliedSlot() < head.slot()) {
+            throw otherHistory();
+        }
+        if (stored == 0) {
+            skipTo(source.status().appliedSlot());
+        } else if (!catalog.chain().isEmpty() && catalog.chain().getLast().last() == stored) {
+            continueAfter(catalog.chain().getLast());
+        }
+    }
+
+    private void continueAfter(Part.Segment newest) throws IOException {
+        try {
+            link = files.read(newest).link(stored);
+        } catch (ArchiveException damage) {
+            events.accept(damage.getMessage() + ". Later points need a new snapshot");
+            needsSnapshotAt = stored;
+            return;
+        }
+        List<Entry> entries = read(stored).entries();
+        if (!entries.isEmpty() && !link.equals(LogSegment.link(stored, entries.getFirst()))) {
+            throw otherHistory();
+        }
+    }
+
+    /** Copies the next page. */
+    Position copy() throws IOException {
+        long asked = clock.millis();
+        LogPage page = read(stored + 1);
+        if (page.isGone()) {
+            events.accept("no member has log index " + (stored + 1) + " any more: the archive has a gap until the next"
+                    + " snapshot is stored");
+            skipTo(page.appliedSlot());
+        } else if (!page.entries().isEmpty()) {
+            store(page);
+        }
+        boolean due = stored > head.slot() || Math.abs(asked - headWritten) >= HEAD_EVERY_MILLIS;
+        if (due && stored >= head.slot()) { // a head that is further on is the only sign of lost segments
+            head = new Head(stored, stored >= page.appliedSlot() ? Math.min(asked, page.millis()) : head.millis());
+            files.put(head);
+            headWritten = asked;
+            millis = Math.max(millis, head.millis());
+        }
+        millis = Math.min(millis, clock.millis());
+        return new Position(stored, millis, Math.max(0, page.appliedSlot() - stored), needsSnapshotAt, page.millis());
+    }
+
+    private LogPage read(long from) throws IOException {
+        LogPage page = source.read(from);
+        if (page.appliedSlot() < stored) {
+            throw otherHistory();
+        }
+        return page;
+    }
+
+    private ArchiveException otherHistory() {
+        return new ArchiveException("the archive of cluster " + files.cluster() + " has log entries that this cluster"
+                + " does not have. Was another cluster created with the same id? Use another location");
+    }
+
+    private void skipTo(long slot) throws IOException {
+        files.mark(new Part.Skip(stored + 1, slot));
+        stored = slot;
+        needsSnapshotAt = slot;
+        link = "";
+    }
+
+    /** Doubts come first: a reader must not find a wrong time without them. */
+    private void store(LogPage page) throws IOException {
+        LogSegment segment = new LogSegment(files.cluster(), stored + 1, link, page.entries(), page.chainHashes());
+        long now = clock.millis();
+        for (long slot = segment.first(); slot <= segment.last(); slot++) {
+            if (segment.entry(slot) instanceof Entry.Batch batch && batch.stamp() != null) {
+                watch(slot, batch.stamp(), now);
+            }
+        }
+        millis = Math.max(millis, files.put(segment).millis());
+        stored = segment.last();
+        link = segment.link(stored);
+    }
+
+    private void watch(long slot, Stamp stamp, long now) throws IOException {
+        Optional<Part.Doubt> doubt = clocks.next(slot, stamp, slot > head.slot() ? head.millis() : 0, now);
+        if (doubt.isPresent()) {
+            files.mark(doubt.get());
+            events.accept("a clock jumped: points between "
+                    + Instant.ofEpochMilli(doubt.get().fromMillis()) + " and "
+                    + Instant.ofEpochMilli(doubt.get().toMillis()) + " can only be restored by revision");
+        }
+    }
+}

@@ -1,0 +1,96 @@
+package dev.paxoskv.node.archive;
+
+import dev.paxoskv.node.input.PointInTime;
+import java.io.IOException;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.function.Predicate;
+
+/** Finds points in time in an archive. A point whose state is not certain is an {@link ArchiveException}. */
+record Points(ArchiveFiles files, Catalog catalog, Clock clock) {
+    /** Returns where the state of a point is. */
+    Target exactly(PointInTime point) throws IOException {
+        if (point instanceof PointInTime.Revision(long revision)) {
+            long oldest = catalog.windows().getFirst().firstRevision();
+            if (revision < oldest) {
+                throw new ArchiveException(
+                        "revision " + revision + " is before the oldest restorable revision, " + oldest);
+            }
+        } else {
+            requireKnown(millis(point));
+        }
+        return near(point);
+    }
+
+    /** Returns the last restorable point up to this one, or else the first of all. */
+    Target near(PointInTime point) throws IOException {
+        if (point instanceof PointInTime.Revision(long revision)) {
+            Window window = newest(each -> each.firstRevision() <= revision);
+            return new Target(window, window.lastSlot(), revision);
+        }
+        long millis = millis(point);
+        Window window = newest(each -> each.fromMillis() <= millis);
+        return new Target(window, lastSlotBefore(window, millis), Target.ANY);
+    }
+
+    private Window newest(Predicate<Window> condition) {
+        List<Window> windows = catalog.windows();
+        return windows.reversed().stream().filter(condition).findFirst().orElse(windows.getFirst());
+    }
+
+    private long millis(PointInTime point) {
+        return switch (point) {
+            case PointInTime.Time(Instant time) -> time.toEpochMilli();
+            case PointInTime.Ago(Duration distance) -> clock.millis() - distance.toMillis();
+            case PointInTime.Revision _ -> throw new IllegalArgumentException("a revision is not a time");
+        };
+    }
+
+    private void requireKnown(long millis) {
+        Instant time = Instant.ofEpochMilli(millis);
+        if (millis > clock.millis()) {
+            throw new ArchiveException(time + " is in the future");
+        }
+        for (Part.Doubt doubt : catalog.doubts()) {
+            if (doubt.contains(millis)) {
+                throw new ArchiveException("the state at " + time + " is uncertain, because a clock jumped between "
+                        + Instant.ofEpochMilli(doubt.fromMillis()) + " and " + Instant.ofEpochMilli(doubt.toMillis())
+                        + ". Use a revision; 'paxoskv archive log' shows them");
+            }
+        }
+        Window window = newest(each -> each.fromMillis() <= millis);
+        if (millis < window.fromMillis()) {
+            throw new ArchiveException(
+                    time + " is before the oldest restorable time, " + Instant.ofEpochMilli(window.fromMillis()));
+        }
+        if (millis > window.toMillis()) {
+            throw beyond(window, time.toString(), "time, " + Instant.ofEpochMilli(window.toMillis()));
+        }
+    }
+
+    /** Returns the error for a point after the end of a window. */
+    ArchiveException beyond(Window window, String point, String end) {
+        int index = catalog.windows().indexOf(window);
+        return new ArchiveException(
+                index < catalog.gaps().size()
+                        ? point + " is in the gap " + catalog.gaps().get(index).text()
+                        : point + " is after the newest restorable " + end);
+    }
+
+    private long lastSlotBefore(Window window, long millis) throws IOException {
+        for (Part.Segment part : window.segments()) {
+            if (part.millis() < millis) {
+                continue;
+            }
+            LogCursor log = new LogCursor(files, List.of(part));
+            for (long slot = Math.max(part.first(), window.firstSlot() + 1); slot <= part.last(); slot++) {
+                if (LogSegment.millis(log.segmentOf(slot).entry(slot)) >= millis) {
+                    return slot - 1;
+                }
+            }
+        }
+        return window.lastSlot();
+    }
+}

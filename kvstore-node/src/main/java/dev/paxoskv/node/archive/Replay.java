@@ -1,0 +1,221 @@
+package dev.paxoskv.node.archive;
+
+import dev.paxoskv.node.apply.EntryApplier;
+import dev.paxoskv.node.codec.OperationCodec;
+import dev.paxoskv.node.paxos.message.Envelope;
+import dev.paxoskv.node.paxos.model.Command;
+import dev.paxoskv.node.paxos.model.Configuration;
+import dev.paxoskv.node.paxos.model.Entry;
+import dev.paxoskv.node.paxos.model.Genesis;
+import dev.paxoskv.node.snapshot.CapturedFrames;
+import dev.paxoskv.node.snapshot.FrameSource;
+import dev.paxoskv.node.snapshot.SnapshotHeader;
+import dev.paxoskv.node.snapshot.SnapshotReader;
+import dev.paxoskv.node.snapshot.SnapshotSink;
+import dev.paxoskv.node.statemachine.CapturedState;
+import dev.paxoskv.node.statemachine.ReadView;
+import dev.paxoskv.node.statemachine.StateMachine;
+import dev.paxoskv.node.statemachine.command.Limits;
+import dev.paxoskv.node.statemachine.command.Operation;
+import dev.paxoskv.node.statemachine.command.Outcome;
+import dev.paxoskv.node.statemachine.store.VersionCursor;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.CompletionException;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A past state: a snapshot of an archive, and the log after it, applied with the code of a node. The state is in a temporary
+ * directory, so it needs the memory of a node and no more. Each chain hash that the cluster recorded on the way is compared.
+ * Used by one thread.
+ */
+public final class Replay implements AutoCloseable {
+    private static final int GROUP_BYTES = 1 << 20;
+    private static final int COMPACTION_SLICE = 2_000;
+
+    private final ArchiveFiles files;
+    private final Scratch scratch;
+    private final Genesis genesis;
+    private final StateMachine machine;
+    private final EntryApplier applier;
+    private final LogCursor log;
+    private long applied;
+    private long millis;
+    private long commands;
+    private long comparedHashes;
+
+    /** Sees each command right after it was applied. */
+    interface Observer {
+        /** Returns false to end the replay for good, even inside a slot. */
+        boolean applied(Operation operation, Outcome outcome);
+    }
+
+    /** Leaves the applier in the middle of a batch. */
+    private static final class Stop extends RuntimeException {
+        private static final long serialVersionUID = 1L;
+
+        Stop() {
+            super(null, null, false, false);
+        }
+    }
+
+    private Replay(ArchiveFiles files, Window window, Scratch scratch, SnapshotHeader header) {
+        this.files = files;
+        this.scratch = scratch;
+        this.genesis = header.genesis();
+        this.machine = new StateMachine(scratch.storage().state(), Limits.DEFAULT);
+        this.applier = new EntryApplier(
+                machine, genesis, header.configurations(), command -> OperationCodec.decode(command.payload()));
+        this.log = new LogCursor(files, window.segments());
+        this.applied = header.slot();
+    }
+
+    /** Starts with the newest snapshot before a target that is intact. */
+    static Replay towards(ArchiveFiles files, Target target, Path workDirectory, Consumer<String> warnings)
+            throws IOException {
+        List<Part.Snapshot> bases = target.bases();
+        for (Part.Snapshot base : bases.subList(0, bases.size() - 1)) {
+            try {
+                return of(files, target.window(), base, workDirectory);
+            } catch (DamagedFileException damage) {
+                warnings.accept(damage.getMessage() + ". Starting from the snapshot before it");
+            }
+        }
+        return of(files, target.window(), bases.getLast(), workDirectory);
+    }
+
+    /** Starts with the state of a snapshot of a window. */
+    static Replay of(ArchiveFiles files, Window window, Part.Snapshot base, Path workDirectory) throws IOException {
+        Scratch scratch = Scratch.in(workDirectory);
+        try {
+            return new Replay(files, window, scratch, scratch.load(files, base));
+        } catch (IOException | RuntimeException e) {
+            scratch.close();
+            throw e;
+        }
+    }
+
+    void advanceTo(long slot) throws IOException {
+        boolean _ = advanceTo(slot, (_, _) -> true);
+    }
+
+    /** Applies the log up to a slot. Returns false if the observer ended it. */
+    boolean advanceTo(long slot, Observer observer) throws IOException {
+        EntryApplier.Listener listener = new EntryApplier.Listener() {
+            @Override
+            public void applied(Command command, Operation operation, Outcome outcome) {
+                commands++;
+                if (!observer.applied(operation, outcome)) {
+                    throw new Stop();
+                }
+            }
+        };
+        try {
+            while (applied < slot) {
+                applyGroup(log.segmentOf(applied + 1), slot, listener);
+            }
+            return true;
+        } catch (Stop _) {
+            machine.finishSlot(applied);
+            return false;
+        }
+    }
+
+    private void applyGroup(LogSegment segment, long upTo, EntryApplier.Listener listener) {
+        long last = Math.min(upTo, segment.last());
+        for (long bytes = 0; applied < last && bytes < GROUP_BYTES; ) {
+            Entry entry = segment.entry(++applied);
+            apply(entry, listener);
+            compare(segment.chainHashes().get(applied));
+            bytes += entry.size();
+        }
+        machine.finishSlot(applied);
+        do {
+            checkpointIfDue();
+        } while (machine.compactStep(COMPACTION_SLICE));
+    }
+
+    private void apply(Entry entry, EntryApplier.Listener listener) {
+        boolean tooNew = entry instanceof Entry.Unknown
+                || (entry instanceof Entry.Reconfiguration(Configuration next)
+                        && next.featureLevel() > Envelope.PROTOCOL_VERSION);
+        if (tooNew) {
+            throw new ArchiveException(
+                    "log entry " + applied + " is from a newer version of PaxosKV; use that version");
+        }
+        millis = LogSegment.millis(entry);
+        applier.apply(applied, entry, listener);
+    }
+
+    private void compare(@Nullable Long recorded) {
+        if (recorded == null) {
+            return;
+        }
+        if (recorded != machine.chainHash()) {
+            throw new ArchiveException("the replay differs from cluster " + files.cluster() + " at log index " + applied
+                    + ": the cluster recorded another hash. The log or the snapshot before it was changed");
+        }
+        comparedHashes++;
+    }
+
+    private void checkpointIfDue() {
+        if (scratch.storage().wantsCheckpoint()) {
+            machine.saveMeta();
+            try {
+                scratch.storage().checkpoint(applied).join();
+            } catch (CompletionException e) {
+                throw new ArchiveException("cannot write to " + scratch + ": " + e.getMessage(), e);
+            }
+        }
+    }
+
+    /** The state. It can be read until this is closed. */
+    public ReadView view() {
+        return machine.view();
+    }
+
+    /** Reads the whole state for its {@link StateMachine#stateHash()}. */
+    public long stateHash() {
+        return machine.stateHash();
+    }
+
+    /** The number of commands that were applied to the snapshot. */
+    public long commands() {
+        return commands;
+    }
+
+    long comparedHashes() {
+        return comparedHashes;
+    }
+
+    /** The stamp of the entry that is being applied; 0 if it has none. */
+    long millis() {
+        return millis;
+    }
+
+    /** For an observer: the changes from a revision on, with those of the command that it sees. */
+    VersionCursor changes(long fromRevision) {
+        return scratch.storage().state().changes(fromRevision, 0);
+    }
+
+    /** Passes the state on as a snapshot. */
+    public void copyTo(SnapshotSink sink) {
+        CapturedState state = machine.capture();
+        SnapshotHeader header = SnapshotHeader.of(
+                state, genesis, applier.configurationsNeededBehind(applied), Limits.DEFAULT, applied, 0);
+        try (FrameSource source = new CapturedFrames(state, header)) {
+            SnapshotReader reader = new SnapshotReader(sink);
+            while (!reader.isComplete()) {
+                reader.accept(source.read(reader.position()).bytes());
+            }
+        }
+    }
+
+    /** Deletes the state. */
+    @Override
+    public void close() {
+        scratch.close();
+    }
+}

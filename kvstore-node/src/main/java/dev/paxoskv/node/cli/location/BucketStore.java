@@ -1,0 +1,106 @@
+package dev.paxoskv.node.cli.location;
+
+import dev.paxoskv.node.archive.ArchiveStore;
+import java.io.IOException;
+import java.io.InputStream;
+import java.time.Instant;
+import java.util.List;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import software.amazon.awssdk.services.s3.model.CommonPrefix;
+import software.amazon.awssdk.services.s3.model.ListObjectsV2Response;
+import software.amazon.awssdk.services.s3.model.MultipartUpload;
+
+/**
+ * Archives in an S3 bucket.
+ *
+ * @param prefix empty, or with a slash at its end
+ */
+record BucketStore(Bucket s3, String bucket, String prefix) implements ArchiveStore {
+    @Override
+    public List<String> directories() throws IOException {
+        return listing(
+                prefix,
+                page -> page.commonPrefixes().stream()
+                        .map(CommonPrefix::prefix)
+                        .map(name -> name.substring(prefix.length(), name.length() - 1)));
+    }
+
+    @Override
+    public List<Item> list(String directory) throws IOException {
+        String start = prefix + directory + "/";
+        return listing(
+                start,
+                page -> page.contents().stream()
+                        .map(object -> new Item(object.key().substring(start.length()), object.size())));
+    }
+
+    private <T> List<T> listing(String start, Function<ListObjectsV2Response, Stream<T>> items) throws IOException {
+        List<T> all = s3.call(client ->
+                client
+                        .listObjectsV2Paginator(
+                                request -> request.bucket(bucket).prefix(start).delimiter("/"))
+                        .stream()
+                        .flatMap(items)
+                        .limit(MOST_FILES + 1L)
+                        .toList());
+        if (all.size() > MOST_FILES) {
+            throw new IOException("s3://" + bucket + "/" + start + " has more than " + MOST_FILES + " objects");
+        }
+        return all;
+    }
+
+    private BucketObject object(String name) {
+        return new BucketObject(bucket, prefix + name);
+    }
+
+    @Override
+    public InputStream read(String name) throws IOException {
+        return object(name).open(s3);
+    }
+
+    @Override
+    public void put(String name, byte[] content) throws IOException {
+        var _ = s3.call(client -> client.putObject(
+                request ->
+                        request.bucket(bucket).key(prefix + name).contentMD5(ObjectUpload.md5(content, content.length)),
+                ObjectUpload.body(content, content.length)));
+    }
+
+    /** Has a connection of its own, which the upload closes. */
+    @Override
+    public void write(String name, Content content) throws IOException {
+        try (SnapshotOutput out = object(name).write(false)) {
+            content.writeTo(out);
+            out.complete(null);
+        }
+    }
+
+    @Override
+    public void delete(String name) throws IOException {
+        object(name).delete(s3);
+    }
+
+    @Override
+    public void deleteUnfinished(String directory, Instant before) throws IOException {
+        String start = prefix + directory + "/";
+        for (MultipartUpload upload : s3.call(client -> client.listMultipartUploads(
+                        request -> request.bucket(bucket).prefix(start))
+                .uploads())) {
+            if (upload.initiated() != null && upload.initiated().isBefore(before)) {
+                var _ = s3.call(client -> client.abortMultipartUpload(
+                        request -> request.bucket(bucket).key(upload.key()).uploadId(upload.uploadId())));
+            }
+        }
+    }
+
+    @Override
+    public void close() {
+        s3.close();
+    }
+
+    @Override
+    public String toString() {
+        return "s3://" + bucket + "/" + prefix;
+    }
+}
