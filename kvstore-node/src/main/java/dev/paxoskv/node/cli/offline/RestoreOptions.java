@@ -1,0 +1,101 @@
+package dev.paxoskv.node.cli.offline;
+
+import dev.paxoskv.node.cli.client.Json;
+import dev.paxoskv.node.cli.console.Causes;
+import dev.paxoskv.node.cli.console.CommandFailure;
+import dev.paxoskv.node.cli.console.Console;
+import dev.paxoskv.node.cli.console.ExitCode;
+import dev.paxoskv.node.paxos.model.ClusterId;
+import dev.paxoskv.node.recovery.FirstMember;
+import dev.paxoskv.node.recovery.Restore;
+import dev.paxoskv.node.recovery.RestoreResult;
+import dev.paxoskv.node.recovery.SnapshotOrigin;
+import dev.paxoskv.node.storage.StorageException;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** The options and the report of the commands that restore a state into an empty data directory. */
+@SuppressWarnings("unused") // picocli sets the fields
+public final class RestoreOptions {
+    @Option(
+            names = {"--data-dir", "--data"},
+            paramLabel = "DIR",
+            required = true,
+            description = "The data directory of the new node: missing, empty, or from an interrupted restore.")
+    private Path directory = Path.of("");
+
+    @Option(
+            names = "--result-file",
+            paramLabel = "FILE",
+            defaultValue = "${env:PAXOSKV_RESULT_FILE}",
+            description = "Also write the JSON result to this file. Default: $PAXOSKV_RESULT_FILE.")
+    private @Nullable Path resultFile;
+
+    @Mixin
+    private FoundingOptions founding = new FoundingOptions();
+
+    public Path directory() {
+        return directory;
+    }
+
+    /** Returns the id for the new cluster, if it was given. */
+    public Optional<ClusterId> wantedCluster() {
+        return founding.wantedCluster();
+    }
+
+    /** Reads the value of an option that is a cluster id. */
+    public static ClusterId clusterId(String option, String text) {
+        return FoundingOptions.clusterId(option, text);
+    }
+
+    /** Restores a state of PaxosKV. The source is not read if an earlier run has done everything. */
+    public void run(Console console, SnapshotOrigin<RuntimeException> source) {
+        report(
+                console,
+                only -> Restore.run(
+                        source, founding.engine(), directory, only, founding.cluster(), founding.addedRevisions()));
+    }
+
+    /** Restores a snapshot of etcd. */
+    void runFromEtcd(Console console, Path file) {
+        report(
+                console,
+                only -> SnapshotInput.use(
+                        file,
+                        path -> Restore.fromEtcd(
+                                path,
+                                founding.engine(),
+                                directory,
+                                only,
+                                founding.cluster(),
+                                founding.addedRevisionsOfEtcd())));
+    }
+
+    private void report(Console console, Function<FirstMember, RestoreResult> restore) {
+        FirstMember only = founding.founder(Optional.empty());
+        try {
+            RestoreResult restored = restore.apply(only);
+            FoundedReport.print(console, founding.output(), restored);
+            writeResult(console, restored);
+        } catch (StorageException rejected) {
+            throw new CommandFailure(ExitCode.ERROR, String.valueOf(rejected.getMessage()));
+        }
+    }
+
+    /** The data is restored, so a failure is only a warning. */
+    private void writeResult(Console console, RestoreResult restored) {
+        if (resultFile != null) {
+            try {
+                Files.writeString(resultFile, Json.print(FoundedReport.json(restored)) + "\n");
+            } catch (IOException e) {
+                console.err().println("cannot write the result to " + resultFile + ": " + Causes.of(e));
+            }
+        }
+    }
+}
