@@ -3,7 +3,11 @@
 from __future__ import annotations
 
 import json
+import os
+import time
+import unittest
 from datetime import datetime, timedelta, timezone
+from unittest import mock
 from urllib.parse import parse_qs, urlsplit
 
 from paxoskv import Change, Client, Compare, Delete, Entry, Get, Lease, Member, OperationResult, Put
@@ -161,6 +165,22 @@ class PointsInTimeTest(WithAnswers):
             self.answer_with(ok({"revision": "41"}))
             self.assertEqual(self.client.revision_at(point), 41)
             self.assertEqual(self.sent(), text)
+
+    def test_an_invalid_point_is_not_sent(self) -> None:
+        self.answer_with()
+
+        self.assertRaises(TypeError, self.client.revision_at, 1.5)
+        self.assertRaises(TypeError, self.client.get, "a", at=True)
+        self.assertRaises(ValueError, self.client.revision_at, "25:00")
+        self.assertEqual(self.paths, [])
+
+    @unittest.skipUnless(hasattr(time, "tzset"), "needs time.tzset")
+    def test_a_local_time_at_a_change_of_the_clocks_is_not_guessed(self) -> None:
+        self.addCleanup(time.tzset)
+        with mock.patch.dict(os.environ, TZ="CET-1CEST,M3.5.0,M10.5.0/3"):
+            time.tzset()
+            for text in ("2026-03-29 02:30", "2026-10-25 02:30"):
+                self.assertRaisesRegex(ValueError, "skip or repeat", self.client.revision_at, text)
 
     def test_reads_send_the_point(self) -> None:
         self.answer_with(problem(404, "key_not_found"), ok({"revision": "4", "items": []}))

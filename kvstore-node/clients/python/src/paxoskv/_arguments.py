@@ -58,6 +58,8 @@ def _point_of(point: Point | None) -> str | None:
             return point
         day = local[1] or datetime.now().astimezone().date().isoformat()
         point = datetime.fromisoformat(f"{day}T{int(local[2]):02d}{local[3]}")
+        if point.timestamp() != point.replace(fold=1).timestamp():
+            raise ValueError(f"the local clocks skip or repeat {point}: give the time with an offset, such as +01:00")
     if isinstance(point, datetime):
         return point.astimezone().isoformat()
     if isinstance(point, timedelta):

@@ -63,6 +63,7 @@ public final class LocalKeyValueService implements KeyValueService, SnapshotServ
     private long slot;
     private long sequence;
     private long millis;
+    private long jumpMillis;
     private long keptSlot;
     private RequestException.@Nullable Kind failure;
     private boolean led = true;
@@ -103,6 +104,7 @@ public final class LocalKeyValueService implements KeyValueService, SnapshotServ
         slot = 0;
         sequence = 0;
         millis = 0;
+        jumpMillis = 0;
         keptSlot = 0;
         space = SpaceStatus.UNLIMITED;
         failure = null;
@@ -141,6 +143,12 @@ public final class LocalKeyValueService implements KeyValueService, SnapshotServ
 
     /** Gives later writes this time, in milliseconds since 1970. Until then, they have none. It is also the time of the clock. */
     public synchronized void dateWrites(long time) {
+        millis = time;
+    }
+
+    /** The same for a clock that noticed its jump to this time. */
+    public synchronized void jumpClock(long time) {
+        jumpMillis = Math.max(millis, time);
         millis = time;
     }
 
@@ -218,7 +226,7 @@ public final class LocalKeyValueService implements KeyValueService, SnapshotServ
         long before = machine.revision();
         Outcome outcome = machine.apply(SESSION, sequence, sequence, operation);
         if (millis != 0) {
-            machine.date(before, millis, 0);
+            machine.date(before, millis, jumpMillis);
         }
         sequence++;
         finish();
@@ -270,7 +278,7 @@ public final class LocalKeyValueService implements KeyValueService, SnapshotServ
 
     @Override
     public synchronized Stamp clock() {
-        return new Stamp(millis, 0);
+        return new Stamp(millis, jumpMillis);
     }
 
     /** This store has no log, so every applied slot is gone. */

@@ -77,6 +77,9 @@ class AuthResourcesTest extends HttpTestBase {
         jsonRequest().header(alice).body("x").put("/api/v1/kv/app/a").then().statusCode(403);
         request().header(alice).get("/api/v1/admin/snapshot").then().statusCode(403);
         request().header(alice).get("/api/v1/admin/hash").then().statusCode(403);
+        request().header(alice).get("/api/v1/admin/log?from=1").then().statusCode(403);
+        request().header(ROOT).get("/api/v1/admin/log?from=1").then().statusCode(200);
+        request().header(alice).get("/api/v1/kv/b?at=3").then().statusCode(403);
         request().header(alice).get("/api/v1/watch?key=b").then().statusCode(403);
         jsonRequest()
                 .header(alice)

@@ -63,6 +63,11 @@ class PointsInTimeTest extends HttpTestBase {
         "revision?at=99, 400, future_revision, the current one is 4",
         "kv/color?at=10:42, 400, bad_request, needs a date and a time zone",
         "kv?at=-1m&revision=2, 400, bad_request, either revision or at",
+        "revision?at=, 400, bad_request, is not a point in time",
+        "revision?at=0, 400, bad_request, the first one is 1",
+        "revision?at=2026-02-30T10:00:00Z, 400, bad_request, not a valid date",
+        "revision?at=-999999w, 400, bad_request, too long",
+        "revision?at=-15000w, 410, compacted, before the history",
         "revision, 400, bad_request, at is missing",
         "admin/log?from=-1, 400, bad_request, from"
     })
@@ -89,6 +94,51 @@ class PointsInTimeTest extends HttpTestBase {
         at("10:46:00");
 
         assertProblem(get("kv/color?at=-30s"), 409, "time_unknown");
+    }
+
+    @Test
+    void aClockThatJumpsAheadOnlyLosesTheSkippedHour() {
+        writeColors();
+        store.jumpClock(Instant.parse("2026-03-01T11:45:00Z").toEpochMilli());
+        at("11:45:10");
+        put("color", "green");
+        at("11:46:00");
+
+        assertProblem(get("kv/color?at=-5m"), 409, "time_unknown");
+        assertProblem(get("kv/color?at=2026-03-01T11:00:00Z"), 409, "time_unknown");
+        assertThat(get("kv/color?at=2026-03-01T10:41:00Z").asString()).isEqualTo("red");
+        assertThat(get("kv/color?at=-10s").asString()).isEqualTo("green");
+    }
+
+    @Test
+    void laterPagesKeepTheRevisionOfTheFirst() {
+        writeColors();
+        String cursor = json(get("kv?at=-1m&limit=1")).getString("cursor");
+        put("other", "later");
+        at("10:50:00");
+
+        JsonObject page = json(get("kv?at=-1m&limit=1&cursor=" + cursor));
+
+        assertThat(page.getJsonArray("items").getJsonObject(0).getString("value"))
+                .isEqualTo("x");
+    }
+
+    @Test
+    void aWriteTakesNoPoint() {
+        writeColors();
+
+        assertProblem(request().delete("/api/v1/kv/color?at=-4m"), 400, "bad_request");
+        assertProblem(request().delete("/api/v1/kv?prefix=c&at=-4m"), 400, "bad_request");
+        assertThat(get("kv/color").asString()).isEqualTo("blue");
+    }
+
+    @Test
+    void aStoreWithoutTimesSaysSo() {
+        put("color", "undated");
+        at("10:45:00");
+
+        assertThat(assertProblem(get("kv/color?at=-1m"), 409, "time_unknown").getString("detail"))
+                .contains("feature level");
     }
 
     @Test

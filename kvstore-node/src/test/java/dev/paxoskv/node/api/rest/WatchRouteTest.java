@@ -19,6 +19,7 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse.BodyHandlers;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Scanner;
@@ -57,6 +58,21 @@ class WatchRouteTest extends HttpTestBase {
             assertThat(events.next())
                     .containsExactly(
                             "data: {\"revision\":\"5\",\"changes\":[{\"type\":\"delete\",\"key\":\"a/1\"}]}", "id: 5");
+        }
+    }
+
+    @Test
+    void pastAndNewEventsHaveTheirTimes() throws IOException {
+        store.dateWrites(Instant.parse("2026-03-01T10:42:07.900Z").toEpochMilli());
+        put("a", "one");
+        try (Events events = new Events(WATCH + "?key=a&from_revision=2")) {
+            assertThat(events.next()).contains("event: progress");
+            assertThat(events.next().getFirst()).contains("\"time\":\"2026-03-01T10:42:07Z\"");
+
+            store.dateWrites(Instant.parse("2026-03-01T10:43:00Z").toEpochMilli());
+            put("a", "two");
+
+            assertThat(events.next().getFirst()).contains("\"time\":\"2026-03-01T10:43:00Z\"");
         }
     }
 

@@ -117,7 +117,8 @@ class MutationTest {
     }
 
     static Stream<MembershipDefects.Defect> sourceDefects() {
-        return Stream.concat(MembershipDefects.all().stream(), Stream.of(ReadDefects.confirmedBeforeOwnBallot()));
+        return Stream.of(MembershipDefects.all(), List.of(ReadDefects.confirmedBeforeOwnBallot()), TimeDefects.all())
+                .flatMap(List::stream);
     }
 
     @ParameterizedTest

@@ -121,13 +121,22 @@ public class PatchedCore extends ClassLoader {
         }
     }
 
-    private static Map<String, byte[]> compile(List<Patch> patches) {
+    /**
+     * Returns the texts of the patched files.
+     *
+     * @throws IllegalStateException if a patch does not match the source
+     */
+    public static Map<String, String> patchedTexts(List<Patch> patches) {
         Map<String, String> texts = new TreeMap<>();
         for (Patch patch : patches) {
             texts.put(patch.file(), patch.applied(texts.computeIfAbsent(patch.file(), PatchedCore::source)));
         }
+        return texts;
+    }
+
+    private static Map<String, byte[]> compile(List<Patch> patches) {
         List<JavaFileObject> sources = new ArrayList<>();
-        texts.forEach((file, text) -> sources.add(new Source(file, text)));
+        patchedTexts(patches).forEach((file, text) -> sources.add(new Source(file, text)));
         JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();
         StringWriter messages = new StringWriter();
         try (Classes classes = new Classes(compiler)) {

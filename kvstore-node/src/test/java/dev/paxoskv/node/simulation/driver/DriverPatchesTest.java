@@ -1,0 +1,19 @@
+package dev.paxoskv.node.simulation.driver;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.paxoskv.node.simulation.mutation.PatchedCore;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/** Checks in the default tier that the defects of {@link DriverMutationTest} can be planted. */
+class DriverPatchesTest {
+
+    @Test
+    void eachDefectFitsTheSource() {
+        assertThat(Stream.concat(DriverMutationTest.defects(), DriverMutationTest.churnDefects()))
+                .allSatisfy(defect -> assertThat(PatchedCore.patchedTexts(List.of(defect.patch())))
+                        .isNotEmpty());
+    }
+}

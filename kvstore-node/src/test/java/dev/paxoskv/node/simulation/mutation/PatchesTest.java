@@ -1,0 +1,23 @@
+package dev.paxoskv.node.simulation.mutation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.paxoskv.node.simulation.mutation.MembershipDefects.Defect;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/** Only the full tier plants the defects. This test already tells the author of a change that one no longer fits. */
+class PatchesTest {
+
+    @Test
+    void eachDefectFitsTheSource() {
+        Stream<Defect> defects = Stream.of(
+                        MutationTest.sourceDefects(), MutationTest.peaceDefects(), MutationTest.serviceDefects())
+                .flatMap(Function.identity());
+
+        assertThat(defects)
+                .allSatisfy(defect ->
+                        assertThat(PatchedCore.patchedTexts(defect.patches())).isNotEmpty());
+    }
+}
