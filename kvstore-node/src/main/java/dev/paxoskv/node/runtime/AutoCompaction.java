@@ -88,12 +88,14 @@ final class AutoCompaction implements AutoCloseable {
         storage.saveRevisionAges(policy.ages(nanoTime.getAsLong()));
     }
 
-    /** The revision of the retention time ago; no limit if the times of the revisions do not tell. */
+    /** The oldest revision that a time within the retention has; no limit if the times of the revisions do not tell. */
     private long oldEnough(ReadView view) {
         long now = millis.getAsLong();
-        return view.times().at(now - retention.toMillis(), now) instanceof RevisionTimes.Found(long revision)
-                ? revision
-                : Long.MAX_VALUE;
+        return switch (view.times().at(now - retention.toMillis(), now)) {
+            case RevisionTimes.Found(long revision) -> revision;
+            case RevisionTimes.TooEarly _ -> view.times().firstRevision();
+            case RevisionTimes.NoTimes _, RevisionTimes.Uncertain _ -> Long.MAX_VALUE;
+        };
     }
 
     /** Stops and waits for the thread, which must not be interrupted: that would close the store file. */

@@ -216,6 +216,11 @@ public final class RevisionTimes {
                 : OptionalLong.empty();
     }
 
+    /** The revision of the earliest time that is not {@link TooEarly}; 0 if there are no times. */
+    public long firstRevision() {
+        return open == null ? 0 : span(0).revision;
+    }
+
     /** The latest time; 0 if there is none. */
     public long latest() {
         return open == null ? 0 : open.to;

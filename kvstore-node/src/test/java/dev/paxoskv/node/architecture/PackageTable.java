@@ -104,6 +104,7 @@ final class PackageTable {
                             "api.auth",
                             "api.lock",
                             "api.metrics",
+                            "codec",
                             "input",
                             "paxos.model",
                             "statemachine",
@@ -174,6 +175,7 @@ final class PackageTable {
             entry(
                     "runtime",
                     Set.of(
+                            "codec",
                             "service",
                             "input",
                             "memory",
