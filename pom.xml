@@ -68,11 +68,6 @@
     <nullaway.version>0.14.3</nullaway.version>
     <palantir-java-format.version>2.103.0</palantir-java-format.version>
 
-    <!-- The compiler and its plugin are older than the libraries, which accept their code. -->
-    <protobuf-maven-plugin.version>3.10.3</protobuf-maven-plugin.version>
-    <protoc.version>3.25.5</protoc.version>
-    <protoc-gen-grpc-java.version>1.69.1</protoc-gen-grpc-java.version>
-
     <compiler-plugin.version>3.14.1</compiler-plugin.version>
     <cyclonedx-plugin.version>2.9.3</cyclonedx-plugin.version>
     <enforcer-plugin.version>3.6.2</enforcer-plugin.version>

@@ -34,7 +34,12 @@
       <artifactId>quarkus-devui</artifactId>
       <scope>provided</scope>
     </dependency>
-    <!-- Without the extension of Quarkus, because the gRPC servers of the node start before Quarkus. -->
+    <!-- Generates the code of src/main/proto, and serves etcd's services on the HTTP port. -->
+    <dependency>
+      <groupId>io.quarkus</groupId>
+      <artifactId>quarkus-grpc</artifactId>
+    </dependency>
+    <!-- The client port and the peer port, which start before Quarkus. -->
     <dependency>
       <groupId>io.grpc</groupId>
       <artifactId>grpc-netty</artifactId>
@@ -195,33 +200,6 @@
         <groupId>org.cyclonedx</groupId>
         <artifactId>cyclonedx-maven-plugin</artifactId>
       </plugin>
-      <plugin>
-        <groupId>io.github.ascopes</groupId>
-        <artifactId>protobuf-maven-plugin</artifactId>
-        <version>${protobuf-maven-plugin.version}</version>
-        <configuration>
-          <protocVersion>${protoc.version}</protocVersion>
-          <binaryMavenPlugins>
-            <binaryMavenPlugin>
-              <groupId>io.grpc</groupId>
-              <artifactId>protoc-gen-grpc-java</artifactId>
-              <version>${protoc-gen-grpc-java.version}</version>
-              <options>@generated=omit</options>
-            </binaryMavenPlugin>
-          </binaryMavenPlugins>
-          <sourceDirectories>
-            <sourceDirectory>src/main/proto</sourceDirectory>
-          </sourceDirectories>
-          <outputDirectory>${project.build.directory}/generated-sources/grpc</outputDirectory>
-        </configuration>
-        <executions>
-          <execution>
-            <goals>
-              <goal>generate</goal>
-            </goals>
-          </execution>
-        </executions>
-      </plugin>
       <!--
         Maven compiles the code that protoc generates first, without the checks. Then it compiles the
         hand-written sources with all checks.
@@ -275,6 +253,12 @@
           <jvmArgs>--add-opens java.base/java.lang=ALL-UNNAMED --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</jvmArgs>
         </configuration>
         <executions>
+          <execution>
+            <id>generate-code</id>
+            <goals>
+              <goal>generate-code</goal>
+            </goals>
+          </execution>
           <execution>
             <id>build</id>
             <goals>
