@@ -292,6 +292,7 @@
                 <configuration>
                   <excludes combine.children="append">
                     <exclude>**/api/rest/**</exclude>
+                    <exclude>**/HttpChannelsTest.java</exclude>
                   </excludes>
                 </configuration>
               </execution>
@@ -304,6 +305,7 @@
                   <forkCount>1</forkCount>
                   <includes>
                     <include>**/api/rest/**/*Test.java</include>
+                    <include>**/HttpChannelsTest.java</include>
                   </includes>
                 </configuration>
               </execution>

@@ -15,9 +15,13 @@ import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.channel.socket.nio.NioSocketChannel;
 import io.quarkus.arc.Arc;
 import io.quarkus.arc.ArcContainer;
+import io.quarkus.runtime.StartupEvent;
+import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpConnection;
+import io.vertx.core.impl.VertxInternal;
 import io.vertx.core.net.impl.ConnectionBase;
 import io.vertx.core.spi.transport.Transport;
+import jakarta.enterprise.event.Observes;
 import java.util.concurrent.ThreadFactory;
 import java.util.function.Consumer;
 
@@ -48,6 +52,13 @@ public final class HttpChannels implements Transport {
     /** The channel of a connection. */
     public static Channel of(HttpConnection connection) {
         return ((ConnectionBase) connection).channel();
+    }
+
+    /** Otherwise the port would silently lack its limits. Compares names, because dev mode loads this class again. */
+    static void requireUse(@Observes StartupEvent start, Vertx vertx) {
+        if (!((VertxInternal) vertx).transport().getClass().getName().equals(HttpChannels.class.getName())) {
+            throw new IllegalStateException("the HTTP port needs quarkus.vertx.prefer-native-transport=true");
+        }
     }
 
     /** In dev mode, the port outlives the beans, and there are none during a reload. */

@@ -1,6 +1,7 @@
 package dev.paxoskv.node.runtime;
 
 import dev.paxoskv.node.api.audit.AuditLog;
+import dev.paxoskv.node.api.etcd.EtcdServer;
 import dev.paxoskv.node.api.sites.KnownHosts;
 import dev.paxoskv.node.config.NodeConfig;
 import dev.paxoskv.node.service.Services;
@@ -22,6 +23,12 @@ final class NodeBeans {
     @Singleton
     static KnownHosts knownHosts() {
         return Server.current().knownHosts();
+    }
+
+    @Produces
+    @Singleton
+    static EtcdServer etcd() {
+        return Server.current().etcd();
     }
 
     @Produces

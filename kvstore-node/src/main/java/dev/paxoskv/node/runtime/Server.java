@@ -151,6 +151,10 @@ public final class Server {
         return config;
     }
 
+    EtcdServer etcd() {
+        return etcd;
+    }
+
     NodeTls tls() {
         return tls;
     }

@@ -3,6 +3,9 @@ package dev.paxoskv.node.cluster;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.vertx.core.Vertx;
+import io.vertx.core.http.WebSocketClientOptions;
+import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -13,6 +16,8 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -56,6 +61,8 @@ class DevModeIT {
             await(maven, "the node is ready again", node::isReady);
             assertThat(get("/api/v1/kv/greeting")).isEqualTo("hello");
             assertThat(get("/q/dev-ui/")).contains("Dev UI");
+            assertThat(askDevUi("quarkus-grpc_getServices"))
+                    .contains("etcdserverpb.KV", "etcdserverpb.Watch", "v3lockpb.Lock");
         } finally {
             List<ProcessHandle> started = maven.descendants().toList();
             maven.destroyForcibly().waitFor();
@@ -132,6 +139,29 @@ class DevModeIT {
             }
         } catch (IOException failure) {
             return failure.toString();
+        }
+    }
+
+    /** Calls a method as the pages of the Dev UI do. */
+    private String askDevUi(String method) throws Exception {
+        CompletableFuture<String> answer = new CompletableFuture<>();
+        Vertx vertx = Vertx.vertx();
+        try {
+            var _ = vertx.createWebSocketClient(new WebSocketClientOptions()
+                            .setMaxFrameSize(1 << 20)
+                            .setMaxMessageSize(1 << 20))
+                    .connect(ports.http(), ports.host(), "/q/dev-ui/json-rpc-ws")
+                    .compose(socket -> socket.textMessageHandler(text -> {
+                                if (new JsonObject(text).getInteger("id", 0) == 7) {
+                                    answer.complete(text);
+                                }
+                            })
+                            .writeTextMessage(JsonObject.of("jsonrpc", "2.0", "id", 7, "method", method)
+                                    .encode()))
+                    .onFailure(answer::completeExceptionally);
+            return answer.get(1, TimeUnit.MINUTES);
+        } finally {
+            var _ = vertx.close();
         }
     }
 

@@ -2,6 +2,7 @@ package dev.paxoskv.node.network;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.paxoskv.node.api.limits.HeadLimit;
 import dev.paxoskv.node.api.rest.LocalStoreProfile;
@@ -9,6 +10,7 @@ import dev.paxoskv.node.cluster.Await;
 import io.netty.channel.Channel;
 import io.netty.channel.ServerChannel;
 import io.netty.channel.socket.SocketChannel;
+import io.quarkus.runtime.StartupEvent;
 import io.quarkus.test.junit.QuarkusTest;
 import io.quarkus.test.junit.TestProfile;
 import io.vertx.core.Future;
@@ -111,6 +113,17 @@ class HttpChannelsTest {
             port.close().sync();
             assertThat(request(client)).isEqualTo("HTTP/1.1 200");
             assertThat(port.isOpen()).isFalse();
+        }
+    }
+
+    @Test
+    void anotherTransportPreventsTheStart() throws Exception {
+        Vertx other = Vertx.vertx();
+        try {
+            assertThatThrownBy(() -> HttpChannels.requireUse(new StartupEvent(), other))
+                    .hasMessageContaining("quarkus.vertx.prefer-native-transport=true");
+        } finally {
+            await(other.close());
         }
     }
 

@@ -16,6 +16,7 @@ import io.grpc.Server;
 import io.grpc.ServerInterceptor;
 import io.grpc.ServerInterceptors;
 import io.grpc.ServerServiceDefinition;
+import io.grpc.ServerStreamTracer;
 import io.grpc.netty.NettyServerBuilder;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.ServerChannel;
@@ -23,6 +24,7 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
@@ -141,6 +143,14 @@ public final class EtcdServer {
         return started.server.getPort();
     }
 
+    /** The services with their limits, and the tracers that these need, so that another port can share them. */
+    public record Served(List<ServerServiceDefinition> services, ServerStreamTracer.Factory tracers) {}
+
+    /** Returns what the started server serves. */
+    public synchronized Served served() {
+        return Objects.requireNonNull(running, "the client gRPC server is not running").served;
+    }
+
     /** Accepts no more connections, and tells all clients to use another node for their next calls. Active calls continue. */
     public synchronized void drain() {
         if (running != null) {
@@ -208,6 +218,7 @@ public final class EtcdServer {
         private final EventLoopGroup workers = Sockets.eventLoops(EVENT_LOOP_THREADS, "etcd-io");
         private final HealthService health;
         private final HttpPort http;
+        private final Served served;
         private final Server server;
 
         Running(InetSocketAddress address, EtcdServer its) {
@@ -244,9 +255,12 @@ public final class EtcdServer {
                     .addStreamTracerFactory(callLimits)
                     .permitKeepAliveTime(KEEPALIVE_SECONDS, TimeUnit.SECONDS)
                     .permitKeepAliveWithoutCalls(true);
-            services.forEach(
-                    service -> builder.addService(CountedCalls.of(MalformedRequests.rejectedBy(service), calls)));
-            server = builder.build();
+            served = new Served(
+                    services.stream()
+                            .map(service -> CountedCalls.of(MalformedRequests.rejectedBy(service), calls))
+                            .toList(),
+                    callLimits);
+            server = builder.addServices(served.services()).build();
         }
 
         private static ServerChannel port(int connections) {

@@ -6,18 +6,25 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Executor;
 
-/** The event loops of the client gRPC server. */
-final class EventLoops {
+/** The event loops on which the services run: those of the client gRPC port, and adopted ones of the HTTP port. */
+public final class EventLoops {
+    private static final ThreadLocal<EventLoop> ADOPTED = new ThreadLocal<>();
+
     private final List<EventLoop> loops = new ArrayList<>();
 
     EventLoops(EventLoopGroup group) {
         group.forEach(loop -> loops.add(new EventLoop(loop)));
     }
 
+    /** Lets the services run on the current thread, which belongs to this event loop. */
+    public static void adopt(EventExecutor loop) {
+        ADOPTED.set(new EventLoop(loop));
+    }
+
     /**
      * Returns the event loop of the current thread.
      *
-     * @throws IllegalStateException if the current thread is not an event loop of the group
+     * @throws IllegalStateException if the current thread is neither in the group nor adopted
      */
     EventLoop current() {
         for (EventLoop loop : loops) {
@@ -25,8 +32,11 @@ final class EventLoops {
                 return loop;
             }
         }
-        throw new IllegalStateException(
-                "called by " + Thread.currentThread().getName() + ", which is not an event loop");
+        EventLoop adopted = ADOPTED.get();
+        if (adopted == null) {
+            throw new IllegalStateException(Thread.currentThread().getName() + " is not an event loop");
+        }
+        return adopted;
     }
 
     /**

@@ -4,6 +4,7 @@ import dev.paxoskv.node.api.metrics.RequestMetrics.Recorder;
 import dev.paxoskv.node.api.rest.request.Exchanges;
 import dev.paxoskv.node.api.rest.request.Problem;
 import dev.paxoskv.node.api.rest.request.RequestTarget;
+import dev.paxoskv.node.network.GrpcRequests;
 import dev.paxoskv.node.tls.NodeTls;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.ext.web.Router;
@@ -48,7 +49,7 @@ public final class CertificateGuard {
     private void check(RoutingContext routing) {
         HttpServerRequest request = routing.request();
         Optional<String> rejection = tls.rejectionOf(request.sslSession());
-        if (rejection.isEmpty() || OPEN.contains(RequestTarget.pathOf(request.uri()))) {
+        if (rejection.isEmpty() || GrpcRequests.isCall(request) || OPEN.contains(RequestTarget.pathOf(request.uri()))) {
             routing.next();
         } else {
             Problem problem = Problem.certificateRejected(rejection.get());

@@ -4,6 +4,7 @@ import dev.paxoskv.node.api.metrics.RequestMetrics.Recorder;
 import dev.paxoskv.node.api.rest.request.Exchanges;
 import dev.paxoskv.node.api.rest.request.Problem;
 import dev.paxoskv.node.api.sites.KnownHosts;
+import dev.paxoskv.node.network.GrpcRequests;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerRequest;
@@ -46,7 +47,7 @@ public final class CrossSiteGuard {
 
     private void check(RoutingContext routing) {
         Problem problem = problemOf(routing.request());
-        if (problem == null) {
+        if (problem == null || GrpcRequests.isCall(routing.request())) {
             routing.next();
         } else {
             exchanges.of(routing).measuredBy(rejected).end(problem);

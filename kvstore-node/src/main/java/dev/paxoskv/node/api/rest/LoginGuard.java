@@ -8,6 +8,7 @@ import dev.paxoskv.node.api.rest.request.Exchanges;
 import dev.paxoskv.node.api.rest.request.Problem;
 import dev.paxoskv.node.api.rest.request.RequestTarget;
 import dev.paxoskv.node.api.rest.request.Utf8;
+import dev.paxoskv.node.network.GrpcRequests;
 import dev.paxoskv.node.service.Logins;
 import dev.paxoskv.node.service.RequestContext;
 import dev.paxoskv.node.service.Services;
@@ -51,7 +52,13 @@ public final class LoginGuard {
     }
 
     void register(@Observes Router router) {
-        router.route().order(ORDER).handler(routing -> identify(exchanges.of(routing)));
+        router.route().order(ORDER).handler(routing -> {
+            if (GrpcRequests.isCall(routing.request())) {
+                routing.next();
+            } else {
+                identify(exchanges.of(routing));
+            }
+        });
     }
 
     private void identify(Exchange exchange) {

@@ -6,6 +6,7 @@ import dev.paxoskv.node.api.rest.request.BodyBudget;
 import dev.paxoskv.node.api.rest.request.Exchanges;
 import dev.paxoskv.node.api.rest.request.Problem;
 import dev.paxoskv.node.memory.MemoryPlan;
+import dev.paxoskv.node.network.GrpcRequests;
 import dev.paxoskv.node.network.HttpChannels;
 import io.netty.channel.Channel;
 import io.netty.channel.socket.SocketChannel;
@@ -63,6 +64,10 @@ public final class RequestLimits {
     private void begin(RoutingContext routing) {
         Channel connection = HttpChannels.of(routing.request().connection());
         headIsComplete(routing, connection);
+        if (GrpcRequests.isCall(routing.request())) {
+            routing.next();
+            return;
+        }
         AtomicInteger ofConnection = requestsOf(connection);
         routing.addEndHandler(_ -> {
             if (ofConnection.getAndUpdate(open -> Math.max(0, open - 1)) > 0) {

@@ -4,6 +4,9 @@ import dev.paxoskv.node.api.LocalClusterAdmin;
 import dev.paxoskv.node.api.LocalKeyValueService;
 import dev.paxoskv.node.api.audit.AuditLog;
 import dev.paxoskv.node.api.auth.Authenticator;
+import dev.paxoskv.node.api.etcd.EtcdServer;
+import dev.paxoskv.node.api.metrics.EtcdMetrics;
+import dev.paxoskv.node.api.metrics.RequestMetrics;
 import dev.paxoskv.node.api.sites.KnownHosts;
 import dev.paxoskv.node.replica.ClusterAdmin;
 import dev.paxoskv.node.replica.KeyValueService;
@@ -16,9 +19,12 @@ import dev.paxoskv.node.tls.NodeTls;
 import dev.paxoskv.node.watch.Watches;
 import io.quarkus.test.junit.QuarkusTestProfile;
 import jakarta.enterprise.inject.Alternative;
+import jakarta.enterprise.inject.Disposes;
 import jakarta.enterprise.inject.Produces;
 import jakarta.enterprise.inject.Typed;
 import jakarta.inject.Singleton;
+import java.io.IOException;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -52,6 +58,9 @@ public final class LocalStoreProfile implements QuarkusTestProfile {
     /** The lines of the audit log. */
     public record AuditLines(BlockingQueue<String> lines) {}
 
+    /** The client gRPC port, which serves the same store. */
+    public record ClientPort(int number) {}
+
     /** Replaces the store of the node. */
     @Alternative
     @Singleton
@@ -61,6 +70,7 @@ public final class LocalStoreProfile implements QuarkusTestProfile {
         private final LocalClusterAdmin admin = new LocalClusterAdmin(store);
         private final AuditLines audited = new AuditLines(new LinkedBlockingQueue<>());
         private final AtomicLong seconds = new AtomicLong();
+        private int clientPort;
 
         /** For the HTTP API. */
         @Produces
@@ -142,6 +152,27 @@ public final class LocalStoreProfile implements QuarkusTestProfile {
         @Typed(LocalKeyValueService.class)
         LocalKeyValueService store() {
             return store;
+        }
+
+        /** For gRPC on the HTTP port. It also listens on a client port of its own. */
+        @Produces
+        @Singleton
+        EtcdServer etcd(Services services, RequestMetrics metrics, NodeTls tls, AuditLog audit, KnownHosts hosts)
+                throws IOException {
+            EtcdServer server = new EtcdServer(services, metrics, new EtcdMetrics(), tls, audit, hosts);
+            clientPort = server.start("127.0.0.1", 0);
+            return server;
+        }
+
+        void stop(@Disposes EtcdServer server) {
+            server.stop(Duration.ZERO);
+        }
+
+        /** For the tests. */
+        @Produces
+        @Singleton
+        ClientPort clientPort(EtcdServer started) {
+            return new ClientPort(clientPort);
         }
 
         /** For the HTTP API. */

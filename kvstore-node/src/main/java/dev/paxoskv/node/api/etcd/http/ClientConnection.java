@@ -25,7 +25,7 @@ public record ClientConnection(
     }
 
     /** Adds a new connection to the attributes of its calls. */
-    static Attributes addTo(Attributes attributes, Channel channel) {
+    public static Attributes addTo(Attributes attributes, Channel channel) {
         return attributes.toBuilder().set(KEY, new ClientConnection(channel)).build();
     }
 
