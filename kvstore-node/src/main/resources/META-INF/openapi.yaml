@@ -27,6 +27,8 @@ tags:
     description: v1, users, roles and logins
   - name: Cluster
     description: v1, the state of a node and its cluster, and changes of the members
+  - name: Usage
+    description: v1, what fills the store and who loads it
   - name: Admin
     description: v1, administration of a single node
   - name: Token writes
@@ -429,6 +431,13 @@ paths:
             type: string
         - $ref: '#/components/parameters/Revision'
         - $ref: '#/components/parameters/At'
+        - name: delimiter
+          in: query
+          description: |
+            List only the keys and folders directly below the prefix, without values, at the newest revision. Leaves out
+            what the user may not read. Only with `prefix`, `start`, `limit`, `cursor` and `consistency`
+          schema:
+            type: string
         - name: keys_only
           in: query
           description: Omit the values
@@ -548,6 +557,64 @@ paths:
           $ref: '#/components/responses/Unknown'
         '507':
           $ref: '#/components/responses/NoSpace'
+  /api/v1/search:
+    get:
+      tags:
+        - Ranges
+      operationId: search
+      summary: Find a text in keys or values
+      description: A request examines at most 50,000 keys or 16 MiB, so a page can be empty and have a cursor. Leaves out what the user may not read.
+      parameters:
+        - name: q
+          in: query
+          required: true
+          description: The text; 1 to 256 bytes
+          schema:
+            type: string
+        - $ref: '#/components/parameters/Prefix'
+        - name: in
+          in: query
+          description: Where to look
+          schema:
+            type: string
+            enum:
+              - keys
+              - values
+              - both
+            default: keys
+        - name: ignore_case
+          in: query
+          description: Ignore the case of ASCII letters
+          schema:
+            type: boolean
+            default: false
+        - name: limit
+          in: query
+          description: Maximum number of matches
+          schema:
+            type: integer
+            minimum: 1
+            maximum: 1000
+            default: 100
+        - name: cursor
+          in: query
+          description: The cursor of the previous page; repeat the other parameters
+          schema:
+            type: string
+        - $ref: '#/components/parameters/Consistency'
+      responses:
+        '200':
+          description: A page of matches
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/SearchPage'
+        '400':
+          $ref: '#/components/responses/BadRequest'
+        '429':
+          $ref: '#/components/responses/Overloaded'
+        '503':
+          $ref: '#/components/responses/Unavailable'
   /api/v1/history:
     get:
       tags:
@@ -915,6 +982,35 @@ paths:
                 $ref: '#/components/schemas/RenewedLease'
         '404':
           $ref: '#/components/responses/NotFound'
+  /api/v1/locks:
+    get:
+      tags:
+        - Leases
+      operationId: listLocks
+      summary: List locks and elections
+      description: By name. Leaves out what the user may not read.
+      parameters:
+        - name: limit
+          in: query
+          description: Maximum number of locks
+          schema:
+            type: integer
+            minimum: 1
+            maximum: 1000
+            default: 100
+      responses:
+        '200':
+          description: The locks that have an owner
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/LockList'
+        '400':
+          $ref: '#/components/responses/BadRequest'
+        '429':
+          $ref: '#/components/responses/Overloaded'
+        '503':
+          $ref: '#/components/responses/Unavailable'
   /api/v1/locks/{name}:
     parameters:
       - name: name
@@ -1001,6 +1097,43 @@ paths:
                 $ref: '#/components/schemas/Revision'
         '404':
           $ref: '#/components/responses/NotFound'
+  /api/v1/locks/{name}/queue:
+    get:
+      tags:
+        - Leases
+      operationId: getLockQueue
+      summary: Show the owner of a lock and its waiters
+      description: The queue of a free lock is empty.
+      parameters:
+        - name: name
+          in: path
+          required: true
+          description: The name of the lock
+          schema:
+            type: string
+        - name: limit
+          in: query
+          description: Maximum number of contenders
+          schema:
+            type: integer
+            minimum: 1
+            maximum: 1000
+            default: 100
+      responses:
+        '200':
+          description: The start of the queue
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/LockQueue'
+        '400':
+          $ref: '#/components/responses/BadRequest'
+        '403':
+          $ref: '#/components/responses/Forbidden'
+        '429':
+          $ref: '#/components/responses/Overloaded'
+        '503':
+          $ref: '#/components/responses/Unavailable'
   /api/v1/auth:
     get:
       tags:
@@ -1017,6 +1150,24 @@ paths:
                 $ref: '#/components/schemas/AuthStatus'
         '503':
           $ref: '#/components/responses/Unavailable'
+  /api/v1/auth/me:
+    get:
+      tags:
+        - Users
+      operationId: getMe
+      summary: Show who the client is and what it may do
+      description: Needs no quorum.
+      responses:
+        '200':
+          description: The user and its permissions
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/Me'
+        '401':
+          $ref: '#/components/responses/Unauthorized'
+        '403':
+          $ref: '#/components/responses/Forbidden'
   /api/v1/auth/login:
     post:
       tags:
@@ -1722,6 +1873,71 @@ paths:
           $ref: '#/components/responses/Unavailable'
         '504':
           $ref: '#/components/responses/Unknown'
+  /api/v1/usage/sizes:
+    get:
+      tags:
+        - Usage
+      operationId: getSizes
+      summary: Find the largest groups of keys
+      description: Estimates the bytes of more than 100,000 keys. Needs no quorum. Leaves out what the user may not read.
+      parameters:
+        - $ref: '#/components/parameters/Prefix'
+        - name: delimiter
+          in: query
+          description: Divides keys into groups; 1 to 16 bytes
+          schema:
+            type: string
+            default: /
+        - name: limit
+          in: query
+          description: Maximum number of groups
+          schema:
+            type: integer
+            minimum: 1
+            maximum: 100
+            default: 20
+      responses:
+        '200':
+          description: The sizes
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/Sizes'
+        '400':
+          $ref: '#/components/responses/BadRequest'
+        '429':
+          $ref: '#/components/responses/Overloaded'
+        '503':
+          $ref: '#/components/responses/Unavailable'
+  /api/v1/usage/leases:
+    get:
+      tags:
+        - Usage
+      operationId: listHeldLeases
+      summary: List leases with their times
+      description: By id. Leaves out what the user may not read.
+      parameters:
+        - name: limit
+          in: query
+          description: Maximum number of leases
+          schema:
+            type: integer
+            minimum: 1
+            maximum: 1000
+            default: 100
+      responses:
+        '200':
+          description: The leases
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/HeldLeases'
+        '400':
+          $ref: '#/components/responses/BadRequest'
+        '429':
+          $ref: '#/components/responses/Overloaded'
+        '503':
+          $ref: '#/components/responses/Unavailable'
   /api/v1/admin/status:
     get:
       tags:
@@ -2663,14 +2879,25 @@ components:
         items:
           type: array
           items:
-            $ref: '#/components/schemas/Entry'
+            allOf:
+              - $ref: '#/components/schemas/Entry'
+              - type: object
+                properties:
+                  size:
+                    type: integer
+                    description: The size of the value; only with delimiter
         cursor:
           type: string
           description: For the next page; missing on the last page
         count:
           type: integer
           format: int64
-          description: Only with count_only
+          description: Only with count_only or delimiter
+        folders:
+          type: array
+          description: Only with delimiter
+          items:
+            $ref: '#/components/schemas/Folder'
     Transaction:
       type: object
       additionalProperties: false
@@ -3201,6 +3428,271 @@ components:
           items:
             type: string
           description: The members that have no space for more data
+    Folder:
+      type: object
+      required:
+        - count
+      properties:
+        prefix:
+          type: string
+        prefix_base64:
+          type: string
+        count:
+          type: integer
+          format: int64
+          description: The keys in it and below it
+    SearchPage:
+      type: object
+      required:
+        - revision
+        - examined
+        - items
+      properties:
+        revision:
+          type: string
+        examined:
+          type: integer
+          description: The keys that this request has looked at
+        items:
+          type: array
+          items:
+            $ref: '#/components/schemas/Match'
+        cursor:
+          type: string
+          description: For the next page; missing when all keys were examined
+    Match:
+      type: object
+      required:
+        - size
+        - create_revision
+        - mod_revision
+        - version
+      properties:
+        key:
+          type: string
+        key_base64:
+          type: string
+        size:
+          type: integer
+          description: The size of the value
+        create_revision:
+          type: string
+        mod_revision:
+          type: string
+        version:
+          type: string
+        lease:
+          type: string
+        excerpt:
+          type: string
+          description: The text around the match, if it is in the value
+    Me:
+      type: object
+      required:
+        - auth_enabled
+        - roles
+        - administrator
+        - cluster_administrator
+        - permissions
+      properties:
+        auth_enabled:
+          type: boolean
+        user:
+          type: string
+        roles:
+          type: array
+          items:
+            type: string
+        administrator:
+          type: boolean
+        cluster_administrator:
+          type: boolean
+          description: Whether the client may change members, users and quotas
+        permissions:
+          type: array
+          items:
+            $ref: '#/components/schemas/OwnPermission'
+    OwnPermission:
+      type: object
+      required:
+        - access
+      properties:
+        access:
+          type: string
+          description: '`read`, `write` or `readwrite`'
+        key:
+          type: string
+        key_base64:
+          type: string
+        start:
+          type: string
+        start_base64:
+          type: string
+        end:
+          type: string
+          description: Missing if the range is endless
+        end_base64:
+          type: string
+    LockList:
+      type: object
+      required:
+        - revision
+        - locks
+        - more
+      properties:
+        revision:
+          type: string
+        locks:
+          type: array
+          items:
+            $ref: '#/components/schemas/ListedLock'
+        more:
+          type: boolean
+          description: Whether there may be other locks
+    ListedLock:
+      type: object
+      required:
+        - contenders
+      properties:
+        name:
+          type: string
+        name_base64:
+          type: string
+        contenders:
+          type: integer
+          description: The owner and the waiters
+    LockQueue:
+      type: object
+      required:
+        - revision
+        - count
+        - queue
+      properties:
+        revision:
+          type: string
+        count:
+          type: integer
+          format: int64
+          description: The length of the queue
+        queue:
+          type: array
+          items:
+            $ref: '#/components/schemas/Contender'
+          description: The owner first
+    Contender:
+      type: object
+      required:
+        - revision
+      properties:
+        key:
+          type: string
+        key_base64:
+          type: string
+        revision:
+          type: string
+          description: The revision at which it joined
+        value:
+          type: string
+          description: Empty if it exceeds 1 KiB
+        value_base64:
+          type: string
+        lease:
+          type: string
+        ttl:
+          type: string
+        remaining:
+          type: string
+    Sizes:
+      type: object
+      required:
+        - revision
+        - keys
+        - bytes
+        - estimated
+        - complete
+        - prefixes
+        - quotas
+      properties:
+        revision:
+          type: string
+        keys:
+          type: string
+        bytes:
+          type: string
+          description: The size of the keys and their current values
+        estimated:
+          type: boolean
+        complete:
+          type: boolean
+          description: False if there are too many groups to look at all
+        prefixes:
+          type: array
+          items:
+            $ref: '#/components/schemas/GroupSize'
+          description: The largest first
+        quotas:
+          type: array
+          items:
+            $ref: '#/components/schemas/Quota'
+    GroupSize:
+      type: object
+      required:
+        - keys
+        - bytes
+        - estimated
+      properties:
+        key:
+          type: string
+        key_base64:
+          type: string
+        prefix:
+          type: string
+        prefix_base64:
+          type: string
+        keys:
+          type: string
+        bytes:
+          type: string
+        estimated:
+          type: boolean
+    HeldLeases:
+      type: object
+      required:
+        - revision
+        - leases
+        - more
+      properties:
+        revision:
+          type: string
+        leases:
+          type: array
+          items:
+            $ref: '#/components/schemas/HeldLease'
+        more:
+          type: boolean
+          description: Whether there may be other leases
+    HeldLease:
+      type: object
+      required:
+        - id
+        - ttl
+        - remaining
+        - keys
+      properties:
+        id:
+          type: string
+        ttl:
+          type: string
+        remaining:
+          type: string
+        keys:
+          type: integer
+          description: The number of its keys
+        key:
+          type: string
+          description: Its first key
+        key_base64:
+          type: string
     Problem:
       type: object
       description: RFC 9457

@@ -30,6 +30,8 @@ public final class Services implements AutoCloseable {
     private final PointsInTime pointsInTime;
     private final LogPages logPages;
     private final Reverts reverts;
+    private final Browsing browsing;
+    private final Holders holders;
 
     /** The parts of a node below the services. */
     public record Backend(
@@ -53,6 +55,8 @@ public final class Services implements AutoCloseable {
         locks = new Locks(access, leases, backend.watches());
         users = new Users(access, authenticator);
         quotas = new Quotas(access);
+        browsing = new Browsing(access);
+        holders = new Holders(access, backend.leases());
         members = new Members(access, backend.cluster(), backend.node());
         pointsInTime = new PointsInTime(access, backend.log());
         reverts = new Reverts(access, pointsInTime);
@@ -90,6 +94,19 @@ public final class Services implements AutoCloseable {
 
     public Users users() {
         return users;
+    }
+
+    public Browsing browsing() {
+        return browsing;
+    }
+
+    public Holders holders() {
+        return holders;
+    }
+
+    /** Who the client is and what it may do. Needs no quorum. */
+    public Rights rights(RequestContext request) {
+        return Rights.of(access, request);
     }
 
     public Quotas quotas() {

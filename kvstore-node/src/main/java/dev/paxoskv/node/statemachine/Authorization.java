@@ -123,6 +123,23 @@ public final class Authorization {
         require(user -> user.reads(new KeyRange(from, to)));
     }
 
+    /** The parts of a range that may be read, in order. Requires a login. */
+    public List<KeyRange> readable(KeyRange keys) {
+        requireLogin();
+        User user = isUnrestricted() ? null : auth.user(principal.user());
+        return user == null ? List.of(keys) : user.readable(keys);
+    }
+
+    /** Whether the keys that are attached to a lease may be read. */
+    public boolean readsKeysOf(Lease lease) {
+        return check(user -> user.readsKeysOf(lease)) == null;
+    }
+
+    /** Whether everything is permitted. */
+    public boolean isAdministrator() {
+        return check(User::isAdministrator) == null;
+    }
+
     /** Requires the right to read the keys that are attached to leases. */
     public void requireRead(Collection<Lease> some) {
         require(user -> some.stream().allMatch(user::readsKeysOf));

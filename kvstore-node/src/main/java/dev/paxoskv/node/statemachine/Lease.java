@@ -53,6 +53,16 @@ public final class Lease {
         return new ArrayList<>(keys);
     }
 
+    /** The first of its {@link #keys()}. */
+    public synchronized List<byte[]> firstKeys(int limit) {
+        return keys.stream().limit(limit).toList();
+    }
+
+    /** The number of its keys. */
+    public synchronized int keyCount() {
+        return keys.size();
+    }
+
     /** Whether a set contains all keys that are attached to it. */
     synchronized boolean hasKeysOnlyIn(KeyRanges set) {
         return set.containsAll(keys);

@@ -9,6 +9,7 @@ import dev.paxoskv.node.statemachine.command.Operation.Txn;
 import dev.paxoskv.node.statemachine.command.OperationValidator;
 import dev.paxoskv.node.statemachine.command.Principal;
 import dev.paxoskv.node.statemachine.command.Reply;
+import dev.paxoskv.node.statemachine.store.KeyRange;
 import dev.paxoskv.node.statemachine.store.Keys;
 import dev.paxoskv.node.statemachine.store.ReadableVersions;
 import dev.paxoskv.node.statemachine.store.StateHash;
@@ -17,6 +18,7 @@ import dev.paxoskv.node.statemachine.store.StateView;
 import dev.paxoskv.node.statemachine.store.Version;
 import dev.paxoskv.node.statemachine.store.VersionCursor;
 import java.util.Collection;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -124,6 +126,17 @@ public final class ReadView {
     public Collection<Quota> quotas() {
         authorization().requireAdministrator();
         return quotas.all();
+    }
+
+    /** The quotas of the prefixes whose keys the reader may all read. */
+    public List<Quota> readableQuotas() {
+        return quotas.all().stream()
+                .filter(quota -> authorization()
+                                .checkRead(
+                                        quota.prefix(),
+                                        KeyRange.ofPrefix(quota.prefix()).to())
+                        == null)
+                .toList();
     }
 
     /** The revision of the store. */

@@ -72,6 +72,10 @@ public final class User {
         return isAdministrator() || readable.contains(keys);
     }
 
+    List<KeyRange> readable(KeyRange keys) {
+        return isAdministrator() ? List.of(keys) : readable.within(keys);
+    }
+
     boolean writes(KeyRange keys) {
         return isAdministrator() || writable.contains(keys);
     }

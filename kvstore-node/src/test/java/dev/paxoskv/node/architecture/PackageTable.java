@@ -57,6 +57,7 @@ final class PackageTable {
             entry("apply", Set.of("paxos.model", "statemachine")),
             entry("watch", Set.of("statemachine", "memory")),
             entry("codec", Set.of("paxos.model", "paxos.message", "paxos.formation", "statemachine")),
+            entry("browse", Set.of("statemachine")),
             entry("revert", Set.of("statemachine")),
             entry("input", Set.of()),
             entry("memory", Set.of()),
@@ -99,6 +100,7 @@ final class PackageTable {
                     "service",
                     Set.of(
                             "revert",
+                            "browse",
                             "api.admin",
                             "api.audit",
                             "api.auth",
@@ -117,6 +119,7 @@ final class PackageTable {
                     "api.rest",
                     Set.of(
                             "revert",
+                            "browse",
                             "network",
                             "service",
                             "input",

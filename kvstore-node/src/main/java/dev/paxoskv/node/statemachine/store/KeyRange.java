@@ -24,6 +24,18 @@ public record KeyRange(byte[] from, byte @Nullable [] to) {
         return new KeyRange(key, endless ? null : rangeEnd);
     }
 
+    /** All keys that start with a prefix. */
+    public static KeyRange ofPrefix(byte[] prefix) {
+        return of(prefix, Keys.prefixEnd(prefix));
+    }
+
+    /** The keys that are in both ranges. */
+    public KeyRange intersection(KeyRange other) {
+        return new KeyRange(
+                Keys.compare(from, other.from) > 0 ? from : other.from,
+                to != null && Keys.isBefore(to, other.to) ? to : other.to);
+    }
+
     public boolean isEmpty() {
         return !Keys.isBefore(from, to);
     }

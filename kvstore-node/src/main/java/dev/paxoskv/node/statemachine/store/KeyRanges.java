@@ -41,4 +41,14 @@ public final class KeyRanges {
         }
         return true;
     }
+
+    /** The parts of a range that are in the set, in order. */
+    public List<KeyRange> within(KeyRange range) {
+        byte[] floor = byStart.floorKey(range.from());
+        return byStart.tailMap(floor == null ? range.from() : floor, true).values().stream()
+                .takeWhile(each -> Keys.isBefore(each.from(), range.to()))
+                .map(range::intersection)
+                .filter(part -> !part.isEmpty())
+                .toList();
+    }
 }

@@ -33,6 +33,7 @@ final class ListRequest {
                 "at",
                 "keys_only",
                 "count_only",
+                "delimiter",
                 "consistency");
         long limit = target.positive("limit", DEFAULT_LIMIT);
         if (limit > MAX_LIMIT) {

@@ -3,6 +3,7 @@ package dev.paxoskv.node.api.rest.v1;
 import static dev.paxoskv.node.api.rest.request.Exchange.context;
 
 import com.fasterxml.jackson.annotation.JsonFormat;
+import dev.paxoskv.node.api.rest.insight.FolderRoute;
 import dev.paxoskv.node.api.rest.request.Exchange;
 import dev.paxoskv.node.api.rest.request.Json;
 import dev.paxoskv.node.api.rest.request.Measured;
@@ -45,6 +46,9 @@ public class ListResource {
     @Measured("list")
     public CompletionStage<byte[]> list(RoutingContext http) {
         RequestTarget target = Exchange.of(http).onlyReads().target();
+        if (target.bytes("delimiter") != null) {
+            return FolderRoute.list(services, http);
+        }
         Range range = ListRequest.read(target);
         return RevisionResource.readAt(
                 services,

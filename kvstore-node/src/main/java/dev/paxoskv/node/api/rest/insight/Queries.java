@@ -1,0 +1,54 @@
+package dev.paxoskv.node.api.rest.insight;
+
+import dev.paxoskv.node.api.rest.request.Exchange;
+import dev.paxoskv.node.api.rest.request.Parameters;
+import dev.paxoskv.node.api.rest.request.Problem;
+import dev.paxoskv.node.api.rest.request.RequestTarget;
+import dev.paxoskv.node.browse.Grouping;
+import io.vertx.ext.web.RoutingContext;
+import java.util.Base64;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** Parses the parameters that the routes of this package share. */
+final class Queries {
+    private static final int MAX_DELIMITER_BYTES = 16;
+
+    private Queries() {}
+
+    /** Returns the parameters of a request that changes nothing, and rejects unknown ones. */
+    static RequestTarget of(RoutingContext http, String... allowed) {
+        return Exchange.of(http).onlyReads().target().requireOnly(allowed);
+    }
+
+    static int limit(RequestTarget target, int otherwise, int most) {
+        long limit = target.positive("limit", otherwise);
+        if (limit > most) {
+            throw Problem.invalid("limit must be at most " + most + ", got " + limit);
+        }
+        return (int) limit;
+    }
+
+    static byte[] key(RequestTarget target, String name) {
+        byte[] value = target.bytes(name);
+        return value == null ? new byte[0] : Parameters.key(name, value);
+    }
+
+    static Grouping grouping(RequestTarget target) {
+        byte[] delimiter = Objects.requireNonNullElse(target.bytes("delimiter"), new byte[] {'/'});
+        if (delimiter.length == 0 || delimiter.length > MAX_DELIMITER_BYTES) {
+            throw Problem.invalid("delimiter must have 1 to " + MAX_DELIMITER_BYTES + " bytes, such as /");
+        }
+        return new Grouping(key(target, "prefix"), delimiter);
+    }
+
+    /** The first key of a page. */
+    static byte[] start(RequestTarget target) {
+        String cursor = target.text("cursor");
+        return cursor == null ? key(target, "start") : Parameters.base64("cursor", cursor);
+    }
+
+    static @Nullable String cursor(byte @Nullable [] next) {
+        return next == null ? null : Base64.getUrlEncoder().withoutPadding().encodeToString(next);
+    }
+}

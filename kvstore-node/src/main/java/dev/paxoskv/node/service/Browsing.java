@@ -1,0 +1,34 @@
+package dev.paxoskv.node.service;
+
+import dev.paxoskv.node.browse.Folder;
+import dev.paxoskv.node.browse.Grouping;
+import dev.paxoskv.node.browse.PrefixSizes;
+import dev.paxoskv.node.browse.Search;
+import dev.paxoskv.node.replica.KeyValueService.Consistency;
+import java.util.concurrent.CompletableFuture;
+
+/** Folders, search and sizes. They show the newest revision, and leave out the keys that the client may not read. */
+public final class Browsing {
+    private final Access access;
+
+    Browsing(Access access) {
+        this.access = access;
+    }
+
+    /** Reads a page of the keys and folders directly below a prefix. */
+    public CompletableFuture<Folder> folder(
+            RequestContext request, Grouping grouping, byte[] start, int limit, Consistency consistency) {
+        return access.readLong(request, consistency, view -> Folder.read(view, grouping, start, limit));
+    }
+
+    /** Searches a limited part of the keys with a prefix. */
+    public CompletableFuture<Search.Page> search(
+            RequestContext request, Search search, byte[] prefix, byte[] start, int limit, Consistency consistency) {
+        return access.readLong(request, consistency, view -> search.read(view, prefix, start, limit));
+    }
+
+    /** Finds the largest groups of keys. Needs no quorum. */
+    public CompletableFuture<PrefixSizes.Report> sizes(RequestContext request, Grouping grouping, int limit) {
+        return access.readLong(request, Consistency.STALE, view -> PrefixSizes.read(view, grouping, limit));
+    }
+}

@@ -1,0 +1,172 @@
+package dev.paxoskv.node.api.rest;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.paxoskv.node.replica.request.RequestException;
+import io.quarkus.test.junit.QuarkusTest;
+import io.quarkus.test.junit.TestProfile;
+import io.restassured.path.json.JsonPath;
+import io.restassured.specification.RequestSpecification;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The routes and commands that show what is in the store and who uses it. */
+@QuarkusTest
+@TestProfile(LocalStoreProfile.class)
+class InsightTest extends HttpTestBase {
+    private static final String V1 = "/api/v1";
+
+    private static JsonPath get(String target) {
+        return get(request(), target);
+    }
+
+    private static JsonPath get(RequestSpecification request, String target) {
+        return request.get(V1 + target).then().statusCode(200).extract().jsonPath();
+    }
+
+    private static RequestSpecification as(String user) {
+        return request().auth().preemptive().basic(user, "secret");
+    }
+
+    /** Alice may read the keys below app/open/, and the key app/one. */
+    private static void enableUsers() {
+        for (String user : List.of("root", "alice")) {
+            jsonRequest()
+                    .body("{\"name\":\"" + user + "\",\"password\":\"secret\"}")
+                    .post(V1 + "/auth/users")
+                    .then()
+                    .statusCode(200);
+        }
+        jsonRequest().body("{\"name\":\"app\"}").post(V1 + "/auth/roles").then().statusCode(200);
+        for (String change : List.of(
+                "users/root/roles/root",
+                "users/alice/roles/app",
+                "roles/app/permissions?access=readwrite&prefix=app/open/",
+                "roles/app/permissions?access=read&key=app/one")) {
+            request().put(V1 + "/auth/" + change).then().statusCode(200);
+        }
+        request().post(V1 + "/auth/enable").then().statusCode(200);
+    }
+
+    private void fill() {
+        put("app/one", "Red");
+        put("app/open/a", "a red rose");
+        put("app/open/b", "blue");
+        put("app/secret/red", "a long, red secret");
+        put("top", "");
+    }
+
+    private static void contend(String name, int lease) {
+        jsonRequest().body("{\"ttl\":\"300\",\"id\":\"" + lease + "\"}").post(V1 + "/leases");
+        jsonRequest()
+                .body("{\"lease\":\"" + lease + "\",\"value\":\"host" + lease + "\"}")
+                .post(V1 + "/locks/" + name);
+    }
+
+    @Test
+    void aFolderHasItsKeysAndTheCountsOfItsFolders() {
+        fill();
+        assertThat(request().get(V1 + "/kv?delimiter=/&prefix=app/").asString()).isEqualTo("""
+      {"revision":"6","count":4,"folders":[{"prefix":"app/open/","count":2},{"prefix":"app/secret/","count":1}],\
+      "items":[{"key":"app/one","size":3,"create_revision":"2","mod_revision":"2","version":"1"}]}""");
+        JsonPath rest =
+                get("/kv?delimiter=/&cursor=" + get("/kv?delimiter=/&limit=1").getString("cursor"));
+        assertThat(rest.getList("folders")).isEmpty();
+        assertThat(rest.getList("items.key")).containsExactly("top");
+    }
+
+    @Test
+    void searchLooksInKeysOrValues() {
+        fill();
+        assertThat(get("/search?q=red").getList("items.key")).containsExactly("app/secret/red");
+        assertThat(get("/search?q=red&in=values&prefix=app/o").getList("items.excerpt"))
+                .containsExactly("a red rose");
+        JsonPath first = get("/search?q=RED&in=both&ignore_case&limit=2");
+        assertThat(first.getList("items.key")).containsExactly("app/one", "app/open/a");
+        assertThat(get("/search?q=RED&in=both&ignore_case&cursor=" + first.getString("cursor"))
+                        .getList("items.key"))
+                .containsExactly("app/secret/red");
+    }
+
+    @Test
+    void aQueueIsInTheOrderOfArrival() {
+        contend("job", 2);
+        contend("job", 1);
+        contend("a%2Fb", 1);
+        assertThat(get("/locks").getList("locks.name")).containsExactly("a/b", "job");
+        assertThat(get("/locks").getList("locks.contenders")).containsExactly(1, 2);
+        assertThat(get("/locks?limit=1").getBoolean("more")).isTrue();
+        assertThat(get("/locks/job/queue").getList("queue.value")).containsExactly("host2", "host1");
+        assertThat(get("/locks/job/queue?limit=1").getInt("count")).isEqualTo(2);
+        assertThat(get("/locks/free/queue").getList("queue")).isEmpty();
+        assertThat(get("/locks/job").getString("value")).isEqualTo("host2");
+        assertThat(get("/usage/leases").getList("leases.keys")).containsExactly(2, 1);
+    }
+
+    @Test
+    void aUserSeesOnlyWhatItMayRead() {
+        fill();
+        contend("job", 1);
+        contend("app%2Fopen%2Fjob", 2);
+        request().put(V1 + "/admin/quotas?prefix=app/&max_keys=9").then().statusCode(200);
+        request().put(V1 + "/admin/quotas?prefix=app/open/&max_keys=9").then().statusCode(200);
+        enableUsers();
+
+        assertThat(get(as("alice"), "/kv?delimiter=/").getList("folders"))
+                .containsExactly(Map.of("prefix", "app/", "count", 4));
+        assertThat(get(as("alice"), "/kv?delimiter=/&prefix=app/").getList("folders.prefix"))
+                .containsExactly("app/open/");
+        assertThat(get(as("alice"), "/kv?delimiter=/&prefix=app/secret/").getInt("count"))
+                .isZero();
+        assertThat(get(as("alice"), "/search?q=red&in=both").getList("items.key"))
+                .containsExactly("app/open/a");
+        JsonPath sizes = get(as("alice"), "/usage/sizes?prefix=app/");
+        assertThat(sizes.getList("prefixes.bytes")).containsExactly("53", "10");
+        assertThat(sizes.getList("quotas.prefix")).containsExactly("app/open/");
+        assertThat(get(as("alice"), "/locks").getList("locks.name")).containsExactly("app/open/job");
+        assertThat(get(as("alice"), "/usage/leases").getList("leases.key")).containsExactly("app/open/job/2");
+        assertProblem(as("alice").get(V1 + "/locks/job/queue"), 403, "permission_denied");
+    }
+
+    @Test
+    void aClientLearnsItsRightsWithoutAQuorum() {
+        assertThat(request().get(V1 + "/auth/me").asString()).isEqualTo("""
+      {"auth_enabled":false,"roles":[],"administrator":true,"cluster_administrator":true,\
+      "permissions":[{"access":"readwrite","start":""}]}""");
+        enableUsers();
+        String token = jsonRequest()
+                .body("{\"user\":\"alice\",\"password\":\"secret\"}")
+                .post(V1 + "/auth/login")
+                .path("token");
+        assertThat(get(as("root"), "/auth/me").getBoolean("cluster_administrator"))
+                .isTrue();
+        store.failWith(RequestException.Kind.NO_LEADER);
+        assertThat(request()
+                        .header("Authorization", "Bearer " + token)
+                        .get(V1 + "/auth/me")
+                        .asString())
+                .isEqualTo("""
+      {"auth_enabled":true,"user":"alice","roles":["app"],"administrator":false,"cluster_administrator":false,\
+      "permissions":[{"access":"read","key":"app/one"},{"access":"readwrite","start":"app/open/","end":"app/open0"}]}""");
+        assertProblem(request().get(V1 + "/auth/me"), 401, "login_required");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "/kv?delimiter=",
+                "/kv?delimiter=/&revision=1",
+                "/kv?delimiter=/&cursor=*",
+                "/kv?delimiter=/&limit=10001",
+                "/search",
+                "/search?q=a&in=all",
+                "/usage/sizes?limit=101",
+                "/locks?limit=0"
+            })
+    void invalidParametersAreRejected(String target) {
+        assertProblem(request().get(V1 + target), 400, "bad_request");
+    }
+}
