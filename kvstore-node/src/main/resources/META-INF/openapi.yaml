@@ -1588,6 +1588,24 @@ paths:
           $ref: '#/components/responses/Unavailable'
         '504':
           $ref: '#/components/responses/Unknown'
+  /api/v1/cluster/status:
+    get:
+      tags:
+        - Cluster
+      operationId: getClusterStatus
+      summary: Collect the status of all members
+      description: Needs no quorum. Waits up to two seconds for other members.
+      responses:
+        '200':
+          description: The status, and what is wrong
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/ClusterStatus'
+        '401':
+          $ref: '#/components/responses/Unauthorized'
+        '429':
+          $ref: '#/components/responses/Overloaded'
   /api/v1/cluster/members:
     get:
       tags:
@@ -1873,6 +1891,42 @@ paths:
           $ref: '#/components/responses/Unavailable'
         '504':
           $ref: '#/components/responses/Unknown'
+  /api/v1/usage:
+    get:
+      tags:
+        - Usage
+      operationId: getLoad
+      summary: Show the load of all members in the last minute
+      description: Needs no quorum. Leaves out the keys that the user may not read. Only administrators see other clients.
+      parameters:
+        - $ref: '#/components/parameters/Prefix'
+        - name: delimiter
+          in: query
+          description: Divides keys into groups; 1 to 16 bytes
+          schema:
+            type: string
+            default: /
+        - name: limit
+          in: query
+          description: Maximum number of rows by writes, and of rows by reads
+          schema:
+            type: integer
+            minimum: 1
+            maximum: 100
+            default: 20
+      responses:
+        '200':
+          description: The load
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/Load'
+        '400':
+          $ref: '#/components/responses/BadRequest'
+        '429':
+          $ref: '#/components/responses/Overloaded'
+        '503':
+          $ref: '#/components/responses/Unavailable'
   /api/v1/usage/sizes:
     get:
       tags:
@@ -3693,6 +3747,435 @@ components:
           description: Its first key
         key_base64:
           type: string
+    Load:
+      type: object
+      required:
+        - window_seconds
+        - sampled
+        - members
+        - missing_members
+        - total
+        - prefixes
+        - keys
+        - clients
+        - slow_requests
+        - watchers
+      properties:
+        window_seconds:
+          type: integer
+        sampled:
+          type: boolean
+          description: Whether the rates are estimates
+        members:
+          type: array
+          items:
+            type: string
+          description: The names of the members that have answered
+        missing_members:
+          type: array
+          items:
+            type: string
+        total:
+          $ref: '#/components/schemas/Rates'
+        prefixes:
+          type: array
+          items:
+            $ref: '#/components/schemas/KeyLoad'
+        keys:
+          type: array
+          items:
+            $ref: '#/components/schemas/KeyLoad'
+        clients:
+          type: array
+          items:
+            $ref: '#/components/schemas/ClientLoad'
+        slow_requests:
+          type: array
+          items:
+            $ref: '#/components/schemas/SlowRequest'
+          description: The newest first
+        watchers:
+          type: array
+          items:
+            $ref: '#/components/schemas/Watchers'
+    Rates:
+      type: object
+      required:
+        - reads
+        - writes
+        - written_bytes
+      properties:
+        reads:
+          type: number
+          description: Per second
+        writes:
+          type: number
+          description: Per second
+        written_bytes:
+          type: number
+          description: Per second
+    KeyLoad:
+      type: object
+      required:
+        - reads
+        - writes
+        - written_bytes
+      properties:
+        key:
+          type: string
+        key_base64:
+          type: string
+        prefix:
+          type: string
+        prefix_base64:
+          type: string
+        reads:
+          type: number
+          description: Per second
+        writes:
+          type: number
+          description: Per second
+        written_bytes:
+          type: number
+          description: Per second
+    ClientLoad:
+      type: object
+      required:
+        - address
+        - api
+        - reads
+        - writes
+        - written_bytes
+      properties:
+        user:
+          type: string
+        address:
+          type: string
+        api:
+          type: string
+        reads:
+          type: number
+          description: Per second
+        writes:
+          type: number
+          description: Per second
+        written_bytes:
+          type: number
+          description: Per second
+    SlowRequest:
+      type: object
+      required:
+        - time
+        - member
+        - api
+        - operation
+        - address
+        - millis
+        - outcome
+        - stages
+      properties:
+        time:
+          type: string
+        member:
+          type: string
+        api:
+          type: string
+        operation:
+          type: string
+        key:
+          type: string
+        key_base64:
+          type: string
+        prefix:
+          type: string
+        prefix_base64:
+          type: string
+        user:
+          type: string
+        address:
+          type: string
+        millis:
+          type: number
+        outcome:
+          type: string
+        stages:
+          type: string
+    Watchers:
+      type: object
+      required:
+        - address
+        - count
+      properties:
+        key:
+          type: string
+        key_base64:
+          type: string
+        prefix:
+          type: string
+        prefix_base64:
+          type: string
+        user:
+          type: string
+        address:
+          type: string
+        count:
+          type: integer
+    ClusterStatus:
+      type: object
+      required:
+        - collected_by
+        - health
+        - ballot
+        - voters
+        - reachable_voters
+        - quorum
+        - revision
+        - alarms
+        - members
+      properties:
+        cluster_id:
+          type: string
+        collected_by:
+          type: string
+          description: The id of this node
+        health:
+          type: string
+          description: '`ok`, `degraded` or `unavailable`'
+        leader:
+          $ref: '#/components/schemas/NamedMember'
+        ballot:
+          $ref: '#/components/schemas/Promise'
+        voters:
+          type: integer
+        reachable_voters:
+          type: integer
+        quorum:
+          type: integer
+        revision:
+          type: string
+        history:
+          $ref: '#/components/schemas/OldestState'
+        alarms:
+          type: array
+          items:
+            $ref: '#/components/schemas/Alarm'
+          description: The worst first
+        members:
+          type: array
+          items:
+            $ref: '#/components/schemas/ReportedMember'
+    NamedMember:
+      type: object
+      required:
+        - member_id
+        - name
+      properties:
+        member_id:
+          type: string
+        name:
+          type: string
+    Promise:
+      type: object
+      required:
+        - round
+        - member_id
+      properties:
+        round:
+          type: string
+        member_id:
+          type: string
+    OldestState:
+      type: object
+      required:
+        - oldest_revision
+      properties:
+        oldest_revision:
+          type: string
+        oldest_time:
+          type: string
+    Alarm:
+      type: object
+      required:
+        - code
+        - severity
+        - problem
+        - action
+      properties:
+        code:
+          type: string
+        severity:
+          type: string
+          description: '`critical` or `warning`'
+        member_id:
+          type: string
+        problem:
+          type: string
+        action:
+          type: string
+    ReportedMember:
+      type: object
+      required:
+        - member_id
+        - name
+        - role
+        - peer_address
+        - http_address
+        - grpc_address
+        - reachable
+      properties:
+        member_id:
+          type: string
+        name:
+          type: string
+        role:
+          type: string
+          description: '`voter` or `learner`'
+        peer_address:
+          type: string
+        http_address:
+          type: string
+        grpc_address:
+          type: string
+        reachable:
+          type: boolean
+        error:
+          type: string
+          description: Why there is no status
+        status:
+          $ref: '#/components/schemas/MemberStatus'
+    MemberStatus:
+      type: object
+      required:
+        - role
+        - state
+        - detail
+        - ready
+        - version
+        - uptime_millis
+        - ballot
+        - commit_index
+        - applied_index
+        - revision
+        - lag
+        - space
+        - round_trips
+        - watchers
+        - counters
+      properties:
+        role:
+          type: string
+        state:
+          type: string
+        detail:
+          type: string
+        ready:
+          type: boolean
+        version:
+          type: string
+        uptime_millis:
+          type: string
+        leader_id:
+          type: string
+        ballot:
+          $ref: '#/components/schemas/Promise'
+        commit_index:
+          type: string
+        applied_index:
+          type: string
+        revision:
+          type: string
+        lag:
+          type: string
+          description: The committed entries that it has not applied
+        space:
+          $ref: '#/components/schemas/MemberSpace'
+        round_trips:
+          type: array
+          items:
+            $ref: '#/components/schemas/RoundTrip'
+        watchers:
+          type: integer
+        archiver:
+          $ref: '#/components/schemas/Archiver'
+        counters:
+          $ref: '#/components/schemas/Counters'
+    MemberSpace:
+      type: object
+      required:
+        - state
+        - free_bytes
+        - used_bytes
+        - quota_bytes
+        - reserve_bytes
+      properties:
+        state:
+          type: string
+        free_bytes:
+          type: string
+        used_bytes:
+          type: string
+        quota_bytes:
+          type: string
+        reserve_bytes:
+          type: string
+    RoundTrip:
+      type: object
+      required:
+        - member_id
+        - millis
+      properties:
+        member_id:
+          type: string
+        millis:
+          type: number
+    Archiver:
+      type: object
+      required:
+        - archived_index
+        - seen_millis_ago
+      properties:
+        archived_index:
+          type: string
+        seen_millis_ago:
+          type: string
+    Counters:
+      type: object
+      required:
+        - reads
+        - writes
+        - failures
+        - request_micros
+        - syncs
+        - sync_micros
+        - latency
+      properties:
+        reads:
+          type: string
+        writes:
+          type: string
+        failures:
+          type: string
+        request_micros:
+          type: string
+        syncs:
+          type: string
+        sync_micros:
+          type: string
+        latency:
+          type: array
+          items:
+            $ref: '#/components/schemas/LatencyBucket'
+    LatencyBucket:
+      type: object
+      required:
+        - count
+      properties:
+        le_millis:
+          type: number
+          description: Missing in the last bucket
+        count:
+          type: string
+          description: The requests that are in no earlier bucket
     Problem:
       type: object
       description: RFC 9457

@@ -15,6 +15,7 @@ import dev.paxoskv.node.replica.NodeStatus;
 import dev.paxoskv.node.replica.NodeStatus.State;
 import dev.paxoskv.node.replica.Replica;
 import dev.paxoskv.node.replica.ReplicaDependencies;
+import dev.paxoskv.node.replica.peers.PeerReports;
 import dev.paxoskv.node.replica.peers.RenewalBackup;
 import dev.paxoskv.node.replica.space.SpaceQuota;
 import dev.paxoskv.node.storage.NodeStorage;
@@ -244,6 +245,12 @@ final class ClusterMember implements RenewalBackup {
     public CompletableFuture<Boolean> remember(List<Long> leases, long renewals) {
         PeerTransport started = transport;
         return (started == null ? RenewalBackup.NONE : started).remember(leases, renewals);
+    }
+
+    /** Asks another member for a report. */
+    CompletableFuture<PeerReports.Answer> ask(MemberId member, byte[] question) {
+        PeerTransport started = transport;
+        return (started == null ? PeerReports.NONE : started).ask(member, question);
     }
 
     /** Prepares the shutdown: transfers the leadership if another member can lead. Requests are still served. */

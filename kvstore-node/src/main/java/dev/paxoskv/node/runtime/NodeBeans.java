@@ -8,6 +8,7 @@ import dev.paxoskv.node.service.Services;
 import dev.paxoskv.node.tls.NodeTls;
 import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Singleton;
+import org.eclipse.microprofile.config.inject.ConfigProperty;
 
 /** Provides the node of this process to Quarkus' beans, which serve HTTP. */
 final class NodeBeans {
@@ -51,7 +52,8 @@ final class NodeBeans {
 
     @Produces
     @Singleton
-    static Services services() {
+    static Services services(@ConfigProperty(name = "quarkus.application.version") String version) {
+        Server.current().services().overview().version(version);
         return Server.current().services();
     }
 }

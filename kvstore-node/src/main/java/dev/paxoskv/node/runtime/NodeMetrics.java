@@ -1,6 +1,7 @@
 package dev.paxoskv.node.runtime;
 
 import dev.paxoskv.node.api.metrics.EtcdMetrics;
+import dev.paxoskv.node.insight.Vitals;
 import dev.paxoskv.node.paxos.Effect.Role;
 import dev.paxoskv.node.paxos.model.Ballot;
 import dev.paxoskv.node.paxos.model.MemberId;
@@ -61,6 +62,8 @@ final class NodeMetrics implements StorageListener, TransportListener, ReplicaLi
     /** The ballot of the last change of the leadership. Only the core's thread uses it. */
     private Ballot lastBallot = Ballot.ZERO;
 
+    private volatile Vitals vitals = new Vitals(System::nanoTime);
+
     NodeMetrics(MeterRegistry registry) {
         this(registry, new EtcdMetrics());
     }
@@ -101,6 +104,11 @@ final class NodeMetrics implements StorageListener, TransportListener, ReplicaLi
         AtomicLong count = events.computeIfAbsent(name + List.of(tags), _ -> new AtomicLong());
         count.incrementAndGet();
         FunctionCounter.builder(name, count, AtomicLong::get).tags(tags).register(registry);
+    }
+
+    /** Passes on syncs and round trips, for the status of the cluster. */
+    void reportTo(Vitals ofNode) {
+        vitals = ofNode;
     }
 
     /** Registers the gauges that are read from the status. */
@@ -213,6 +221,7 @@ final class NodeMetrics implements StorageListener, TransportListener, ReplicaLi
     public void journaled(int records, long bytes, long syncNanos) {
         journalSync.record(syncNanos, TimeUnit.NANOSECONDS);
         etcd.synced(syncNanos);
+        vitals.synced(syncNanos);
         journalBytes.increment((double) bytes);
         journalRecords.record(records);
         if (syncNanos > SLOW_WRITE_NANOS) {
@@ -350,5 +359,6 @@ final class NodeMetrics implements StorageListener, TransportListener, ReplicaLi
     public void roundTrip(MemberId to, long nanos) {
         registry.timer("paxoskv.peer.round.trip", "peer", to.toString()).record(nanos, TimeUnit.NANOSECONDS);
         etcd.roundTrip(to.value(), nanos);
+        vitals.roundTrip(to, nanos);
     }
 }

@@ -82,6 +82,8 @@ public final class Server {
                 authenticator,
                 tls,
                 audit);
+        metrics.reportTo(services.overview().connect(node::ask));
+        endpoint.serveReports(services.overview()::answer);
         etcd = new EtcdServer(services, new RequestMetrics(registry), etcdMetrics, tls, audit, knownHosts);
         peers = new PeerServer(
                 config.peerBind().host(),

@@ -13,6 +13,7 @@ import java.util.function.Function;
 final class Access {
     private final KeyValueService node;
     private final boolean protectsAdministration;
+    private final Meter meter;
     private final ReadPool reads =
             new ReadPool("client-read-", Math.clamp(Runtime.getRuntime().availableProcessors(), 2, 4));
 
@@ -21,12 +22,22 @@ final class Access {
 
     Access(KeyValueService node, boolean protectsAdministration) {
         this.node = node;
+        meter = new Meter(node);
         this.protectsAdministration = protectsAdministration;
     }
 
     /** The store with all rights. */
     KeyValueService node() {
         return node;
+    }
+
+    Meter meter() {
+        return meter;
+    }
+
+    /** Counts a request as this read when it ends. */
+    void counts(RequestContext request, Operation read) {
+        request.counts(meter, read, false);
     }
 
     ReadPool reads() {
@@ -43,6 +54,7 @@ final class Access {
 
     /** Executes an operation, and continues on the thread of the request. */
     <R extends Reply> CompletableFuture<R> write(RequestContext request, Operation operation, Class<R> type) {
+        request.counts(meter, operation, true);
         return store(request)
                 .write(operation)
                 .thenApplyAsync(reply -> StoreException.unlessFailed(reply, type), request.thread());

@@ -5,6 +5,8 @@ import dev.paxoskv.node.browse.Grouping;
 import dev.paxoskv.node.browse.PrefixSizes;
 import dev.paxoskv.node.browse.Search;
 import dev.paxoskv.node.replica.KeyValueService.Consistency;
+import dev.paxoskv.node.statemachine.command.Operation.Range;
+import dev.paxoskv.node.statemachine.store.Keys;
 import java.util.concurrent.CompletableFuture;
 
 /** Folders, search and sizes. They show the newest revision, and leave out the keys that the client may not read. */
@@ -18,12 +20,14 @@ public final class Browsing {
     /** Reads a page of the keys and folders directly below a prefix. */
     public CompletableFuture<Folder> folder(
             RequestContext request, Grouping grouping, byte[] start, int limit, Consistency consistency) {
+        access.counts(request, Range.of(grouping.prefix(), Keys.prefixEnd(grouping.prefix())));
         return access.readLong(request, consistency, view -> Folder.read(view, grouping, start, limit));
     }
 
     /** Searches a limited part of the keys with a prefix. */
     public CompletableFuture<Search.Page> search(
             RequestContext request, Search search, byte[] prefix, byte[] start, int limit, Consistency consistency) {
+        access.counts(request, Range.of(prefix, Keys.prefixEnd(prefix)));
         return access.readLong(request, consistency, view -> search.read(view, prefix, start, limit));
     }
 

@@ -44,6 +44,7 @@ public final class Entries {
 
     /** Returns the newest version of a key. */
     public CompletableFuture<Optional<KeyValue>> find(RequestContext request, byte[] key) {
+        access.counts(request, Range.of(key));
         return access.read(
                 request, Consistency.LINEARIZABLE, view -> Optional.ofNullable(key.length == 0 ? null : view.get(key)));
     }

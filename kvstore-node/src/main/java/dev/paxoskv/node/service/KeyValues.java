@@ -59,6 +59,7 @@ public final class KeyValues {
     /** Reads a range in the order of its keys, in parts that all have the same revision. */
     public CompletableFuture<Parts<RangePart>> stream(RequestContext request, Range range, Consistency consistency) {
         validate(range);
+        access.counts(request, range);
         return access.read(request, consistency, view -> {
             RangeParts parts = new RangeParts(view, range);
             return new Parts<>(access.reads(), request, parts::next, parts::close);
@@ -75,6 +76,7 @@ public final class KeyValues {
     <T> CompletableFuture<T> read(
             RequestContext request, Operation operation, Consistency consistency, Function<ReadView, T> reader) {
         validate(operation);
+        access.counts(request, operation);
         CompletableFuture<T> answer = isSmall(operation)
                 ? access.read(request, consistency, reader)
                 : access.store(request)

@@ -97,6 +97,7 @@ public final class Listings {
     /** Reads the versions of a key at or below a revision. */
     public <T> CompletableFuture<T> history(
             RequestContext request, byte[] key, long from, Consistency consistency, Function<History, T> encoder) {
+        access.counts(request, Range.of(key));
         return access.readLong(request, consistency, view -> {
             try (ReadView.Hold _ = view.hold()) {
                 return encoder.apply(
@@ -110,6 +111,7 @@ public final class Listings {
 
     /** Reads all keys in order, at one revision. Do not ask for a part after the last one. */
     public CompletableFuture<Parts<SomeKeys>> allKeys(RequestContext request) {
+        access.counts(request, Range.of(FIRST_KEY, Keys.prefixEnd(FIRST_KEY)));
         return access.read(request, Consistency.LINEARIZABLE, view -> {
             view.authorization().requireRead(FIRST_KEY, null); // before the hold, which only the parts can close
             ReadView.Hold hold = view.hold();

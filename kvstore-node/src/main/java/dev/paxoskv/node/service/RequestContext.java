@@ -3,7 +3,9 @@ package dev.paxoskv.node.service;
 import dev.paxoskv.node.api.audit.AuditedRequest;
 import dev.paxoskv.node.api.metrics.RequestMetrics.Outcome;
 import dev.paxoskv.node.api.metrics.RequestMetrics.Recorder;
+import dev.paxoskv.node.insight.Client;
 import dev.paxoskv.node.replica.KeyValueService;
+import dev.paxoskv.node.statemachine.command.Operation;
 import dev.paxoskv.node.statemachine.command.Principal;
 import java.time.Duration;
 import java.util.concurrent.CancellationException;
@@ -25,6 +27,12 @@ public final class RequestContext {
     private volatile boolean canceled;
     private volatile @Nullable CompletableFuture<?> awaited;
 
+    // Only for statistics. They are set before the work starts whose end reads them.
+    private @Nullable Object address;
+    private @Nullable Meter meter;
+    private @Nullable Operation operation;
+    private boolean write;
+
     /** A request without an entry in the audit log. See {@link Logins#begin}. */
     public RequestContext() {
         this(AuditedRequest.NONE);
@@ -38,12 +46,19 @@ public final class RequestContext {
     public RequestContext next() {
         RequestContext next = new RequestContext(audit).on(thread);
         next.principal = principal;
+        next.address = address;
         return next;
     }
 
     /** Sets the thread for short reads and for answers, so that they do not run on the thread of the protocol. */
     public RequestContext on(Executor executor) {
         thread = executor;
+        return this;
+    }
+
+    /** Sets the address of the client, whose text is {@code HOST:PORT}. It is only converted if the statistics need it. */
+    public RequestContext from(@Nullable Object client) {
+        address = client;
         return this;
     }
 
@@ -81,7 +96,12 @@ public final class RequestContext {
             recorder = null;
         }
         if (kind != null) {
-            kind.record(outcome, started, () -> KeyValueService.stages(awaited));
+            kind.record(outcome, started, this::stages);
+            Meter counting = meter;
+            Operation asked = operation;
+            if (counting != null && asked != null) {
+                counting.ended(this, asked, write, kind, outcome, started);
+            }
         }
     }
 
@@ -98,6 +118,21 @@ public final class RequestContext {
     /** Whether the client has named no user. */
     public boolean isAnonymous() {
         return principal.equals(Principal.ANONYMOUS);
+    }
+
+    /** Sets what the request counts as when it ends. */
+    void counts(Meter by, Operation asked, boolean writes) {
+        write = writes;
+        operation = asked;
+        meter = by;
+    }
+
+    Client client(String api) {
+        return Client.of(principal.user(), address, api);
+    }
+
+    String stages() {
+        return KeyValueService.stages(awaited);
     }
 
     Principal principal() {

@@ -32,6 +32,7 @@ public final class Services implements AutoCloseable {
     private final Reverts reverts;
     private final Browsing browsing;
     private final Holders holders;
+    private final Overview overview;
 
     /** The parts of a node below the services. */
     public record Backend(
@@ -56,6 +57,7 @@ public final class Services implements AutoCloseable {
         users = new Users(access, authenticator);
         quotas = new Quotas(access);
         browsing = new Browsing(access);
+        overview = new Overview(access, backend.cluster(), backend.watches());
         holders = new Holders(access, backend.leases());
         members = new Members(access, backend.cluster(), backend.node());
         pointsInTime = new PointsInTime(access, backend.log());
@@ -98,6 +100,10 @@ public final class Services implements AutoCloseable {
 
     public Browsing browsing() {
         return browsing;
+    }
+
+    public Overview overview() {
+        return overview;
     }
 
     public Holders holders() {
@@ -148,5 +154,6 @@ public final class Services implements AutoCloseable {
     public void close() {
         access.close();
         reverts.close();
+        overview.close();
     }
 }

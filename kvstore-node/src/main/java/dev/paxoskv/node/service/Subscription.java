@@ -1,7 +1,7 @@
 package dev.paxoskv.node.service;
 
+import dev.paxoskv.node.insight.Usage;
 import dev.paxoskv.node.statemachine.command.ErrorCode;
-import dev.paxoskv.node.statemachine.command.Principal;
 import dev.paxoskv.node.watch.Change;
 import dev.paxoskv.node.watch.Item;
 import dev.paxoskv.node.watch.LargeRevision;
@@ -11,10 +11,11 @@ import dev.paxoskv.node.watch.WatchRequest;
 import dev.paxoskv.node.watch.Watcher;
 import dev.paxoskv.node.watch.Watches;
 import java.time.Instant;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,11 +27,12 @@ import org.jspecify.annotations.Nullable;
 public final class Subscription<M> implements AutoCloseable {
     private final Watches watches;
     private final AuthorizedStore store;
-    private final Principal reader;
+    private final RequestContext context;
+    private final Meter meter;
     private final Executor thread;
     private final Client<M> client;
     private final Outbox<M> outbox;
-    private final Set<Watcher> watchers = new HashSet<>();
+    private final Set<Watcher> watchers = ConcurrentHashMap.newKeySet();
 
     /** A revision that is being sent in parts. Nothing else is sent meanwhile. */
     private @Nullable LargeRevision large;
@@ -65,10 +67,17 @@ public final class Subscription<M> implements AutoCloseable {
         void stopped();
     }
 
-    Subscription(Watches watches, AuthorizedStore store, Principal reader, Executor thread, Client<M> client) {
+    Subscription(
+            Watches watches,
+            AuthorizedStore store,
+            RequestContext context,
+            Meter meter,
+            Executor thread,
+            Client<M> client) {
         this.watches = watches;
         this.store = store;
-        this.reader = reader;
+        this.context = context;
+        this.meter = meter;
         this.thread = thread;
         this.client = client;
         outbox = watches.open(() -> thread.execute(this::send));
@@ -91,9 +100,18 @@ public final class Subscription<M> implements AutoCloseable {
 
     /** Adds a watcher. It is canceled as soon as the client may not read its keys. */
     public Watcher watch(WatchRequest request, long id) {
-        Watcher watcher = watches.watch(request, reader, outbox, id);
+        Watcher watcher = watches.watch(request, context.principal(), outbox, id);
         watchers.add(watcher);
         return watcher;
+    }
+
+    /** Its watchers, for statistics. Any thread may call. */
+    Stream<Usage.Watched> watched() {
+        var owner = context.client("");
+        return watchers.stream()
+                .filter(watcher -> !watcher.isClosed())
+                .map(watcher -> Usage.Watched.of(
+                        watcher.request().from(), watcher.request().to(), owner));
     }
 
     /** Removes a watcher. */
@@ -163,6 +181,7 @@ public final class Subscription<M> implements AutoCloseable {
             closed = true;
             watchers.forEach(watches::cancel);
             watches.close(outbox);
+            meter.streams().remove(this);
         }
     }
 }

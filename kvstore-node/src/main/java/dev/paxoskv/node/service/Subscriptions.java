@@ -24,7 +24,10 @@ public final class Subscriptions {
      * @param thread runs all code of the stream; it must queue a task, also if its own thread submits it
      */
     public <M> Subscription<M> open(RequestContext request, Executor thread, Subscription.Client<M> client) {
-        return new Subscription<>(watches, access.store(request), request.principal(), thread, client);
+        Subscription<M> stream =
+                new Subscription<>(watches, access.store(request), request, access.meter(), thread, client);
+        access.meter().streams().add(stream);
+        return stream;
     }
 
     /**

@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import dev.paxoskv.node.paxos.message.Envelope;
 import dev.paxoskv.node.paxos.model.MemberId;
 import dev.paxoskv.node.replica.peers.MemberSpace;
+import dev.paxoskv.node.replica.peers.PeerReports;
 import dev.paxoskv.peer.v1.ConnectReply;
 import dev.paxoskv.peer.v1.ConnectRequest;
 import dev.paxoskv.peer.v1.Handshake;
@@ -228,6 +229,11 @@ final class OutboundStream implements ClientResponseObserver<ConnectRequest, Con
     /** Asks the peer to remember renewals of leases, over the same connection. */
     CompletableFuture<Boolean> remember(Handshake hello, List<Long> leases, long renewals) {
         return RenewalCall.send(channel, hello, leases, renewals);
+    }
+
+    /** Asks the peer for a report, over the same connection. */
+    CompletableFuture<PeerReports.Answer> ask(Handshake hello, byte[] question) {
+        return ReportCall.send(channel, hello, question);
     }
 
     /** Ends the stream immediately. */

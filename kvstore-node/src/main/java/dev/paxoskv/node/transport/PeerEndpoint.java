@@ -1,5 +1,6 @@
 package dev.paxoskv.node.transport;
 
+import com.google.protobuf.ByteString;
 import dev.paxoskv.node.codec.IntroductionCodec;
 import dev.paxoskv.node.codec.MalformedException;
 import dev.paxoskv.node.paxos.formation.Introduction;
@@ -13,12 +14,16 @@ import dev.paxoskv.peer.v1.IdentifyRequest;
 import dev.paxoskv.peer.v1.PeerGrpc;
 import dev.paxoskv.peer.v1.RenewalsReply;
 import dev.paxoskv.peer.v1.RenewalsRequest;
+import dev.paxoskv.peer.v1.ReportReply;
+import dev.paxoskv.peer.v1.ReportRequest;
 import dev.paxoskv.peer.v1.SnapshotFrame;
 import dev.paxoskv.peer.v1.SnapshotRequest;
 import io.grpc.Status;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
 import java.net.SocketAddress;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -30,6 +35,7 @@ public final class PeerEndpoint extends PeerGrpc.PeerImplBase {
     private volatile @Nullable InboundStreams streams;
     private volatile @Nullable SnapshotStreams snapshots;
     private volatile @Nullable RenewalBackup renewals;
+    private volatile @Nullable Function<byte[], CompletableFuture<byte[]>> reports;
     private volatile TokenUses tokenUses = TokenUses.NONE;
 
     /**
@@ -44,6 +50,11 @@ public final class PeerEndpoint extends PeerGrpc.PeerImplBase {
     /** Sets the function that remembers renewals of leases for other members; called on network threads, must not block. */
     public void serveRenewals(RenewalBackup backup) {
         renewals = backup;
+    }
+
+    /** Sets the function that answers the questions of other members; called on network threads, must not block. */
+    public void serveReports(Function<byte[], CompletableFuture<byte[]>> answer) {
+        reports = answer;
     }
 
     /** Sets what this node reports to its peers about login tokens, and who receives their reports. */
@@ -115,6 +126,32 @@ public final class PeerEndpoint extends PeerGrpc.PeerImplBase {
                                 .build());
                         replies.onCompleted();
                     });
+        }
+    }
+
+    @Override
+    public void report(ReportRequest request, StreamObserver<ReportReply> replies) {
+        InboundStreams inbound = streams;
+        Function<byte[], CompletableFuture<byte[]>> answer = reports;
+        if (inbound == null || answer == null) {
+            replies.onError(
+                    Status.FAILED_PRECONDITION.withDescription(NOT_READY).asRuntimeException());
+        } else if (inbound.admit(request.getHello(), Caller.current()) instanceof Admission.Denied denied) {
+            replies.onError(
+                    Status.PERMISSION_DENIED.withDescription(denied.text()).asRuntimeException());
+        } else {
+            var _ = answer.apply(request.getQuestion().toByteArray()).whenComplete((report, failure) -> {
+                if (failure == null) {
+                    replies.onNext(ReportReply.newBuilder()
+                            .setReport(ByteString.copyFrom(report))
+                            .build());
+                    replies.onCompleted();
+                } else {
+                    replies.onError(Status.FAILED_PRECONDITION
+                            .withDescription("it cannot report now")
+                            .asRuntimeException());
+                }
+            });
         }
     }
 

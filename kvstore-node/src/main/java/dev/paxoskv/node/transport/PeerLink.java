@@ -4,6 +4,7 @@ import dev.paxoskv.node.codec.MessageCodec;
 import dev.paxoskv.node.paxos.message.Message;
 import dev.paxoskv.node.paxos.model.MemberId;
 import dev.paxoskv.node.replica.peers.MemberSpace;
+import dev.paxoskv.node.replica.peers.PeerReports;
 import dev.paxoskv.node.replica.peers.TokenUses;
 import dev.paxoskv.node.transport.TransportListener.Drop;
 import dev.paxoskv.peer.v1.ConnectRequest;
@@ -134,6 +135,14 @@ final class PeerLink implements OutboundStream.Owner {
                 .thenCompose(to -> to == null
                         ? CompletableFuture.completedFuture(false)
                         : to.remember(Handshakes.hello(self, home.ownAddress(), peer.member()), leases, renewals));
+    }
+
+    /** Asks the peer for a report. */
+    CompletableFuture<PeerReports.Answer> ask(byte[] question) {
+        return CompletableFuture.supplyAsync(() -> stream, channels.loop())
+                .thenCompose(to -> to == null
+                        ? PeerReports.NONE.ask(peer.member(), question)
+                        : to.ask(Handshakes.hello(self, home.ownAddress(), peer.member()), question));
     }
 
     private void tooLarge(Message message, long bytes) {

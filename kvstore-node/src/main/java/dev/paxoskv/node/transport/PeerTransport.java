@@ -8,6 +8,7 @@ import dev.paxoskv.node.paxos.model.MemberId;
 import dev.paxoskv.node.replica.peers.InboundHandler;
 import dev.paxoskv.node.replica.peers.MemberSpace;
 import dev.paxoskv.node.replica.peers.PeerNetwork;
+import dev.paxoskv.node.replica.peers.PeerReports;
 import dev.paxoskv.node.replica.peers.RenewalBackup;
 import dev.paxoskv.node.replica.peers.SnapshotPull;
 import dev.paxoskv.node.replica.peers.SnapshotPullException;
@@ -41,7 +42,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Limits: {@link TransportOptions}. Thread-safe; {@link #send} never blocks, and never throws for an unreachable peer.
  */
-public final class PeerTransport implements PeerNetwork, RenewalBackup {
+public final class PeerTransport implements PeerNetwork, RenewalBackup, PeerReports {
     private static final Logger LOG = Logger.getLogger(PeerTransport.class);
 
     /** The maximum extra time of a stop, for messages that are still in transit. */
@@ -147,6 +148,12 @@ public final class PeerTransport implements PeerNetwork, RenewalBackup {
                 .setPosition(ByteString.copyFrom(position.encoded()))
                 .build();
         return IncomingSnapshot.begin(channels, peer.address(), request);
+    }
+
+    @Override
+    public CompletableFuture<Answer> ask(MemberId member, byte[] question) {
+        PeerLink link = links.get(member);
+        return link == null || !link.isConnected() ? PeerReports.NONE.ask(member, question) : link.ask(question);
     }
 
     /** Asks connected voters that form a quorum with this member. After a failure, the next call asks other ones. */

@@ -57,6 +57,7 @@ final class PackageTable {
             entry("apply", Set.of("paxos.model", "statemachine")),
             entry("watch", Set.of("statemachine", "memory")),
             entry("codec", Set.of("paxos.model", "paxos.message", "paxos.formation", "statemachine")),
+            entry("insight", Set.of("api.metrics", "browse", "paxos.model", "paxos", "replica", "statemachine")),
             entry("browse", Set.of("statemachine")),
             entry("revert", Set.of("statemachine")),
             entry("input", Set.of()),
@@ -100,6 +101,8 @@ final class PackageTable {
                     "service",
                     Set.of(
                             "revert",
+                            "replica.peers",
+                            "insight",
                             "browse",
                             "api.admin",
                             "api.audit",
@@ -119,6 +122,7 @@ final class PackageTable {
                     "api.rest",
                     Set.of(
                             "revert",
+                            "insight",
                             "browse",
                             "network",
                             "service",
@@ -179,6 +183,7 @@ final class PackageTable {
                     "runtime",
                     Set.of(
                             "codec",
+                            "insight",
                             "service",
                             "input",
                             "memory",

@@ -51,7 +51,7 @@ class BrowseTest {
     private void fill(int count, IntFunction<Put> put) {
         for (int from = 0; from < count; from += 128) {
             List<TxnOperation> puts = IntStream.range(from, Math.min(count, from + 128))
-                    .<TxnOperation>mapToObj(put::apply)
+                    .<TxnOperation>mapToObj(put)
                     .toList();
             store.write(new Txn(List.of(), puts, List.of())).join();
         }

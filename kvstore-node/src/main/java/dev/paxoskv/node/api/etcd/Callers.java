@@ -11,7 +11,7 @@ import io.grpc.ServerCallHandler;
 import io.grpc.ServerInterceptor;
 import javax.net.ssl.SSLSession;
 
-/** Passes on the credentials of a call: its token, else the client's certificate. As with etcd, a token comes first. */
+/** Passes on the address and the credentials of a call: its token, else the client's certificate. As with etcd, a token comes first. */
 final class Callers implements ServerInterceptor {
     private static final Metadata.Key<String> TOKEN = Metadata.Key.of("token", Metadata.ASCII_STRING_MARSHALLER);
     private static final Metadata.Key<String> AUTHORIZATION =
@@ -39,14 +39,11 @@ final class Callers implements ServerInterceptor {
         String named = metadata.get(TOKEN);
         String token = named == null ? metadata.get(AUTHORIZATION) : named;
         SSLSession session = call.getAttributes().get(Grpc.TRANSPORT_ATTR_SSL_SESSION);
-        if (token == null && session == null) {
-            return next.startCall(call, metadata);
-        }
-        RequestContext request = request();
-        if (token == null) {
-            logins.byCertificate(request, session);
-        } else {
+        RequestContext request = request().from(call.getAttributes().get(Grpc.TRANSPORT_ATTR_REMOTE_ADDR));
+        if (token != null) {
             logins.byToken(request, token.startsWith(BEARER) ? token.substring(BEARER.length()) : token);
+        } else if (session != null) {
+            logins.byCertificate(request, session);
         }
         return Contexts.interceptCall(Context.current().withValue(REQUEST, request), call, metadata, next);
     }

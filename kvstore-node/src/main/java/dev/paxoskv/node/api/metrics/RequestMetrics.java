@@ -104,11 +104,13 @@ public final class RequestMetrics {
         private final Map<Outcome, Timer> deprecated = new EnumMap<>(Outcome.class);
         private final Timer durations;
         private final SlowRequests slowRequests;
-        private final String name;
+        private final String api;
+        private final String operation;
 
         private Recorder(MeterRegistry registry, SlowRequests slowRequests, String api, String operation) {
             this.slowRequests = slowRequests;
-            this.name = api + " " + operation;
+            this.api = api;
+            this.operation = operation;
             for (Outcome outcome : Outcome.values()) {
                 counters.put(
                         outcome,
@@ -142,6 +144,14 @@ public final class RequestMetrics {
                     .register(registry);
         }
 
+        public String api() {
+            return api;
+        }
+
+        public String operation() {
+            return operation;
+        }
+
         /** Records a request that started at {@code startedNanos} of {@link System#nanoTime()} and ends now. */
         public void record(Outcome outcome, long startedNanos) {
             count(outcome, System.nanoTime() - startedNanos);
@@ -156,7 +166,7 @@ public final class RequestMetrics {
             long nanos = System.nanoTime() - startedNanos;
             count(outcome, nanos);
             if (SlowRequests.isSlow(nanos)) {
-                slowRequests.ended(name, outcome.name().toLowerCase(Locale.ROOT), nanos, stages.get());
+                slowRequests.ended(api + " " + operation, outcome.name().toLowerCase(Locale.ROOT), nanos, stages.get());
             }
         }
 

@@ -7,6 +7,7 @@ import dev.paxoskv.node.api.rest.request.Measured;
 import dev.paxoskv.node.api.rest.request.Parameters;
 import dev.paxoskv.node.api.rest.request.RequestTarget;
 import dev.paxoskv.node.browse.PrefixSizes;
+import dev.paxoskv.node.insight.Usage;
 import dev.paxoskv.node.service.Holders;
 import dev.paxoskv.node.service.Services;
 import dev.paxoskv.node.statemachine.Quota;
@@ -78,6 +79,15 @@ public class UsageResource {
                     lease.keys(),
                     first == null ? null : new KeysJson.Key(first));
         }
+    }
+
+    /** Returns the load of all members in the last minute. */
+    @GET
+    public CompletionStage<LoadJson> load(RoutingContext http) {
+        RequestTarget target = Queries.of(http, "prefix", "delimiter", "limit");
+        return services.overview()
+                .usage(context(http), Queries.grouping(target), Queries.limit(target, 20, Usage.MAX_ROWS))
+                .thenApply(LoadJson::new);
     }
 
     /** Returns the largest groups of keys, and the quotas. */

@@ -47,7 +47,7 @@ public final class Exchange {
         context = logins.areAudited()
                 ? logins.begin("rest", String.valueOf(request.remoteAddress()), request.method() + " " + request.uri())
                 : new RequestContext();
-        context.on(this::onEventLoop);
+        context.on(this::onEventLoop).from(request.remoteAddress());
         routing.put(KEY, this).addEndHandler(end -> {
             if (end.failed()) {
                 context.cancel();

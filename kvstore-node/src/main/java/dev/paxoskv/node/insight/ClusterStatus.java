@@ -1,0 +1,185 @@
+package dev.paxoskv.node.insight;
+
+import dev.paxoskv.node.paxos.model.Member;
+import dev.paxoskv.node.replica.NodeStatus;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The reports of all members as one node has collected them, and what follows from them.
+ *
+ * @param node the collecting node
+ * @param members of its newest configuration; none if it has no cluster
+ */
+public record ClusterStatus(NodeStatus node, List<Reported> members) {
+    /** Reports are not taken at the same moment, so a busy member seems to lag a little. */
+    static final long MAX_LAG = 10_000;
+
+    /**
+     * A member and its answer.
+     *
+     * @param status null if there is none; then the error says why
+     */
+    public record Reported(
+            Member member,
+            boolean reachable,
+            @Nullable MemberStatus status,
+            @Nullable String error) {}
+
+    /** The member that claims to lead with the highest ballot. An older version claims nothing, so then the node's own view counts. */
+    public Optional<Reported> leader() {
+        return members.stream()
+                .filter(each -> each.status() != null && each.status().leads())
+                .max(Comparator.comparingLong(each ->
+                        each.status() == null ? 0 : each.status().ballot().round()))
+                .or(() -> members.stream()
+                        .filter(each -> each.reachable()
+                                && each.status() == null
+                                && each.member().id().equals(node.leader().member()))
+                        .findFirst());
+    }
+
+    /** The ballot of the leader, else the promise of this node. */
+    public MemberStatus.Promise ballot() {
+        return leader().map(Reported::status)
+                .map(MemberStatus::ballot)
+                .orElseGet(() -> new MemberStatus.Promise(
+                        node.promised().round(), node.promised().member().toString()));
+    }
+
+    public int voters() {
+        return (int) allVoters().count();
+    }
+
+    public int reachableVoters() {
+        return (int) allVoters().filter(Reported::reachable).count();
+    }
+
+    public int quorum() {
+        return voters() / 2 + 1;
+    }
+
+    /** The highest revision of a member. */
+    public long revision() {
+        return statuses().mapToLong(MemberStatus::revision).max().orElse(node.revision());
+    }
+
+    /** The committed entries that a member has not applied. */
+    public long lag(MemberStatus status) {
+        return Math.max(0, statuses().mapToLong(MemberStatus::commitIndex).max().orElse(0) - status.appliedIndex());
+    }
+
+    /** {@code ok}, {@code degraded} or {@code unavailable}. */
+    public String health() {
+        List<Alarm> alarms = alarms();
+        if (alarms.stream().anyMatch(Alarm::stopsTheCluster)) {
+            return "unavailable";
+        }
+        return alarms.isEmpty() ? "ok" : "degraded";
+    }
+
+    /** What is wrong, the worst first. */
+    public List<Alarm> alarms() {
+        return Stream.concat(ofCluster().stream(), members.stream().flatMap(each -> ofMember(each).stream()))
+                .toList();
+    }
+
+    private Optional<Alarm> ofCluster() {
+        if (members.isEmpty()) {
+            return Optional.of(Alarm.critical(
+                    "unformed",
+                    node.name() + " has no cluster yet: " + node.detail(),
+                    "Start the other nodes, or add this node to a cluster. Its log says what it waits for."));
+        }
+        // another leader may reach members that this node does not
+        boolean ledByOther = leader().filter(leader -> !leader.member().id().equals(node.member()))
+                .isPresent();
+        if (reachableVoters() < quorum() && !ledByOther) {
+            return Optional.of(
+                    Alarm.critical(
+                            "no_quorum",
+                            "%s reaches %d of %d voters, but a quorum needs %d. It serves only stale reads."
+                                    .formatted(node.name(), reachableVoters(), voters(), quorum()),
+                            "Start the missing members with their data, or repair the network. If they run, use one of them. Only if a majority has lost its data for good, use paxoskv recover."));
+        }
+        if (leader().isEmpty()) {
+            return Optional.of(
+                    Alarm.critical(
+                            "no_leader",
+                            "A quorum is reachable, but it has no leader.",
+                            "Wait a few seconds for the election. If this lasts, check the logs, the disks and the network between the members."));
+        }
+        long full = allVoters()
+                .map(Reported::status)
+                .filter(status -> status != null && isFull(status))
+                .count();
+        return voters() - full >= quorum()
+                ? Optional.empty()
+                : Optional.of(Alarm.critical(
+                        "no_space",
+                        "No quorum has space for more data, so writes that add data are rejected.",
+                        "Delete keys and compact, or give the members more space."));
+    }
+
+    private Optional<Alarm> ofMember(Reported reported) {
+        Member member = reported.member();
+        MemberStatus status = reported.status();
+        if (!reported.reachable()) {
+            return Optional.of(Alarm.of(
+                    member,
+                    "unreachable",
+                    "is not reachable from " + node.name() + ": " + reported.error() + ".",
+                    "Check that it runs, and that " + member.peerAddress()
+                            + " can be reached. If its data is lost, replace the member."));
+        }
+        if (status == null) {
+            return Optional.empty();
+        }
+        if (isFull(status)) {
+            return Optional.of(Alarm.of(
+                    member,
+                    "no_space",
+                    "has no space for more data.",
+                    "Delete keys and compact, or give it more disk space or heap. Its log says which it lacks."));
+        }
+        if (!status.state().equals("serving") || (!status.ready() && leader().isPresent())) {
+            String reason = status.detail().isEmpty() ? "its state is " + status.state() : status.detail();
+            return Optional.of(Alarm.of(
+                    member,
+                    "not_serving",
+                    "is not ready: " + reason + ".",
+                    "Wait if it has just started. Otherwise check its log."));
+        }
+        if (lag(status) > MAX_LAG) {
+            return Optional.of(Alarm.of(
+                    member,
+                    "lagging",
+                    "is " + lag(status) + " log entries behind.",
+                    "Wait if the lag falls. Otherwise check its disk, its CPU and its network."));
+        }
+        MemberStatus.Space space = status.space();
+        return space.quotaBytes() > 0 && space.usedBytes() > space.quotaBytes() / 10 * 9
+                ? Optional.of(Alarm.of(
+                        member,
+                        "low_space",
+                        "uses more than 90 % of its space.",
+                        "Delete keys and compact, or give it more space."))
+                : Optional.empty();
+    }
+
+    private static boolean isFull(MemberStatus status) {
+        return !status.space().state().equals("ok");
+    }
+
+    private Stream<Reported> allVoters() {
+        return members.stream().filter(each -> each.member().role() == Member.Role.VOTER);
+    }
+
+    private Stream<MemberStatus> statuses() {
+        return members.stream().map(Reported::status).filter(Objects::nonNull);
+    }
+}

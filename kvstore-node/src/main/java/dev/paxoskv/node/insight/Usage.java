@@ -1,0 +1,192 @@
+package dev.paxoskv.node.insight;
+
+import dev.paxoskv.node.browse.Grouping;
+import dev.paxoskv.node.browse.Place;
+import dev.paxoskv.node.statemachine.Authorization;
+import dev.paxoskv.node.statemachine.store.KeyRange;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The load of one or several members. The lists of keys, groups and clients have the top ones by writes, and the top ones by reads.
+ *
+ * @param sampled whether the rates are estimates
+ * @param slow the newest first
+ */
+public record Usage(
+        boolean sampled,
+        Rates total,
+        List<Row<Place>> groups,
+        List<Row<Place>> keys,
+        List<Row<Client>> clients,
+        List<Slow> slow,
+        List<Watched> watchers) {
+    /** The maximum limit of a list. */
+    public static final int MAX_ROWS = 100;
+
+    /** Operations and bytes per second. */
+    public record Rates(double reads, double writes, double writtenBytes) {
+        static final Rates NONE = new Rates(0, 0, 0);
+
+        Rates plus(Rates other) {
+            return new Rates(reads + other.reads, writes + other.writes, writtenBytes + other.writtenBytes);
+        }
+
+        /** Without digits that mean nothing. */
+        public Rates rounded() {
+            return new Rates(round(reads), round(writes), round(writtenBytes));
+        }
+
+        private static double round(double rate) {
+            return Math.round(rate * 1000) / 1000.0;
+        }
+    }
+
+    public record Row<T>(T of, Rates rates) {}
+
+    /** A slow request, with its first key if it has one. */
+    public record Slow(
+            long endMillis,
+            String member,
+            String operation,
+            @Nullable Place place,
+            Client client,
+            double millis,
+            String outcome,
+            String stages) {}
+
+    /** The watchers of a client for the same keys. A range that is no prefix counts for its first key. */
+    public record Watched(Place place, Client client, int count) {
+
+        /** One watcher. */
+        public static Watched of(byte[] from, byte @Nullable [] to, Client client) {
+            boolean everything = to == null && (from.length == 0 || (from.length == 1 && from[0] == 0));
+            return new Watched(
+                    everything
+                            ? new Place(new byte[0], true)
+                            : Traffic.place(
+                                    from,
+                                    Arrays.equals(to, KeyRange.ofPrefix(from).to())),
+                    client,
+                    1);
+        }
+    }
+
+    /** What a user asks for. It sees the keys that it may read. Only an administrator sees other clients. */
+    public record Question(Grouping grouping, int limit, Authorization rights, String user) {
+
+        private boolean covers(@Nullable Place place) {
+            return place == null ? grouping.prefix().length == 0 : grouping.contains(place.bytes());
+        }
+
+        private boolean shows(@Nullable Place place) {
+            return covers(place)
+                    && (rights.isAdministrator()
+                            || (place != null
+                                    && rights.checkRead(
+                                                    place.bytes(), place.range().to())
+                                            == null));
+        }
+
+        private boolean shows(Client client, @Nullable Place place) {
+            return covers(place) && (rights.isAdministrator() || client.user().equals(user));
+        }
+
+        private Place groupOf(Place place) {
+            Place group = grouping.groupOf(place.bytes());
+            return group.prefix() ? group : place;
+        }
+    }
+
+    /** Answers a question about one node. */
+    public static Usage of(Traffic traffic, long now, Stream<Watched> watchers, Question question) {
+        Traffic.Recent recent = traffic.recent(now);
+        Rates total = Rates.NONE;
+        boolean sampled = false;
+        List<Row<Place>> keys = new ArrayList<>();
+        List<Row<Client>> clients = new ArrayList<>();
+        for (Traffic.Sample sample : recent.samples()) {
+            double rate = sample.weight() / recent.seconds();
+            Rates rates = sample.write() ? new Rates(0, rate, rate * sample.bytes()) : new Rates(rate, 0, 0);
+            Place place = sample.place();
+            sampled |= sample.weight() > 1;
+            if (question.shows(sample.client(), place)) {
+                clients.add(new Row<>(sample.client(), rates));
+            }
+            if (question.shows(place)) {
+                total = total.plus(rates);
+                if (place != null) {
+                    keys.add(new Row<>(place, rates));
+                }
+            }
+        }
+        int limit = question.limit();
+        return new Usage(
+                sampled,
+                total,
+                top(keys.stream().map(row -> new Row<>(question.groupOf(row.of()), row.rates())), limit),
+                top(keys.stream(), limit),
+                top(clients.stream(), limit),
+                recent.slow().stream()
+                        .filter(slow -> question.shows(slow.client(), slow.place()))
+                        .limit(limit)
+                        .toList(),
+                mostWatched(watchers.filter(watched -> question.shows(watched.client(), watched.place())), limit));
+    }
+
+    /** Adds the answers of members. */
+    public static Usage merge(List<Usage> all, int limit) {
+        return new Usage(
+                all.stream().anyMatch(Usage::sampled),
+                all.stream().map(Usage::total).reduce(Rates.NONE, Rates::plus),
+                top(all.stream().flatMap(each -> each.groups.stream()), limit),
+                top(all.stream().flatMap(each -> each.keys.stream()), limit),
+                top(all.stream().flatMap(each -> each.clients.stream()), limit),
+                all.stream()
+                        .flatMap(each -> each.slow.stream())
+                        .sorted(Comparator.comparingLong(Slow::endMillis).reversed())
+                        .limit(limit)
+                        .toList(),
+                mostWatched(all.stream().flatMap(each -> each.watchers.stream()), limit));
+    }
+
+    private static <T> List<Row<T>> top(Stream<Row<T>> rows, int limit) {
+        Map<T, Rates> sums = rows.collect(Collectors.toMap(Row::of, Row::rates, Rates::plus, LinkedHashMap::new));
+        List<Row<T>> all = sums.entrySet().stream()
+                .map(sum -> new Row<>(sum.getKey(), sum.getValue()))
+                .toList();
+        Comparator<Row<T>> byReads =
+                Comparator.comparingDouble(row -> -row.rates().reads());
+        Comparator<Row<T>> byWrites =
+                Comparator.comparingDouble(row -> -row.rates().writes());
+        return Stream.concat(
+                        all.stream()
+                                .filter(row -> row.rates().writes() > 0)
+                                .sorted(byWrites)
+                                .limit(limit),
+                        all.stream()
+                                .filter(row -> row.rates().reads() > 0)
+                                .sorted(byReads)
+                                .limit(limit))
+                .distinct()
+                .sorted(byWrites.thenComparing(byReads))
+                .toList();
+    }
+
+    private static List<Watched> mostWatched(Stream<Watched> watchers, int limit) {
+        Map<Watched, Integer> counts = watchers.collect(
+                Collectors.toMap(each -> new Watched(each.place(), each.client(), 0), Watched::count, Integer::sum));
+        return counts.entrySet().stream()
+                .map(sum -> new Watched(sum.getKey().place(), sum.getKey().client(), sum.getValue()))
+                .sorted(Comparator.comparingInt(Watched::count).reversed())
+                .limit(limit)
+                .toList();
+    }
+}

@@ -1,0 +1,142 @@
+package dev.paxoskv.node.insight;
+
+import dev.paxoskv.node.paxos.model.Ballot;
+import dev.paxoskv.node.paxos.model.MemberId;
+import dev.paxoskv.node.replica.NodeStatus;
+import dev.paxoskv.node.replica.space.SpaceStatus;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.LongAdder;
+import java.util.function.LongSupplier;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** The counters of a node since its start, and its last contacts. Thread-safe, without locks. */
+public final class Vitals {
+    /** The upper bounds of the buckets of the latency. One more bucket has no bound. */
+    private static final long[] BOUNDS_MICROS = {
+        250, 500, 1_000, 2_500, 5_000, 10_000, 25_000, 50_000, 100_000, 250_000, 500_000, 1_000_000, 5_000_000
+    };
+
+    /** Members probe each other every second. */
+    private static final long ROUND_TRIP_LIFE = TimeUnit.SECONDS.toNanos(5);
+
+    private final LongSupplier nanoTime;
+    private final long started;
+    private final LongAdder reads = new LongAdder();
+    private final LongAdder writes = new LongAdder();
+    private final LongAdder failures = new LongAdder();
+    private final LongAdder requestNanos = new LongAdder();
+    private final LongAdder syncs = new LongAdder();
+    private final LongAdder syncNanos = new LongAdder();
+    private final LongAdder[] latency =
+            Stream.generate(LongAdder::new).limit(BOUNDS_MICROS.length + 1L).toArray(LongAdder[]::new);
+    private final Map<MemberId, Measurement> roundTrips = new ConcurrentHashMap<>();
+    private volatile @Nullable Measurement archived;
+
+    private record Measurement(long value, long time) {}
+
+    public Vitals(LongSupplier nanoTime) {
+        this.nanoTime = nanoTime;
+        started = nanoTime.getAsLong();
+    }
+
+    /** A request has ended; {@code failed} if the cluster could not serve it. */
+    public void served(boolean write, boolean failed, long nanos) {
+        (write ? writes : reads).increment();
+        if (failed) {
+            failures.increment();
+        }
+        requestNanos.add(nanos);
+        int bucket = 0;
+        while (bucket < BOUNDS_MICROS.length && nanos > 1000 * BOUNDS_MICROS[bucket]) {
+            bucket++;
+        }
+        latency[bucket].increment();
+    }
+
+    /** The journal was synced. */
+    public void synced(long nanos) {
+        syncs.increment();
+        syncNanos.add(nanos);
+    }
+
+    /** Another member has answered a probe. */
+    public void roundTrip(MemberId to, long nanos) {
+        long now = nanoTime.getAsLong();
+        roundTrips.values().removeIf(old -> now - old.time() > ROUND_TRIP_LIFE);
+        roundTrips.put(to, new Measurement(nanos, now));
+    }
+
+    /** An archiver says that it has stored the log up to this slot. */
+    public void archived(long slot) {
+        archived = new Measurement(slot, nanoTime.getAsLong());
+    }
+
+    /** Returns the report of this node. */
+    public MemberStatus report(NodeStatus node, String version, long watchers) {
+        Measurement archiver = archived;
+        long now = nanoTime.getAsLong();
+        SpaceStatus space = node.space();
+        return new MemberStatus(
+                node.genesis().isEmpty() ? "unformed" : lowerCase(node.role()),
+                lowerCase(node.state()),
+                node.detail(),
+                node.isReady(),
+                version,
+                TimeUnit.NANOSECONDS.toMillis(now - started),
+                node.leader().equals(Ballot.ZERO)
+                        ? null
+                        : node.leader().member().toString(),
+                new MemberStatus.Promise(
+                        node.promised().round(), node.promised().member().toString()),
+                node.commitIndex(),
+                node.appliedIndex(),
+                node.revision(),
+                new MemberStatus.Space(
+                        lowerCase(space.state()),
+                        space.freeBytes(),
+                        space.usedBytes(),
+                        space.quotaBytes(),
+                        space.reserveBytes()),
+                roundTrips.entrySet().stream()
+                        .filter(trip -> now - trip.getValue().time() <= ROUND_TRIP_LIFE)
+                        .sorted(Map.Entry.comparingByKey())
+                        .map(trip -> new MemberStatus.RoundTrip(
+                                trip.getKey().toString(), millis(trip.getValue().value())))
+                        .toList(),
+                Math.toIntExact(watchers),
+                archiver == null
+                        ? null
+                        : new MemberStatus.Archiver(
+                                archiver.value(), TimeUnit.NANOSECONDS.toMillis(now - archiver.time())),
+                counters());
+    }
+
+    private MemberStatus.Counters counters() {
+        List<MemberStatus.Bucket> buckets = IntStream.range(0, latency.length)
+                .mapToObj(i -> new MemberStatus.Bucket(
+                        i < BOUNDS_MICROS.length ? Double.valueOf(BOUNDS_MICROS[i] / 1000.0) : null, latency[i].sum()))
+                .toList();
+        return new MemberStatus.Counters(
+                reads.sum(),
+                writes.sum(),
+                failures.sum(),
+                requestNanos.sum() / 1000,
+                syncs.sum(),
+                syncNanos.sum() / 1000,
+                buckets);
+    }
+
+    static double millis(long nanos) {
+        return Math.round(nanos / 1000.0) / 1000.0;
+    }
+
+    static String lowerCase(Enum<?> constant) {
+        return constant.name().toLowerCase(Locale.ROOT);
+    }
+}

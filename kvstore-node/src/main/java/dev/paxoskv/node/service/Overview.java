@@ -1,0 +1,236 @@
+package dev.paxoskv.node.service;
+
+import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.paxoskv.node.browse.Grouping;
+import dev.paxoskv.node.insight.ClusterStatus;
+import dev.paxoskv.node.insight.MemberStatus;
+import dev.paxoskv.node.insight.Usage;
+import dev.paxoskv.node.insight.Vitals;
+import dev.paxoskv.node.paxos.model.Member;
+import dev.paxoskv.node.replica.ClusterAdmin;
+import dev.paxoskv.node.replica.ClusterView;
+import dev.paxoskv.node.replica.KeyValueService.Consistency;
+import dev.paxoskv.node.replica.peers.PeerReports;
+import dev.paxoskv.node.replica.request.RequestException;
+import dev.paxoskv.node.statemachine.AuthState;
+import dev.paxoskv.node.statemachine.Authorization;
+import dev.paxoskv.node.statemachine.ReadView;
+import dev.paxoskv.node.statemachine.command.Principal;
+import dev.paxoskv.node.watch.Watches;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Semaphore;
+import org.jspecify.annotations.Nullable;
+
+/** Collects the status and the load of all members. Needs no quorum: it asks each member directly, and reports those that do not answer. */
+public final class Overview {
+    /** The calls share their connections with the protocol, which must keep most of the concurrent calls that a peer allows. */
+    private static final int MAX_COLLECTIONS = 6;
+
+    private final Access access;
+    private final ClusterAdmin cluster;
+    private final Watches watches;
+
+    /** Its own thread, because people need the status most when the others are overloaded. */
+    private final ReadPool thread = new ReadPool("report-", 1);
+
+    private final Semaphore collections = new Semaphore(MAX_COLLECTIONS);
+    private volatile PeerReports peers = PeerReports.NONE;
+    private volatile String version = "";
+    private @Nullable CompletableFuture<ClusterStatus> collecting;
+
+    /** Holds the mapper, so that the start of a node does not wait for it. */
+    private static final class Wire {
+        static final ObjectMapper MAPPER =
+                new ObjectMapper().disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES);
+    }
+
+    /** A question to another member: for its load, or else for its status. */
+    record Asked(@Nullable ForUsage usage) {}
+
+    /**
+     * A question for the load.
+     *
+     * @param reader null for an administrator
+     * @param authRevision the member must know the users at least as well as the one that asks
+     */
+    record ForUsage(Grouping grouping, int limit, @Nullable Principal reader, long authRevision) {}
+
+    /** The status, and the oldest state that can still be read, if this node has one. */
+    public record Status(ClusterStatus cluster, @Nullable History history) {}
+
+    /** The oldest revision, and its time in milliseconds since 1970 if that is known. */
+    public record History(long revision, @Nullable Long millis) {}
+
+    /** The load of the members with these names, without that of the missing ones. */
+    public record Load(Usage usage, List<String> members, List<String> missing) {}
+
+    Overview(Access access, ClusterAdmin cluster, Watches watches) {
+        this.access = access;
+        this.cluster = cluster;
+        this.watches = watches;
+    }
+
+    /** Sets the way to other members. Returns where the node counts its own events. */
+    public Vitals connect(PeerReports network) {
+        peers = network;
+        return access.meter().vitals();
+    }
+
+    /** Sets the version that this node reports. */
+    public void version(String own) {
+        version = own;
+    }
+
+    /** Collects the status of all members. Every user may. */
+    public CompletableFuture<Status> status(RequestContext request) {
+        access.store(request).rights().requireLogin();
+        CompletableFuture<Optional<History>> history = access.node()
+                .read(Consistency.STALE)
+                .thenApply(view -> Optional.of(history(view)))
+                .exceptionally(_ -> Optional.empty());
+        return sharedStatus().thenCombine(history, (status, oldest) -> new Status(status, oldest.orElse(null)));
+    }
+
+    private static History history(ReadView view) {
+        long oldest = Math.max(1, view.compactRevision());
+        OptionalLong time = view.times().timeOf(Math.max(2, oldest)); // no write has created revision 1
+        return new History(oldest, time.isPresent() ? Long.valueOf(time.getAsLong()) : null);
+    }
+
+    /** Requests that arrive during a collection get its result. */
+    private synchronized CompletableFuture<ClusterStatus> sharedStatus() {
+        if (collecting == null || collecting.isDone()) {
+            collecting = askAll(new Asked(null))
+                    .thenApplyAsync(
+                            answers -> new ClusterStatus(
+                                    access.node().status(),
+                                    answers.entrySet().stream()
+                                            .map(each -> reported(each.getKey(), each.getValue()))
+                                            .toList()),
+                            thread);
+        }
+        return collecting;
+    }
+
+    private static ClusterStatus.Reported reported(Member member, PeerReports.Answer answer) {
+        return switch (answer) {
+            case PeerReports.Report(byte[] bytes) ->
+                new ClusterStatus.Reported(member, true, decode(bytes, MemberStatus.class), null);
+            case PeerReports.Declined(String reason) -> new ClusterStatus.Reported(member, true, null, reason);
+            case PeerReports.Unreachable(String reason) -> new ClusterStatus.Reported(member, false, null, reason);
+        };
+    }
+
+    /** Collects the load of all members, as far as the client may see it. */
+    public CompletableFuture<Load> usage(RequestContext request, Grouping grouping, int limit) {
+        long authRevision = access.node().auth().revision();
+        Authorization rights = access.store(request).rights();
+        rights.requireLogin();
+        // a key can be at the top of the sum without being at the top anywhere
+        ForUsage question = new ForUsage(
+                grouping,
+                Math.min(Usage.MAX_ROWS, 2 * limit + 10),
+                rights.isAdministrator() ? null : request.principal(),
+                authRevision);
+        if (!collections.tryAcquire()) {
+            throw new RequestException(
+                    RequestException.Kind.OVERLOADED, "this node is collecting too many reports; try again later");
+        }
+        return askAll(new Asked(question))
+                .whenComplete((_, _) -> collections.release())
+                .thenApplyAsync(answers -> merge(answers, limit), thread);
+    }
+
+    private static Load merge(Map<Member, PeerReports.Answer> answers, int limit) {
+        List<Usage> all = new ArrayList<>();
+        List<String> members = new ArrayList<>();
+        List<String> missing = new ArrayList<>();
+        answers.forEach((member, answer) -> {
+            if (answer instanceof PeerReports.Report(byte[] bytes)) {
+                all.add(decode(bytes, Usage.class));
+                members.add(member.name());
+            } else {
+                missing.add(member.name());
+            }
+        });
+        return new Load(Usage.merge(all, limit), members, missing);
+    }
+
+    /** Returns the answers of all members, this one included, by name. */
+    private CompletableFuture<Map<Member, PeerReports.Answer>> askAll(Asked asked) {
+        return thread.run(new RequestContext(), () -> encode(asked)).thenCompose(question -> {
+            ClusterView view = cluster.view();
+            Map<Member, CompletableFuture<PeerReports.Answer>> calls = new LinkedHashMap<>();
+            view.configuration().stream()
+                    .flatMap(newest -> newest.members().stream())
+                    .sorted(Comparator.comparing(Member::name))
+                    .forEach(member -> calls.put(
+                            member,
+                            member.id().equals(view.node().member())
+                                    ? answer(question).<PeerReports.Answer>thenApply(PeerReports.Report::new)
+                                    : peers.ask(member.id(), question)));
+            return CompletableFuture.allOf(calls.values().toArray(CompletableFuture[]::new))
+                    .thenApply(_ -> {
+                        Map<Member, PeerReports.Answer> answers = new LinkedHashMap<>();
+                        calls.forEach((member, call) -> answers.put(member, call.join()));
+                        return answers;
+                    });
+        });
+    }
+
+    /** Answers the question of a member. */
+    public CompletableFuture<byte[]> answer(byte[] question) {
+        return thread.run(new RequestContext(), () -> {
+            ForUsage usage = decode(question, Asked.class).usage();
+            return encode(
+                    usage == null
+                            ? access.meter().vitals().report(access.node().status(), version, watches.watchers())
+                            : ownUsage(usage));
+        });
+    }
+
+    private Usage ownUsage(ForUsage asked) {
+        AuthState auth = access.node().auth();
+        Principal reader = Objects.requireNonNullElse(asked.reader(), Principal.NODE);
+        if (asked.reader() != null && (!auth.isEnabled() || auth.revision() < asked.authRevision())) {
+            throw new RequestException(RequestException.Kind.NOT_SERVING, "the users have just changed; try again");
+        }
+        return access.meter()
+                .usage(new Usage.Question(
+                        asked.grouping(),
+                        Math.min(Usage.MAX_ROWS, asked.limit()),
+                        Authorization.of(auth, reader),
+                        reader.user()));
+    }
+
+    private static byte[] encode(Object value) {
+        try {
+            return Wire.MAPPER.writeValueAsBytes(value);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private static <T> T decode(byte[] json, Class<T> type) {
+        try {
+            return Wire.MAPPER.readValue(json, type);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    void close() {
+        thread.stop();
+    }
+}
