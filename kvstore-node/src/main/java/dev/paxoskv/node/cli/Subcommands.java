@@ -3,6 +3,10 @@ package dev.paxoskv.node.cli;
 import dev.paxoskv.node.cli.bench.BenchCommand;
 import dev.paxoskv.node.cli.console.Console;
 import dev.paxoskv.node.cli.context.ContextCommand;
+import dev.paxoskv.node.cli.insight.DiagnoseCommand;
+import dev.paxoskv.node.cli.insight.HoldersCommand;
+import dev.paxoskv.node.cli.insight.TopCommand;
+import dev.paxoskv.node.cli.insight.WhoamiCommand;
 import dev.paxoskv.node.cli.keys.CompactCommand;
 import dev.paxoskv.node.cli.keys.DelCommand;
 import dev.paxoskv.node.cli.keys.ExportCommand;
@@ -11,6 +15,7 @@ import dev.paxoskv.node.cli.keys.HistoryCommand;
 import dev.paxoskv.node.cli.keys.ImportCommand;
 import dev.paxoskv.node.cli.keys.KeysCommand;
 import dev.paxoskv.node.cli.keys.PutCommand;
+import dev.paxoskv.node.cli.keys.SearchCommand;
 import dev.paxoskv.node.cli.keys.TxnCommand;
 import dev.paxoskv.node.cli.keys.WatchCommand;
 import dev.paxoskv.node.cli.leases.ElectCommand;
@@ -52,6 +57,7 @@ final class Subcommands {
             "get",
             "del",
             "keys",
+            "search",
             "watch",
             "history",
             "txn",
@@ -63,8 +69,11 @@ final class Subcommands {
             "lease",
             "lock",
             "elect",
+            "holders",
             "status",
             "health",
+            "diagnose",
+            "top",
             "member",
             "leader",
             "user",
@@ -72,6 +81,7 @@ final class Subcommands {
             "quota",
             "auth",
             "login",
+            "whoami",
             "context",
             "bench",
             "node",
@@ -107,6 +117,7 @@ final class Subcommands {
             case "get" -> new GetCommand(console);
             case "del" -> new DelCommand(console);
             case "keys" -> new KeysCommand(console);
+            case "search" -> new SearchCommand(console);
             case "watch" -> new WatchCommand(console);
             case "history" -> new HistoryCommand(console);
             case "txn" -> new TxnCommand(console);
@@ -118,8 +129,11 @@ final class Subcommands {
             case "lease" -> LeaseCommand.commandLine(console);
             case "lock" -> new LockCommand(console);
             case "elect" -> new ElectCommand(console);
+            case "holders" -> new HoldersCommand(console);
             case "status" -> new StatusCommand(console);
             case "health" -> new HealthCommand(console);
+            case "diagnose" -> new DiagnoseCommand(console);
+            case "top" -> new TopCommand(console);
             case "member" -> MemberCommand.commandLine(console);
             case "leader" -> LeaderCommand.commandLine(console);
             case "user" -> new UserCommand(console);
@@ -127,6 +141,7 @@ final class Subcommands {
             case "quota" -> new QuotaCommand(console);
             case "auth" -> new AuthCommand(console);
             case "login" -> new LoginCommand(console);
+            case "whoami" -> new WhoamiCommand(console);
             case "context" -> ContextCommand.commandLine(console);
             case "bench" -> new BenchCommand(console);
             case "node" -> new NodeCommand();

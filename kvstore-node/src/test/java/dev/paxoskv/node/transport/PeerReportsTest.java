@@ -8,6 +8,7 @@ import dev.paxoskv.node.replica.peers.PeerReports;
 import dev.paxoskv.peer.v1.PeerGrpc;
 import io.grpc.Server;
 import io.grpc.netty.NettyServerBuilder;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
@@ -43,7 +44,7 @@ class PeerReportsTest {
 
     @Test
     void anOlderMemberDeclines() throws Exception {
-        Server older = NettyServerBuilder.forAddress(new InetSocketAddress("127.0.0.1", 0))
+        Server older = NettyServerBuilder.forAddress(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))
                 .addService(new PeerGrpc.PeerImplBase() {})
                 .build()
                 .start();

@@ -4,7 +4,11 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.paxoskv.node.cli.client.Json;
 import dev.paxoskv.node.cli.client.RestClient;
 import dev.paxoskv.node.cli.client.RestPaths;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.List;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Lists keys page by page at one revision, so that memory use does not grow with the store. */
@@ -45,5 +49,33 @@ final class KeyPages {
             }
             next = new RestPaths.Query().with("cursor", cursor);
         }
+    }
+
+    /**
+     * Reads the pages of a folder or a search, which repeat their parameters. Passes on folders and keys in one order.
+     *
+     * @param target the path with its query
+     * @return the number of items that were passed on
+     */
+    static long browse(RestClient client, String target, long limit, Predicate<JsonNode> item) {
+        long count = 0;
+        String cursor = "";
+        do {
+            JsonNode page = Json.objectOf(client.read(
+                    target + "&limit=" + Math.min(limit - count, PAGE) + "&cursor=" + RestPaths.escape(cursor)));
+            List<JsonNode> items = Stream.concat(
+                            page.path("folders").valueStream(),
+                            page.path("items").valueStream())
+                    .sorted(Comparator.comparing(each -> Json.bytesOf(each, nameField(each)), Arrays::compareUnsigned))
+                    .toList();
+            count += items.size();
+            cursor = items.stream().allMatch(item) ? page.path("cursor").asText("") : "";
+        } while (!cursor.isEmpty() && count < limit);
+        return count;
+    }
+
+    /** The field with the name of a folder or a key. */
+    static String nameField(JsonNode item) {
+        return item.has("count") ? "prefix" : "key";
     }
 }

@@ -5,6 +5,7 @@ import dev.paxoskv.node.cli.client.EndpointOptions;
 import dev.paxoskv.node.cli.client.Json;
 import dev.paxoskv.node.cli.client.OneLine;
 import dev.paxoskv.node.cli.client.RestClient;
+import dev.paxoskv.node.cli.client.RestPaths;
 import dev.paxoskv.node.cli.console.CommandFailure;
 import dev.paxoskv.node.cli.console.Console;
 import dev.paxoskv.node.cli.console.ExitCode;
@@ -31,6 +32,7 @@ import picocli.CommandLine.Parameters;
             "",
             "Examples:",
             "  paxoskv keys app/ --limit 10",
+            "  paxoskv keys --delimiter /",
             "  paxoskv keys -o wide                    # with revision, version and lease"
         })
 public final class KeysCommand implements Callable<Integer> {
@@ -53,6 +55,13 @@ public final class KeysCommand implements Callable<Integer> {
     @Parameters(paramLabel = "PREFIX", arity = "0..1", description = "List only keys that start with this text.")
     private @Nullable String argument;
 
+    @Option(
+            names = "--delimiter",
+            paramLabel = "TEXT",
+            description =
+                    "List only what is directly below the prefix: keys, and folders with their number of keys. Shows the newest revision.")
+    private @Nullable String delimiter;
+
     @Option(names = "--limit", paramLabel = "N", description = "List at most N keys (default: all).")
     private long limit = Long.MAX_VALUE;
 
@@ -71,19 +80,34 @@ public final class KeysCommand implements Callable<Integer> {
         if (option != null && PrefixOption.key(argument, option) != null) {
             throw new CommandFailure(ExitCode.USAGE, "give the prefix as an argument or with --prefix, not both");
         }
+        if (delimiter != null && (delimiter.isEmpty() || read.isOfPast())) {
+            throw new CommandFailure(
+                    ExitCode.USAGE, "--delimiter needs a text, and does not work with --revision or --at");
+        }
         String prefix = option == null ? argument : PrefixOption.prefix(argument, option);
         try (RestClient client = endpoints.connect()) {
-            KeyPages.read(client, read.query(client), prefix, true, limit, this::print);
+            if (delimiter == null) {
+                KeyPages.read(client, read.query(client), prefix, true, limit, this::print);
+            } else {
+                KeyPages.browse(
+                        client,
+                        RestPaths.ofRange()
+                                + read.query(client).with("prefix", prefix).with("delimiter", delimiter),
+                        limit,
+                        this::print);
+            }
         }
         return ExitCode.OK;
     }
 
     private boolean print(JsonNode item) {
+        String name = KeyPages.nameField(item);
         if (output.isRaw()) {
-            Output.printBytes(console, Json.bytesOf(item, "key"));
+            Output.printBytes(console, Json.bytesOf(item, name));
         } else {
             String revisions = output.isWide() ? OneLine.revisions(item) : "";
-            output.print(console, OneLine.of(item, "key") + revisions, "", () -> item);
+            String details = item.has("count") ? "\t" + item.path("count").asText() : revisions;
+            output.print(console, OneLine.of(item, name) + details, "", () -> item);
         }
         return !console.out().checkError();
     }

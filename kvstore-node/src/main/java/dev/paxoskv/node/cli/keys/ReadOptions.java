@@ -44,4 +44,9 @@ final class ReadOptions {
         }
         return new RestPaths.Query().with("revision", revision).with("consistency", unusual);
     }
+
+    /** Whether an older state is asked for. */
+    boolean isOfPast() {
+        return revision != null || at != null;
+    }
 }

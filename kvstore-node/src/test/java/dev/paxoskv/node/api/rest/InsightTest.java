@@ -2,11 +2,15 @@ package dev.paxoskv.node.api.rest;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.paxoskv.node.cli.CommandLineRun;
+import dev.paxoskv.node.cli.console.ExitCode;
+import dev.paxoskv.node.cluster.Await;
 import dev.paxoskv.node.replica.request.RequestException;
 import io.quarkus.test.junit.QuarkusTest;
 import io.quarkus.test.junit.TestProfile;
 import io.restassured.path.json.JsonPath;
 import io.restassured.specification.RequestSpecification;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -168,5 +172,66 @@ class InsightTest extends HttpTestBase {
             })
     void invalidParametersAreRejected(String target) {
         assertProblem(request().get(V1 + target), 400, "bad_request");
+    }
+
+    private static String paxoskv(String command) {
+        CommandLineRun run = CommandLineRun.of((command + " --endpoints " + serverUrl()).split(" ", -1));
+        assertThat(run.exitCode()).as(run.errors()).isZero();
+        return run.text();
+    }
+
+    @Test
+    void commandsPrintTheAnswers() {
+        fill();
+        contend("job", 1);
+        assertThat(paxoskv("keys app/ --delimiter /")).isEqualTo("app/one\napp/open/\t2\napp/secret/\t1\n");
+        assertThat(paxoskv("search RED -i --in values --limit 2")).isEqualTo("app/one\tRed\napp/open/a\ta red rose\n");
+        assertThat(CommandLineRun.of("search", "green", "--endpoints", serverUrl())
+                        .exitCode())
+                .isEqualTo(ExitCode.NOT_FOUND);
+        assertThat(paxoskv("holders -o raw")).isEqualTo("job\t1\n");
+        assertThat(paxoskv("holders job")).contains("job/1  host1");
+        assertThat(paxoskv("holders --leases")).contains("0000000000000001  300");
+        assertThat(paxoskv("diagnose")).contains("Cluster ok: leader node-1, 1 of 1 voters reachable");
+        enableUsers();
+        assertThat(paxoskv("whoami --user alice:secret"))
+                .contains("read\tapp/one", "readwrite\tfrom app/open/ before app/open0");
+    }
+
+    @Test
+    void topEscapesKeys() {
+        put("escapes/\u001b[2J", "12345");
+        assertThat(paxoskv("top --once --prefix escapes/"))
+                .contains("17 B  1     escapes/\\u001b[2J")
+                .doesNotContain("\u001b");
+    }
+
+    @Test
+    void theStatusSaysWhatIsWrong() {
+        assertThat(get("/cluster/status").getString("health")).isEqualTo("ok");
+        store.lead(false);
+        store.failWith(RequestException.Kind.NO_LEADER);
+        JsonPath status = get("/cluster/status");
+        assertThat(status.getString("health")).isEqualTo("unavailable");
+        assertThat(status.getList("alarms.code")).containsExactly("no_leader");
+        cluster.unformed();
+        assertThat(get("/cluster/status").getList("alarms.code")).containsExactly("unformed");
+    }
+
+    /** Other tests share the node, and their load decides how many requests are sampled. */
+    @Test
+    void aUserSeesOnlyItsOwnLoad() {
+        enableUsers();
+        Await.until("both clients are sampled", Duration.ofMinutes(5), () -> {
+            as("root").body(new byte[1]).put(V1 + "/kv/app/o-hidden");
+            as("alice").body(new byte[1]).put(V1 + "/kv/app/open/hot");
+            return get(as("root"), "/usage?prefix=app/o&limit=100")
+                    .getList("keys.key")
+                    .containsAll(List.of("app/o-hidden", "app/open/hot"));
+        });
+        JsonPath own = get(as("alice"), "/usage?prefix=app/o&limit=100");
+        assertThat(own.getList("keys.key")).contains("app/open/hot").doesNotContain("app/o-hidden");
+        assertThat(own.getList("clients.user")).containsOnly("alice");
+        assertThat(own.getList("clients.address")).containsOnly("127.0.0.1");
     }
 }

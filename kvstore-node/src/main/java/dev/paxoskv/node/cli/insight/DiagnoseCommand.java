@@ -1,0 +1,104 @@
+package dev.paxoskv.node.cli.insight;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.paxoskv.node.cli.client.EndpointOptions;
+import dev.paxoskv.node.cli.client.Json;
+import dev.paxoskv.node.cli.client.RestClient;
+import dev.paxoskv.node.cli.client.RestPaths;
+import dev.paxoskv.node.cli.console.Console;
+import dev.paxoskv.node.cli.console.ExitCode;
+import dev.paxoskv.node.cli.console.Output;
+import dev.paxoskv.node.cli.console.TextTable;
+import java.util.Comparator;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+
+/** {@code paxoskv diagnose}: prints the status that one node has collected from all members. */
+@Command(
+        name = "diagnose",
+        description = "Show what is wrong with the cluster, and what to do. Exit code 5 if anything is.",
+        footer = {
+            "",
+            "One node asks all members, so this works without a quorum, and without access to the other nodes.",
+            "",
+            "Examples:",
+            "  paxoskv diagnose"
+        })
+public final class DiagnoseCommand implements Callable<Integer> {
+    static final String STATUS = RestPaths.CLUSTER + "/status";
+
+    private final Console console;
+
+    @Mixin
+    private EndpointOptions endpoints = new EndpointOptions();
+
+    @Mixin
+    private Output output = new Output();
+
+    public DiagnoseCommand(Console console) {
+        this.console = console;
+    }
+
+    @Override
+    public Integer call() {
+        try (RestClient client = endpoints.connect()) {
+            JsonNode status = Json.objectOf(client.read(STATUS));
+            output.print(console, table(status), () -> status);
+            if (output.isText()) {
+                console.out().println();
+                console.out().println(summary(status));
+                status.path("alarms")
+                        .forEach(alarm -> console.out().println(problem(alarm) + "\n  " + Cells.text(alarm, "action")));
+            }
+            return status.path("alarms").isEmpty() ? ExitCode.OK : ExitCode.UNAVAILABLE;
+        }
+    }
+
+    static String summary(JsonNode status) {
+        return "Cluster %s: %s, %s of %s voters reachable, revision %s"
+                .formatted(
+                        Cells.text(status, "health"),
+                        status.has("leader") ? "leader " + Cells.text(status.path("leader"), "name") : "no leader",
+                        Cells.text(status, "reachable_voters"),
+                        Cells.text(status, "voters"),
+                        Cells.text(status, "revision"));
+    }
+
+    static String problem(JsonNode alarm) {
+        return Cells.text(alarm, "severity") + ": " + Cells.text(alarm, "problem");
+    }
+
+    private static TextTable table(JsonNode all) {
+        TextTable table = new TextTable(
+                        "NODE", "MEMBER", "ROLE", "BALLOT", "LAG", "ROUND TRIP", "USED", "READY", "VERSION")
+                .onlyWide("MEMBER");
+        for (JsonNode member : all.path("members")) {
+            JsonNode status = member.path("status");
+            if (status.isMissingNode()) {
+                table.add(Cells.text(member, "name"), Cells.text(member, "error"));
+            } else {
+                table.add(
+                        Cells.text(member, "name"),
+                        Cells.text(member, "member_id"),
+                        Cells.text(member, "role").equals("learner") ? "learner" : Cells.text(status, "role"),
+                        Cells.text(status.path("ballot"), "round"),
+                        Cells.text(status, "lag"),
+                        slowestRoundTrip(status),
+                        Cells.bytes(status.at("/space/used_bytes")),
+                        status.path("ready").asBoolean() ? "yes" : "no",
+                        Cells.text(status, "version"));
+            }
+        }
+        return table;
+    }
+
+    private static String slowestRoundTrip(JsonNode status) {
+        return status.path("round_trips")
+                .valueStream()
+                .map(trip -> trip.path("millis"))
+                .max(Comparator.comparingDouble(JsonNode::asDouble))
+                .map(millis -> Cells.number(millis) + " ms")
+                .orElse("-");
+    }
+}

@@ -1,0 +1,157 @@
+package dev.paxoskv.node.cli.insight;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.paxoskv.node.cli.client.EndpointOptions;
+import dev.paxoskv.node.cli.client.Json;
+import dev.paxoskv.node.cli.client.RestClient;
+import dev.paxoskv.node.cli.client.RestPaths;
+import dev.paxoskv.node.cli.console.CommandFailure;
+import dev.paxoskv.node.cli.console.Console;
+import dev.paxoskv.node.cli.console.ExitCode;
+import dev.paxoskv.node.cli.console.Output;
+import dev.paxoskv.node.cli.usage.Quantities;
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** {@code paxoskv top}: shows the usage of a cluster, on a terminal again and again. */
+@Command(
+        name = "top",
+        description = "Show who loads the cluster and what fills it.",
+        footer = {
+            "",
+            "On a terminal, it updates until Ctrl-C. Rates are the averages of the last minute, over all members.",
+            "",
+            "Examples:",
+            "  paxoskv top",
+            "  paxoskv top --prefix app/ --sort reads --once"
+        })
+public final class TopCommand implements Callable<Integer> {
+    private static final int MAX_LIMIT = 100;
+    private static final Duration LEAST_INTERVAL = Duration.ofMillis(500);
+
+    /** Sizes cost a node more than the rest, and change slowly. */
+    private static final long SIZES_NANOS = Duration.ofSeconds(10).toNanos();
+
+    private static final String CSI = "\u001b[";
+
+    enum Order {
+        WRITES,
+        READS
+    }
+
+    private JsonNode sizes = Json.object();
+    private long sizesDue = System.nanoTime();
+    private final Console console;
+
+    @Mixin
+    private EndpointOptions endpoints = new EndpointOptions();
+
+    @Option(names = "--prefix", paramLabel = "TEXT", description = "Show only the keys that start with this text.")
+    private @Nullable String prefix;
+
+    @Option(names = "--delimiter", paramLabel = "TEXT", description = "Group keys at this text (default: /).")
+    private @Nullable String delimiter;
+
+    @Option(names = "--sort", paramLabel = "RATE", description = "Sort by writes or by reads (default: writes).")
+    private Order order = Order.WRITES;
+
+    @Option(names = "--limit", paramLabel = "N", description = "The rows of each table (default: 5).")
+    private int limit = 5;
+
+    @Option(
+            names = "--interval",
+            paramLabel = "DURATION",
+            converter = Quantities.Time.class,
+            description = "The time between updates (default: 2s).")
+    private Duration interval = Duration.ofSeconds(2);
+
+    @Option(names = "--once", description = "Print once, also on a terminal.")
+    private boolean once;
+
+    @Mixin
+    private Output output = new Output();
+
+    public TopCommand(Console console) {
+        this.console = console;
+    }
+
+    @Override
+    public Integer call() throws InterruptedException {
+        if (limit < 1 || limit > MAX_LIMIT) {
+            throw new CommandFailure(ExitCode.USAGE, "--limit must be from 1 to " + MAX_LIMIT + ", got " + limit);
+        }
+        if (interval.compareTo(LEAST_INTERVAL) < 0) {
+            throw new CommandFailure(ExitCode.USAGE, "--interval must be at least 500ms");
+        }
+        try (RestClient client = endpoints.connect()) {
+            JsonNode report = read(client);
+            if (once || !output.isText() || !isTerminal()) {
+                output.print(console, lines(report), () -> report);
+            } else {
+                follow(client, lines(report));
+            }
+        }
+        return ExitCode.OK;
+    }
+
+    @SuppressWarnings("SystemConsoleNull") // it is null without a terminal since Java 25
+    private static boolean isTerminal() {
+        java.io.Console terminal = System.console();
+        return terminal != null && terminal.isTerminal() && !"dumb".equals(System.getenv("TERM"));
+    }
+
+    /** Continues during an outage, because the cluster may come back. */
+    private void follow(RestClient client, List<String> first) throws InterruptedException {
+        console.out().print(CSI + "2J" + screen(first));
+        while (!console.out().checkError()) {
+            Thread.sleep(interval);
+            try {
+                console.out().print(screen(lines(read(client))));
+            } catch (CommandFailure failure) {
+                console.out()
+                        .print(screen(
+                                (failure.getMessage() + "\nretrying").lines().toList()));
+            }
+        }
+    }
+
+    /** Puts each line at its row, without wrapping. So the terminal cuts off what does not fit, and never scrolls. */
+    static String screen(List<String> lines) {
+        StringBuilder screen = new StringBuilder(CSI + "?7l");
+        for (int row = 0; row < lines.size(); row++) {
+            screen.append(CSI)
+                    .append(row + 1)
+                    .append(";1H")
+                    .append(CSI)
+                    .append("2K")
+                    .append(lines.get(row));
+        }
+        return screen + CSI + (lines.size() + 1) + ";1H" + CSI + "J" + CSI + "?7h";
+    }
+
+    private List<String> lines(JsonNode report) {
+        return new TopView(report, order.name().toLowerCase(Locale.ROOT), limit).lines();
+    }
+
+    private JsonNode read(RestClient client) {
+        RestPaths.Query query = new RestPaths.Query()
+                .with("prefix", prefix)
+                .with("delimiter", delimiter)
+                .with("limit", limit);
+        ObjectNode report = Json.object();
+        report.set("status", Json.objectOf(client.read(DiagnoseCommand.STATUS)));
+        report.set("usage", Json.objectOf(client.read("/api/v1/usage" + query)));
+        if (System.nanoTime() - sizesDue >= 0) {
+            sizes = Json.objectOf(client.read("/api/v1/usage/sizes" + query));
+            sizesDue = System.nanoTime() + SIZES_NANOS;
+        }
+        return report.set("sizes", sizes);
+    }
+}
