@@ -53,8 +53,10 @@ abstract class HttpTestBase {
                 .header("Connection", "close")
                 .filter((request, expected, rest) -> {
                     Object body = request.getBody();
-                    if (body instanceof String text && request.getContentType() == null) {
-                        request.body(text.getBytes(StandardCharsets.UTF_8)); // a text would need a media type
+                    // Filters see a default media type. It is not sent, and without it only bytes can be encoded.
+                    if (body instanceof String text
+                            && String.valueOf(request.getContentType()).startsWith("text/plain")) {
+                        request.body(text.getBytes(StandardCharsets.UTF_8));
                     }
                     Response response = rest.next(request, expected);
                     // REST Assured would read the body, and so release the connection, only when a test asks for it
