@@ -9,6 +9,7 @@ import dev.paxoskv.node.network.RawHttp2;
 import io.restassured.response.Response;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServer;
+import io.vertx.ext.web.Router;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.time.Duration;
@@ -78,18 +79,21 @@ class BodyReaderTest {
     }
 
     private int listen() throws Exception {
-        HttpServer server = vertx.createHttpServer()
-                .requestHandler(request -> {
-                    request.pause();
-                    BodyReader.read(
-                            request,
+        Router router = Router.router(vertx);
+        router.route().handler(routing -> {
+            routing.request().pause();
+            new BodyReader(
+                            routing,
                             BUDGET,
                             budget,
-                            body -> request.response().end("whole"),
-                            problem -> request.response()
+                            _ -> routing.response().end("whole"),
+                            problem -> routing.response()
                                     .setStatusCode(problem.status())
-                                    .end(problem.detail()));
-                })
+                                    .end(problem.detail()))
+                    .begin();
+        });
+        HttpServer server = vertx.createHttpServer()
+                .requestHandler(router)
                 .listen(0, "127.0.0.1")
                 .toCompletionStage()
                 .toCompletableFuture()

@@ -3,12 +3,11 @@ package dev.paxoskv.node.api.rest.request;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpHeaderValues;
 import io.netty.handler.codec.http2.Http2Error;
-import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.HttpServerResponse;
 import io.vertx.core.http.HttpVersion;
-import java.util.Objects;
+import io.vertx.ext.web.RoutingContext;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -26,6 +25,7 @@ public final class BodyReader {
      */
     private static final long LONGEST_DISCARDED = 64L << 20;
 
+    private final RoutingContext routing;
     private final HttpServerRequest request;
     private final int limit;
     private final BodyBudget budget;
@@ -45,35 +45,24 @@ public final class BodyReader {
         ENDED
     }
 
-    private BodyReader(
-            HttpServerRequest request,
-            int limit,
-            BodyBudget budget,
-            Consumer<byte[]> whole,
-            Consumer<Problem> rejected) {
-        this.request = request;
+    /**
+     * Prepares to read the body of a request.
+     *
+     * @param whole receives the complete body
+     * @param rejected receives the reason for a rejection
+     */
+    public BodyReader(
+            RoutingContext routing, int limit, BodyBudget budget, Consumer<byte[]> whole, Consumer<Problem> rejected) {
+        this.routing = routing;
+        this.request = routing.request();
         this.limit = limit;
         this.budget = budget;
         this.whole = whole;
         this.rejected = rejected;
     }
 
-    /**
-     * Reads the body of a request.
-     *
-     * @param whole receives the complete body
-     * @param rejected receives the reason for a rejection
-     */
-    public static void read(
-            HttpServerRequest request,
-            int limit,
-            BodyBudget budget,
-            Consumer<byte[]> whole,
-            Consumer<Problem> rejected) {
-        new BodyReader(request, limit, budget, whole, rejected).begin();
-    }
-
-    private void begin() {
+    /** Starts to read. */
+    public void begin() {
         boolean asks = HttpHeaderValues.CONTINUE.toString().equalsIgnoreCase(request.getHeader(HttpHeaderNames.EXPECT));
         long announced = announcedLength();
         if (announced > limit && (asks || announced > LONGEST_DISCARDED)) {
@@ -92,7 +81,7 @@ public final class BodyReader {
         }
         request.resume();
         if (state != State.ENDED) {
-            deadline = vertx().setTimer(budget.arrival().toMillis(), _ -> late());
+            deadline = routing.vertx().setTimer(budget.arrival().toMillis(), _ -> late());
         }
     }
 
@@ -156,10 +145,10 @@ public final class BodyReader {
         finish();
         HttpServerResponse response = request.response();
         if (isHttp2()) {
-            response.endHandler(_ -> response.reset(Http2Error.NO_ERROR.code()));
+            routing.addEndHandler().onSuccess(_ -> response.reset(Http2Error.NO_ERROR.code()));
         } else {
-            response.putHeader(HttpHeaderNames.CONNECTION, HttpHeaderValues.CLOSE)
-                    .endHandler(_ -> request.connection().close());
+            response.putHeader(HttpHeaderNames.CONNECTION, HttpHeaderValues.CLOSE);
+            routing.addEndHandler(_ -> request.connection().close());
         }
         rejected.accept(why);
     }
@@ -185,14 +174,9 @@ public final class BodyReader {
     private void finish() {
         state = State.ENDED;
         if (deadline != null) {
-            vertx().cancelTimer(deadline);
+            routing.vertx().cancelTimer(deadline);
         }
         release();
-    }
-
-    private static Vertx vertx() {
-        return Objects.requireNonNull(Vertx.currentContext(), "not on an event loop")
-                .owner();
     }
 
     private void release() {

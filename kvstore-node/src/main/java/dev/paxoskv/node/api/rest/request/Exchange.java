@@ -117,7 +117,7 @@ public final class Exchange {
     }
 
     void readBody(int limit, Consumer<byte[]> next, Consumer<Problem> rejected) {
-        BodyReader.read(request(), limit, budget, next, rejected);
+        new BodyReader(routing, limit, budget, next, rejected).begin();
     }
 
     /** Continues with the value of a future, on the event loop. A failure of either fails the request. */
