@@ -1281,7 +1281,7 @@ paths:
                   type: string
                   description: Without one, the user logs in with a client certificate
       responses:
-        '201':
+        '200':
           description: Created
           content:
             application/json:
@@ -1444,7 +1444,7 @@ paths:
                 name:
                   type: string
       responses:
-        '201':
+        '200':
           description: Created
           content:
             application/json:
@@ -2288,9 +2288,15 @@ paths:
         - Admin
       operationId: getSnapshot
       summary: Download a snapshot of the whole store
-      description: >-
-        The response has the format of snapshot files. `paxoskv snapshot save` verifies it while it arrives. The query
-        `max_format=2` allows format 2, which is faster for a large store.
+      description: The response has the format of snapshot files. `paxoskv snapshot save` verifies it while it arrives.
+      parameters:
+        - name: max_format
+          in: query
+          description: The newest format that the client can read. Format 2 is faster for a large store
+          schema:
+            type: integer
+            minimum: 1
+            default: 1
       responses:
         '200':
           description: The snapshot
@@ -2311,6 +2317,14 @@ paths:
         - Probes
       operationId: health
       summary: Check whether the node serves linearizable requests
+      parameters:
+        - name: serializable
+          in: query
+          description: Ignore a missing leader
+          schema:
+            type: boolean
+            default: false
+        - $ref: '#/components/parameters/Exclude'
       responses:
         '200':
           description: 'Yes'
@@ -2381,6 +2395,8 @@ paths:
         - Probes
       operationId: ready
       summary: Check whether the node serves linearizable requests
+      parameters:
+        - $ref: '#/components/parameters/Exclude'
       responses:
         '200':
           description: 'Yes'
@@ -2404,6 +2420,14 @@ components:
       scheme: bearer
       description: A token of `/api/v1/auth/login`
   parameters:
+    Exclude:
+      name: exclude
+      in: query
+      description: What to ignore; `NOSPACE` for `/health`, `linearizable_read` for `/readyz`
+      schema:
+        type: array
+        items:
+          type: string
     AuthName:
       name: name
       in: path

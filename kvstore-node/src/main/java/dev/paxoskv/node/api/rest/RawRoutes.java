@@ -8,7 +8,6 @@ import dev.paxoskv.node.api.rest.request.Problem;
 import dev.paxoskv.node.api.rest.request.RequestTarget;
 import dev.paxoskv.node.api.rest.token.TokenRoutes;
 import dev.paxoskv.node.api.rest.v1.KeyRoutes;
-import dev.paxoskv.node.api.rest.v1.TxnRoute;
 import dev.paxoskv.node.api.rest.v1.WatchRoute;
 import dev.paxoskv.node.service.Services;
 import io.netty.handler.codec.http.HttpHeaderNames;
@@ -63,7 +62,6 @@ public final class RawRoutes {
         rest(KeyRoutes.PREFIX + KEY, "get", keys::get, "GET", "HEAD");
         rest(KeyRoutes.PREFIX + KEY, "put", keys::put, "PUT");
         rest(KeyRoutes.PREFIX + KEY, "delete", keys::delete, "DELETE");
-        rest("/api/v1/txn", "txn", new TxnRoute(services)::run, "POST");
         rest("/api/v1/watch", "watch", new WatchRoute(services)::watch, "GET");
         rest("/api/v1/admin/snapshot", "snapshot", new SnapshotRoute(services)::send, "GET");
         TokenRoutes tokens = new TokenRoutes(services);
@@ -90,9 +88,12 @@ public final class RawRoutes {
                 exchange -> handler.accept(exchange.withTextErrors())));
     }
 
-    /** The paths of these routes, as in the OpenAPI document. */
-    public List<String> paths() {
-        return routes.stream().map(Route::path).distinct().toList();
+    /** The methods and paths of these routes, as in the OpenAPI document: without HEAD, and with GET for all methods. */
+    List<String> operations() {
+        return routes.stream()
+                .flatMap(route -> (route.methods.isEmpty() ? List.of("GET") : route.methods)
+                        .stream().filter(method -> !method.equals("HEAD")).map(method -> method + " " + route.path))
+                .toList();
     }
 
     void register(@Observes Router router) {

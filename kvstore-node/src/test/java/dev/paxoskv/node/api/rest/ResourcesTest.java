@@ -292,42 +292,8 @@ class ResourcesTest extends HttpTestBase {
                 .containsPattern(
                         "paxoskv_request_duration_seconds_bucket\\{api=\"rest\",operation=\"get\",le=\"10.0\"[^}]*\\}"
                                 + " [1-9]")
+                .contains("api=\"rest\",operation=\"delete_range\",outcome=\"failed\"} 0")
                 .doesNotContain("a-key-of-its-own", "another-key", "third-key");
-    }
-
-    @Test
-    void openApiDocumentDescribesEveryRoute() {
-        String document = request().get("/q/openapi").asString();
-        assertThat(document)
-                .contains(
-                        "/kvstore_keys:",
-                        "/kvstore_next:",
-                        "/kvstore/{key}:",
-                        "/api/v1/kv/{key}:",
-                        "/api/v1/kv:",
-                        "/api/v1/txn:",
-                        "/api/v1/history:",
-                        "/api/v1/watch:",
-                        "/api/v1/leases:",
-                        "/api/v1/locks/{name}:",
-                        "/api/v1/admin/compactions:",
-                        "/api/v1/admin/quotas:",
-                        "/api/v1/cluster:",
-                        "/api/v1/cluster/members:",
-                        "/api/v1/cluster/members/{id}:",
-                        "/api/v1/cluster/members/{id}/promote:",
-                        "/api/v1/cluster/leader:",
-                        "/api/v1/admin/status:",
-                        "/api/v1/admin/bootstrap:",
-                        "/api/v1/admin/scrub:",
-                        "/api/v1/admin/hash:",
-                        "/api/v1/admin/snapshot:",
-                        "/api/v1/watch:",
-                        "/health:",
-                        "/version:",
-                        "/livez:",
-                        "/readyz:");
-        request().get("/q/swagger-ui/").then().statusCode(200);
     }
 
     private static List<String> keys(Response answer) {

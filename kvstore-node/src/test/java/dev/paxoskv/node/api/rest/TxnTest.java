@@ -120,6 +120,16 @@ class TxnTest extends HttpTestBase {
         assertProblem(txn("{\"success\":[{\"get\":{\"key\":\"a\"}}]}"), 504, "timed_out");
     }
 
+    @ParameterizedTest
+    @CsvSource({"application/x-www-form-urlencoded, */*", "text/plain, text/plain", "application/json, text/html"})
+    void aLargeBodyIsJsonWhateverTheMediaTypes(String sent, String accepted) {
+        String json = "{\"success\":[{\"put\":{\"key\":\"a\",\"value\":\"" + "x".repeat(VALUE_BYTES) + "\"}}]}";
+        Response answer =
+                request().contentType(sent).accept(accepted).body(json).post(TXN);
+        assertThat(json(answer).getBoolean("succeeded")).isTrue();
+        assertThat(answer.contentType()).startsWith("application/json");
+    }
+
     @Test
     void rejectsReadsThatAreTooLargeForJson() {
         int values = MemoryLimits.forJson() / VALUE_BYTES + 1;

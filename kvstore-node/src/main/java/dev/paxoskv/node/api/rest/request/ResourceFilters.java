@@ -3,6 +3,7 @@ package dev.paxoskv.node.api.rest.request;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.paxoskv.node.api.metrics.RequestMetrics.Outcome;
+import dev.paxoskv.node.api.metrics.RequestMetrics.Recorder;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpUtil;
 import io.smallrye.mutiny.Uni;
@@ -15,20 +16,32 @@ import jakarta.ws.rs.container.ResourceInfo;
 import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.Response;
 import java.io.ByteArrayInputStream;
+import java.lang.reflect.Method;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.Charset;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 import org.jboss.resteasy.reactive.server.ServerExceptionMapper;
 import org.jboss.resteasy.reactive.server.ServerRequestFilter;
 import org.jboss.resteasy.reactive.server.ServerResponseFilter;
+import org.jspecify.annotations.Nullable;
 
 /** Connects the resources of Quarkus REST with the {@link Exchange}: for their bodies, metrics and errors. */
 @Singleton
 public class ResourceFilters {
+    /** The only path that has large bodies, and answers with JSON whatever the client accepts. */
+    public static final String TRANSACTIONS = "/api/v1/txn";
+
+    /** Keys and values of a request are limited to 1.5 MiB; base64 and escapes make the body longer. */
+    private static final int MAX_TRANSACTION_BYTES = 4 << 20;
+
     /** Enough for the 16,384 characters of a {@link JsonBody}. */
     private static final int MAX_BODY_BYTES = 64 << 10;
 
     private final Exchanges exchanges;
+    private final Set<Class<?>> used = ConcurrentHashMap.newKeySet();
 
     ResourceFilters(Exchanges exchanges) {
         this.exchanges = exchanges;
@@ -42,15 +55,19 @@ public class ResourceFilters {
     @ServerRequestFilter(preMatching = true)
     public Uni<Void> readBody(ContainerRequestContext request, RoutingContext routing) {
         Exchange exchange = exchanges.of(routing);
+        boolean txn = RequestTarget.pathOf(routing.request().uri()).equals(TRANSACTIONS);
+        if (txn) {
+            routing.request().headers().remove(HttpHeaderNames.ACCEPT);
+        }
         return Uni.createFrom()
                 .emitter(resource -> exchange.readBody(
-                        MAX_BODY_BYTES,
+                        txn ? MAX_TRANSACTION_BYTES : MAX_BODY_BYTES,
                         body -> {
                             request.setEntityStream(new ByteArrayInputStream(inUnicode(body, routing.request())));
                             resource.complete(null);
                         },
                         problem -> {
-                            exchange.measuredBy(exchanges.recorder("other"));
+                            exchange.measuredBy(exchanges.recorder(txn ? "txn" : "other"));
                             resource.fail(new ProblemException(problem));
                         }));
     }
@@ -82,11 +99,19 @@ public class ResourceFilters {
         if (Utf8.textOrNull(exchange.target().pathAfter("")) == null) {
             throw Problem.invalid("the name in the path is not UTF-8; percent-encode its UTF-8 bytes");
         }
-        Measured ofMethod = resource.getResourceMethod().getAnnotation(Measured.class);
-        Measured operation = ofMethod == null ? resource.getResourceClass().getAnnotation(Measured.class) : ofMethod;
-        if (operation != null) {
-            exchange.measuredBy(exchanges.recorder(operation.value()));
+        if (used.add(resource.getResourceClass())) { // the series of its other operations start at 0
+            Stream.of(resource.getResourceClass().getMethods()).forEach(this::recorderOf);
         }
+        Recorder recorder = recorderOf(resource.getResourceMethod());
+        if (recorder != null) {
+            exchange.measuredBy(recorder);
+        }
+    }
+
+    private @Nullable Recorder recorderOf(Method method) {
+        Measured own = method.getAnnotation(Measured.class);
+        Measured operation = own == null ? method.getDeclaringClass().getAnnotation(Measured.class) : own;
+        return operation == null ? null : exchanges.recorder(operation.value());
     }
 
     /** Counts a request that has not failed. */

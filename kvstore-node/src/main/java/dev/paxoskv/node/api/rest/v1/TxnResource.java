@@ -1,0 +1,45 @@
+package dev.paxoskv.node.api.rest.v1;
+
+import dev.paxoskv.node.api.limits.MemoryLimits;
+import dev.paxoskv.node.api.rest.request.Exchange;
+import dev.paxoskv.node.api.rest.request.Measured;
+import dev.paxoskv.node.api.rest.request.ResourceFilters;
+import dev.paxoskv.node.replica.KeyValueService.Consistency;
+import dev.paxoskv.node.service.KeyValues;
+import dev.paxoskv.node.service.Services;
+import dev.paxoskv.node.statemachine.command.Operation.Txn;
+import io.vertx.ext.web.RoutingContext;
+import jakarta.inject.Singleton;
+import jakarta.ws.rs.POST;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.core.MediaType;
+import java.util.concurrent.CompletionStage;
+
+/** Transactions. Requests and answers are JSON, whatever media types the client names. */
+@Singleton
+@Path(ResourceFilters.TRANSACTIONS)
+public class TxnResource {
+    private final KeyValues keyValues;
+
+    TxnResource(Services services) {
+        keyValues = services.keyValues();
+    }
+
+    /** Executes a transaction. */
+    @POST
+    @Produces(MediaType.APPLICATION_JSON)
+    @Measured("txn")
+    public CompletionStage<byte[]> run(RoutingContext http, byte[] body) {
+        Exchange exchange = Exchange.of(http);
+        exchange.target().requireOnly();
+        Txn txn = TxnJson.parse(body);
+        if (txn.isReadOnly()) {
+            exchange.onlyReads();
+        }
+        // the state machine limits the reply of a write, and the write has already taken effect
+        int maxBytes = txn.isReadOnly() ? MemoryLimits.forJson() : Integer.MAX_VALUE;
+        return keyValues.txn(
+                exchange.context(), txn, Consistency.LINEARIZABLE, reply -> TxnJson.write(txn, reply, maxBytes));
+    }
+}
