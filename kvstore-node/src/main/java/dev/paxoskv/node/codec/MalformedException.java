@@ -2,8 +2,6 @@ package dev.paxoskv.node.codec;
 
 /** Bytes that are not valid: damaged, or sent by a node that breaks the protocol. Nothing of them was used. */
 public final class MalformedException extends RuntimeException {
-    private static final long serialVersionUID = 1L;
-
     /** Creates the exception with a description. */
     public MalformedException(String message) {
         super(message);

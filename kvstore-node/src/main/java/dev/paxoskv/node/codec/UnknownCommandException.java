@@ -5,8 +5,6 @@ package dev.paxoskv.node.codec;
  * the state differ from that of the other members, so the node stops until it is upgraded.
  */
 public final class UnknownCommandException extends RuntimeException {
-    private static final long serialVersionUID = 1L;
-
     /** Creates the exception with a description of the unknown part. */
     public UnknownCommandException(String what) {
         super(what

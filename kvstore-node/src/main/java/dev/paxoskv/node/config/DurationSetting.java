@@ -7,8 +7,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Reads a duration with a unit. The default converter reads a plain number as seconds, but in etcd it means hours or milliseconds. */
 public final class DurationSetting implements Converter<Duration> {
-    private static final long serialVersionUID = 1L;
-
     @Override
     public @Nullable Duration convert(String value) {
         return value.isEmpty() ? null : Durations.parse(value);

@@ -65,8 +65,6 @@ public final class SettingSources {
      * it, because a node must not start with an empty directory if its data is in one with the other name.
      */
     private static final class WithoutCarriageReturn implements ConfigSourceInterceptor {
-        private static final long serialVersionUID = 1L;
-
         @Override
         public @Nullable ConfigValue getValue(ConfigSourceInterceptorContext context, String name) {
             ConfigValue found = context.proceed(name);

@@ -6,8 +6,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Reads a size, with a unit or as a number of bytes. */
 public final class SizeSetting implements Converter<Long> {
-    private static final long serialVersionUID = 1L;
-
     @Override
     public @Nullable Long convert(String value) {
         return value.isEmpty() ? null : Sizes.parse(value);
@@ -15,8 +13,6 @@ public final class SizeSetting implements Converter<Long> {
 
     /** Reads a size in bytes for a setting whose plain number counts MiB. */
     public static final class PlainMebibytes implements Converter<Long> {
-        private static final long serialVersionUID = 1L;
-
         @Override
         public @Nullable Long convert(String value) {
             return value.isEmpty() ? null : Sizes.parse(value, Sizes.MIB);

@@ -6,8 +6,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Reads a boolean setting. The default converter reads a misspelled {@code true} as false, which may disable a protection. */
 public final class StrictBoolean implements Converter<Boolean> {
-    private static final long serialVersionUID = 1L;
-
     @Override
     public @Nullable Boolean convert(String value) {
         return switch (value.strip().toLowerCase(Locale.ROOT)) {

@@ -2,8 +2,6 @@ package dev.paxoskv.node.snapshot;
 
 /** A snapshot that cannot be used. The message says what is wrong with it and what to do. */
 public final class SnapshotException extends RuntimeException {
-    private static final long serialVersionUID = 1L;
-
     /** Creates the exception. */
     public SnapshotException(String message) {
         super(message);

@@ -4,8 +4,6 @@ import dev.paxoskv.node.statemachine.command.ErrorCode;
 
 /** A client may not do what it asked for. Nothing was done. */
 public final class DeniedException extends IllegalStateException {
-    private static final long serialVersionUID = 1L;
-
     private final ErrorCode code;
 
     /** The rejection for a reason. */

@@ -175,8 +175,6 @@ public final class ReadView {
 
     /** The view expired before it was read. Retry with a newer one. */
     public static final class ExpiredException extends IllegalStateException {
-        private static final long serialVersionUID = 1L;
-
         ExpiredException() {
             super("the request waited too long, and the state that it should read has expired; retry");
         }

@@ -9,8 +9,6 @@ import org.jspecify.annotations.Nullable;
  * never retried, because the state of the file in the operating system is unknown.
  */
 public final class StorageException extends RuntimeException {
-    private static final long serialVersionUID = 1L;
-
     /** Creates the exception without a cause. */
     public StorageException(String message) {
         super(message);

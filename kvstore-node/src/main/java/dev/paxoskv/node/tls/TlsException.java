@@ -4,8 +4,6 @@ import java.io.IOException;
 
 /** Invalid certificates or keys. The message names the file, and says what is wrong and what to do. */
 public final class TlsException extends IOException {
-    private static final long serialVersionUID = 1L;
-
     TlsException(String message) {
         super(message);
     }

@@ -12,8 +12,6 @@ final class ReasonLog<K> {
 
     ReasonLog(int capacity) {
         last = new LinkedHashMap<>() {
-            private static final long serialVersionUID = 1L;
-
             @Override
             protected boolean removeEldestEntry(Map.Entry<K, String> eldest) {
                 return size() > capacity;

@@ -25,8 +25,6 @@ public final class Deletion {
 
     /** The key may have been deleted unseen. */
     public static final class MissedException extends Exception {
-        private static final long serialVersionUID = 1L;
-
         MissedException(String reason) {
             super(reason, null, false, false);
         }

@@ -7,8 +7,6 @@ package dev.paxoskv.node.api.admin;
  * <p>Has no stack trace: it is a response, not a bug.
  */
 public final class AdminException extends RuntimeException {
-    private static final long serialVersionUID = 1L;
-
     private final Kind kind;
 
     /** Why the request was rejected. */

@@ -5,8 +5,6 @@ package dev.paxoskv.node.api.auth;
  * done.
  */
 public final class ProtectedAdministrationException extends IllegalStateException {
-    private static final long serialVersionUID = 1L;
-
     /** Creates the rejection. */
     public ProtectedAdministrationException() {
         super("changes of the members, the leader, the users and the quotas need a client certificate with the common"

@@ -20,8 +20,6 @@ public final class JsonText {
 
     /** The body is not Unicode text. The message is for the client. */
     public static final class InvalidException extends Exception {
-        private static final long serialVersionUID = 1L;
-
         InvalidException(String message) {
             super(message, null, false, false);
         }

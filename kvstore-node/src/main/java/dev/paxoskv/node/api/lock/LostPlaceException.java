@@ -2,8 +2,6 @@ package dev.paxoskv.node.api.lock;
 
 /** The key of a contender was deleted while it waited, because its lease expired or someone deleted it. */
 public final class LostPlaceException extends RuntimeException {
-    private static final long serialVersionUID = 1L;
-
     LostPlaceException() {
         super("the lease expired while it waited", null, false, false);
     }

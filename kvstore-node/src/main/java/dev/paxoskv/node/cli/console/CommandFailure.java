@@ -2,8 +2,6 @@ package dev.paxoskv.node.cli.console;
 
 /** Ends a command with an exit code and a message that says what failed and what to do. */
 public final class CommandFailure extends RuntimeException {
-    private static final long serialVersionUID = 1L;
-
     private final int exitCode;
 
     public CommandFailure(int exitCode, String message) {

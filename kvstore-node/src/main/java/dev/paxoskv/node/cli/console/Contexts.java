@@ -176,8 +176,6 @@ public final class Contexts {
 
     /** Rejects a setting that is there twice, where {@link Properties} keeps the last one. */
     private static final class UniqueProperties extends Properties {
-        private static final long serialVersionUID = 1L;
-
         @Override
         public synchronized @Nullable Object put(Object key, Object value) {
             if (super.put(key, value) != null) {

@@ -4,8 +4,6 @@ import java.io.IOException;
 
 /** An export that cannot be imported. The message has the source, the line and the cause. */
 public final class InvalidExportException extends IOException {
-    private static final long serialVersionUID = 1L;
-
     InvalidExportException(String message) {
         super(message);
     }

@@ -46,8 +46,6 @@ final class CopyingInput extends FilterInputStream {
 
     /** The source failed. */
     static final class ReadFailure extends IOException {
-        private static final long serialVersionUID = 1L;
-
         ReadFailure(IOException cause) {
             super(Causes.of(cause), cause);
         }

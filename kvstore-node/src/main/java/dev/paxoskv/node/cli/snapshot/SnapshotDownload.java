@@ -104,8 +104,6 @@ final class SnapshotDownload {
 
     /** Returns why an endpoint did not deliver the snapshot. */
     private static final class Broken extends Exception {
-        private static final long serialVersionUID = 1L;
-
         Broken(String reason) {
             super(reason, null, false, false);
         }

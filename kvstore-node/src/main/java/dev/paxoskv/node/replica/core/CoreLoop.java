@@ -387,8 +387,6 @@ public final class CoreLoop implements Worker.Task {
 
     /** Ends the loop when the core reports that the node cannot continue. */
     public static final class NodeHaltedException extends RuntimeException {
-        private static final long serialVersionUID = 1L;
-
         NodeHaltedException(String reason) {
             super(reason);
         }

@@ -2,8 +2,6 @@ package dev.paxoskv.node.replica.peers;
 
 /** The transfer of a snapshot ended early. */
 public final class SnapshotPullException extends Exception {
-    private static final long serialVersionUID = 1L;
-
     private final boolean resumable;
 
     /**

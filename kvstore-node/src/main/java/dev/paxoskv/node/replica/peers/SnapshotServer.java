@@ -18,8 +18,6 @@ public interface SnapshotServer {
 
     /** The snapshot is not available, permanently or at the moment. */
     final class SnapshotUnavailableException extends RuntimeException {
-        private static final long serialVersionUID = 1L;
-
         private final boolean gone;
 
         /**

@@ -6,8 +6,6 @@ package dev.paxoskv.node.replica.request;
  * <p>Has no stack trace: it is a response, not a bug.
  */
 public final class RequestException extends RuntimeException {
-    private static final long serialVersionUID = 1L;
-
     private final Kind kind;
 
     /**

@@ -2,8 +2,6 @@ package dev.paxoskv.node.api.rest.request;
 
 /** A request that failed with a problem. Has no stack trace: it is a response, not a bug. */
 public final class ProblemException extends RuntimeException {
-    private static final long serialVersionUID = 1L;
-
     private final transient Problem problem;
 
     public ProblemException(Problem problem) {
