@@ -17,10 +17,10 @@ final class RangeCodec {
                 .setSortTarget(target(range.sortTarget()))
                 .setKeysOnly(range.keysOnly())
                 .setCountOnly(range.countOnly())
-                .setMinModRevision(range.minModRevision())
-                .setMaxModRevision(range.maxModRevision())
-                .setMinCreateRevision(range.minCreateRevision())
-                .setMaxCreateRevision(range.maxCreateRevision())
+                .setMinModRevision(range.bounds().minMod())
+                .setMaxModRevision(range.bounds().maxMod())
+                .setMinCreateRevision(range.bounds().minCreate())
+                .setMaxCreateRevision(range.bounds().maxCreate())
                 .build();
     }
 
@@ -35,10 +35,11 @@ final class RangeCodec {
                 target(in.getSortTarget()),
                 in.getKeysOnly(),
                 in.getCountOnly(),
-                in.getMinModRevision(),
-                in.getMaxModRevision(),
-                in.getMinCreateRevision(),
-                in.getMaxCreateRevision());
+                new Operation.Bounds(
+                        in.getMinModRevision(),
+                        in.getMaxModRevision(),
+                        in.getMinCreateRevision(),
+                        in.getMaxCreateRevision()));
     }
 
     private static RangeOp.SortOrder order(Operation.SortOrder order) {

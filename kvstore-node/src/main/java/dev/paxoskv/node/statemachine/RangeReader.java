@@ -3,6 +3,7 @@ package dev.paxoskv.node.statemachine;
 import dev.paxoskv.node.statemachine.command.Budget;
 import dev.paxoskv.node.statemachine.command.ErrorCode;
 import dev.paxoskv.node.statemachine.command.KeyValue;
+import dev.paxoskv.node.statemachine.command.Operation.Bounds;
 import dev.paxoskv.node.statemachine.command.Operation.Range;
 import dev.paxoskv.node.statemachine.command.Operation.SortOrder;
 import dev.paxoskv.node.statemachine.command.Operation.SortTarget;
@@ -90,7 +91,7 @@ final class RangeReader {
         if (!budget.examineValue(info)) {
             return failure(ErrorCode.TOO_MANY_KEYS);
         }
-        if (range.countOnly() || !passes(range, info)) {
+        if (range.countOnly() || !passes(range.bounds(), info)) {
             return new RangeReply(revision, List.of(), 1, false);
         }
         KeyValue entry = version == null ? KeyValue.of(range.key(), info) : KeyValue.of(range.key(), version);
@@ -170,19 +171,18 @@ final class RangeReader {
     }
 
     private static boolean isFiltered(Range range) {
-        return (range.minModRevision() | range.maxModRevision() | range.minCreateRevision() | range.maxCreateRevision())
-                != 0;
+        return !range.bounds().isNone();
     }
 
     private static boolean passes(Range range, VersionCursor cursor) {
-        return !isFiltered(range) || passes(range, cursor.info());
+        return !isFiltered(range) || passes(range.bounds(), cursor.info());
     }
 
-    private static boolean passes(Range range, VersionInfo info) {
-        return atLeast(info.modRevision(), range.minModRevision())
-                && atMost(info.modRevision(), range.maxModRevision())
-                && atLeast(info.createRevision(), range.minCreateRevision())
-                && atMost(info.createRevision(), range.maxCreateRevision());
+    private static boolean passes(Bounds bounds, VersionInfo info) {
+        return atLeast(info.modRevision(), bounds.minMod())
+                && atMost(info.modRevision(), bounds.maxMod())
+                && atLeast(info.createRevision(), bounds.minCreate())
+                && atMost(info.createRevision(), bounds.maxCreate());
     }
 
     private static boolean atLeast(long actual, long bound) {

@@ -81,10 +81,7 @@ final class RandomOperations {
                 oneOf(Operation.SortTarget.values()),
                 random.nextBoolean(),
                 random.nextBoolean(),
-                number(),
-                number(),
-                number(),
-                number());
+                new Operation.Bounds(number(), number(), number(), number()));
     }
 
     private Compare compare() {

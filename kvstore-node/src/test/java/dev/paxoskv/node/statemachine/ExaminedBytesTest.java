@@ -9,6 +9,7 @@ import dev.paxoskv.node.statemachine.command.Compare.Result;
 import dev.paxoskv.node.statemachine.command.Compare.Target;
 import dev.paxoskv.node.statemachine.command.ErrorCode;
 import dev.paxoskv.node.statemachine.command.Limits;
+import dev.paxoskv.node.statemachine.command.Operation.Bounds;
 import dev.paxoskv.node.statemachine.command.Operation.Put;
 import dev.paxoskv.node.statemachine.command.Operation.Range;
 import dev.paxoskv.node.statemachine.command.Operation.Txn;
@@ -58,7 +59,7 @@ class ExaminedBytesTest {
                 doing(5, comparing(52, DIFFERS)),
                 doing(5, comparing(52, EXISTS)),
                 doing(65, ALL.withKeysOnly()),
-                doing(65, ALL.withCreateRevisions(99, 0)),
+                doing(65, ALL.withBounds(new Bounds(0, 0, 99, 0))),
                 doing(5, doing(52, Range.of(bytes("k1")).withKeysOnly())));
     }
 

@@ -357,17 +357,21 @@ final class NaiveModel {
         if (range.countOnly()) {
             return new RangeReply(current, List.of(), all.size(), false);
         }
-        boolean filtered = range.minModRevision() != 0
-                || range.maxModRevision() != 0
-                || range.minCreateRevision() != 0
-                || range.maxCreateRevision() != 0;
+        boolean filtered = range.bounds().minMod() != 0
+                || range.bounds().maxMod() != 0
+                || range.bounds().minCreate() != 0
+                || range.bounds().maxCreate() != 0;
         boolean fetchAll = range.sortOrder() != SortOrder.NONE || filtered || range.limit() <= 0;
         List<KeyValue> found =
                 new ArrayList<>(fetchAll ? all : all.subList(0, (int) Math.min(all.size(), range.limit() + 1)));
-        found.removeIf(kv -> (range.maxModRevision() != 0 && kv.modRevision() > range.maxModRevision())
-                || (range.minModRevision() != 0 && kv.modRevision() < range.minModRevision())
-                || (range.maxCreateRevision() != 0 && kv.createRevision() > range.maxCreateRevision())
-                || (range.minCreateRevision() != 0 && kv.createRevision() < range.minCreateRevision()));
+        found.removeIf(kv -> (range.bounds().maxMod() != 0
+                        && kv.modRevision() > range.bounds().maxMod())
+                || (range.bounds().minMod() != 0
+                        && kv.modRevision() < range.bounds().minMod())
+                || (range.bounds().maxCreate() != 0
+                        && kv.createRevision() > range.bounds().maxCreate())
+                || (range.bounds().minCreate() != 0
+                        && kv.createRevision() < range.bounds().minCreate()));
         SortOrder order = range.sortTarget() != SortTarget.KEY && range.sortOrder() == SortOrder.NONE
                 ? SortOrder.ASCEND
                 : range.sortOrder();

@@ -4,6 +4,7 @@ import static dev.paxoskv.node.statemachine.Machine.bytes;
 
 import dev.paxoskv.node.statemachine.command.Compare;
 import dev.paxoskv.node.statemachine.command.Operation;
+import dev.paxoskv.node.statemachine.command.Operation.Bounds;
 import dev.paxoskv.node.statemachine.command.Operation.Compact;
 import dev.paxoskv.node.statemachine.command.Operation.DeleteRange;
 import dev.paxoskv.node.statemachine.command.Operation.GrantLease;
@@ -93,15 +94,13 @@ final class RandomOperations {
                 any(SortTarget.values()),
                 random.nextInt(4) == 0,
                 random.nextInt(8) == 0,
-                0,
-                0,
-                0,
-                0);
+                Bounds.NONE);
         if (random.nextInt(4) == 0) {
-            range = range.withModRevisions(bound(revision), bound(revision));
+            range = range.withBounds(new Bounds(bound(revision), bound(revision), 0, 0));
         }
         if (random.nextInt(4) == 0) {
-            range = range.withCreateRevisions(bound(revision), bound(revision));
+            Bounds mod = range.bounds();
+            range = range.withBounds(new Bounds(mod.minMod(), mod.maxMod(), bound(revision), bound(revision)));
         }
         return random.nextInt(3) == 0 ? range.withSort(SortOrder.NONE, SortTarget.KEY) : range;
     }

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.paxoskv.node.statemachine.command.ErrorCode;
 import dev.paxoskv.node.statemachine.command.KeyValue;
 import dev.paxoskv.node.statemachine.command.Limits;
+import dev.paxoskv.node.statemachine.command.Operation.Bounds;
 import dev.paxoskv.node.statemachine.command.Operation.Range;
 import dev.paxoskv.node.statemachine.command.Operation.SortOrder;
 import dev.paxoskv.node.statemachine.command.Operation.SortTarget;
@@ -60,7 +61,7 @@ class RangeRulesTest {
 
     @Test
     void countIgnoresLimitAndFilters() {
-        RangeReply reply = machine.range(prefix("k/").withLimit(1).withModRevisions(4, 5));
+        RangeReply reply = machine.range(prefix("k/").withLimit(1).withBounds(new Bounds(4, 5, 0, 0)));
         assertThat(reply.count()).isEqualTo(4);
         assertThat(reply.kvs()).extracting(KeyValue::modRevision).containsExactly(5L);
         assertThat(reply.more()).isTrue();
@@ -72,7 +73,7 @@ class RangeRulesTest {
         assertThat(machine.range(prefix("k/").withLimit(4)).more()).isFalse();
         assertThat(machine.range(prefix("k/").withLimit(-1)).kvs()).hasSize(4);
         assertThat(machine.range(prefix("k/").withLimit(Long.MAX_VALUE)).kvs()).hasSize(4);
-        assertThat(machine.range(prefix("k/").withLimit(1).withModRevisions(0, 2))
+        assertThat(machine.range(prefix("k/").withLimit(1).withBounds(new Bounds(0, 2, 0, 0)))
                         .more())
                 .isFalse();
     }
@@ -99,9 +100,11 @@ class RangeRulesTest {
 
     @Test
     void filtersByCreateAndModRevision() {
-        assertThat(machine.keys(prefix("k/").withCreateRevisions(3, 4))).containsExactly("k/a", "k/d");
-        assertThat(machine.keys(prefix("k/").withModRevisions(3, 4))).containsExactly("k/d");
-        assertThat(machine.range(Range.of(bytes("k/a")).withModRevisions(0, 5)))
+        assertThat(machine.keys(prefix("k/").withBounds(new Bounds(0, 0, 3, 4))))
+                .containsExactly("k/a", "k/d");
+        assertThat(machine.keys(prefix("k/").withBounds(new Bounds(3, 4, 0, 0))))
+                .containsExactly("k/d");
+        assertThat(machine.range(Range.of(bytes("k/a")).withBounds(new Bounds(0, 5, 0, 0))))
                 .isEqualTo(new RangeReply(7, List.of(), 1, false));
     }
 
@@ -131,7 +134,7 @@ class RangeRulesTest {
         assertThat(machine.keys(prefix("k/")
                         .withLimit(2)
                         .withSort(SortOrder.NONE, SortTarget.VALUE)
-                        .withModRevisions(1, 0)))
+                        .withBounds(new Bounds(1, 0, 0, 0))))
                 .containsExactly("k/d", "k/c");
     }
 

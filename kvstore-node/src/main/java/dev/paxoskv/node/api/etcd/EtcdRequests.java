@@ -9,6 +9,7 @@ import dev.paxoskv.etcd.TxnRequest;
 import dev.paxoskv.node.codec.Bytes;
 import dev.paxoskv.node.statemachine.command.Compare;
 import dev.paxoskv.node.statemachine.command.ErrorCode;
+import dev.paxoskv.node.statemachine.command.Operation.Bounds;
 import dev.paxoskv.node.statemachine.command.Operation.DeleteRange;
 import dev.paxoskv.node.statemachine.command.Operation.Put;
 import dev.paxoskv.node.statemachine.command.Operation.Range;
@@ -41,10 +42,11 @@ final class EtcdRequests {
                 target(request.getSortTarget()),
                 request.getKeysOnly(),
                 request.getCountOnly(),
-                request.getMinModRevision(),
-                request.getMaxModRevision(),
-                request.getMinCreateRevision(),
-                request.getMaxCreateRevision());
+                new Bounds(
+                        request.getMinModRevision(),
+                        request.getMaxModRevision(),
+                        request.getMinCreateRevision(),
+                        request.getMaxCreateRevision()));
     }
 
     /** The range of {@code RangeStream}, which like etcd sends keys in byte order and without filters. */
@@ -54,8 +56,7 @@ final class EtcdRequests {
                 && !(range.sortOrder() == SortOrder.ASCEND && range.sortTarget() == SortTarget.KEY)) {
             throw unimplemented("RangeStream does not support custom sort orders");
         }
-        if ((range.minModRevision() | range.maxModRevision() | range.minCreateRevision() | range.maxCreateRevision())
-                != 0) {
+        if (!range.bounds().isNone()) {
             throw unimplemented("RangeStream does not support revision filters");
         }
         return range;

@@ -4,6 +4,7 @@ import dev.paxoskv.node.replica.KeyValueService;
 import dev.paxoskv.node.replica.KeyValueService.Consistency;
 import dev.paxoskv.node.statemachine.ReadView;
 import dev.paxoskv.node.statemachine.command.KeyValue;
+import dev.paxoskv.node.statemachine.command.Operation.Bounds;
 import dev.paxoskv.node.statemachine.command.Operation.Range;
 import dev.paxoskv.node.statemachine.command.Operation.SortOrder;
 import dev.paxoskv.node.statemachine.command.Operation.SortTarget;
@@ -85,7 +86,7 @@ final class Turn {
     /** The youngest key that is older than this contender's key. */
     private Range before() {
         return Range.of(claim.prefix(), Keys.prefixEnd(claim.prefix()))
-                .withCreateRevisions(0, claim.createRevision() - 1)
+                .withBounds(new Bounds(0, 0, 0, claim.createRevision() - 1))
                 .withSort(SortOrder.DESCEND, SortTarget.CREATE_REVISION)
                 .withLimit(1);
     }

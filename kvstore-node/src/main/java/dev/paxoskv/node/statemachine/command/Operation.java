@@ -80,7 +80,7 @@ public sealed interface Operation {
     }
 
     /**
-     * Reads the keys of a range at a revision: filtered by the minimum and maximum revisions, sorted, and limited. The count
+     * Reads the keys of a range at a revision: filtered by the bounds, sorted, and limited. The count
      * in the reply ignores filters and limit. A sort target other than the key with the order {@code NONE} sorts
      * ascending. In that case, the limit (plus one) is first applied in key order, like in etcd.
      *
@@ -88,7 +88,6 @@ public sealed interface Operation {
      * @param revision the revision to read at; 0 or less for the current one
      * @param keysOnly omit the values
      * @param countOnly omit the keys as well
-     * @param minModRevision the minimum modification revision; 0 for any; the other three are similar
      */
     record Range(
             byte[] key,
@@ -99,10 +98,7 @@ public sealed interface Operation {
             SortTarget sortTarget,
             boolean keysOnly,
             boolean countOnly,
-            long minModRevision,
-            long maxModRevision,
-            long minCreateRevision,
-            long maxCreateRevision)
+            Bounds bounds)
             implements TxnOperation {
 
         /** Reads one key. */
@@ -112,126 +108,37 @@ public sealed interface Operation {
 
         /** Reads all keys of a range at the current revision. */
         public static Range of(byte[] key, byte[] rangeEnd) {
-            return new Range(key, rangeEnd, 0, 0, SortOrder.NONE, SortTarget.KEY, false, false, 0, 0, 0, 0);
+            return new Range(key, rangeEnd, 0, 0, SortOrder.NONE, SortTarget.KEY, false, false, Bounds.NONE);
         }
 
         /** Returns this read with another limit. */
         public Range withLimit(long newLimit) {
-            return new Range(
-                    key,
-                    rangeEnd,
-                    newLimit,
-                    revision,
-                    sortOrder,
-                    sortTarget,
-                    keysOnly,
-                    countOnly,
-                    minModRevision,
-                    maxModRevision,
-                    minCreateRevision,
-                    maxCreateRevision);
+            return new Range(key, rangeEnd, newLimit, revision, sortOrder, sortTarget, keysOnly, countOnly, bounds);
         }
 
         /** Returns this read at another revision. */
         public Range withRevision(long newRevision) {
-            return new Range(
-                    key,
-                    rangeEnd,
-                    limit,
-                    newRevision,
-                    sortOrder,
-                    sortTarget,
-                    keysOnly,
-                    countOnly,
-                    minModRevision,
-                    maxModRevision,
-                    minCreateRevision,
-                    maxCreateRevision);
+            return new Range(key, rangeEnd, limit, newRevision, sortOrder, sortTarget, keysOnly, countOnly, bounds);
         }
 
         /** Returns this read in another order. */
         public Range withSort(SortOrder order, SortTarget target) {
-            return new Range(
-                    key,
-                    rangeEnd,
-                    limit,
-                    revision,
-                    order,
-                    target,
-                    keysOnly,
-                    countOnly,
-                    minModRevision,
-                    maxModRevision,
-                    minCreateRevision,
-                    maxCreateRevision);
+            return new Range(key, rangeEnd, limit, revision, order, target, keysOnly, countOnly, bounds);
         }
 
         /** Returns this read without values. */
         public Range withKeysOnly() {
-            return new Range(
-                    key,
-                    rangeEnd,
-                    limit,
-                    revision,
-                    sortOrder,
-                    sortTarget,
-                    true,
-                    countOnly,
-                    minModRevision,
-                    maxModRevision,
-                    minCreateRevision,
-                    maxCreateRevision);
+            return new Range(key, rangeEnd, limit, revision, sortOrder, sortTarget, true, countOnly, bounds);
         }
 
         /** Returns this read for the count only. */
         public Range withCountOnly() {
-            return new Range(
-                    key,
-                    rangeEnd,
-                    limit,
-                    revision,
-                    sortOrder,
-                    sortTarget,
-                    keysOnly,
-                    true,
-                    minModRevision,
-                    maxModRevision,
-                    minCreateRevision,
-                    maxCreateRevision);
+            return new Range(key, rangeEnd, limit, revision, sortOrder, sortTarget, keysOnly, true, bounds);
         }
 
-        /** Returns this read with bounds on the modification revision; 0 for none. */
-        public Range withModRevisions(long min, long max) {
-            return new Range(
-                    key,
-                    rangeEnd,
-                    limit,
-                    revision,
-                    sortOrder,
-                    sortTarget,
-                    keysOnly,
-                    countOnly,
-                    min,
-                    max,
-                    minCreateRevision,
-                    maxCreateRevision);
-        }
-
-        /** Returns this read with bounds on the creation revision; 0 for none. */
-        public Range withCreateRevisions(long min, long max) {
-            return new Range(
-                    key,
-                    rangeEnd,
-                    limit,
-                    revision,
-                    sortOrder,
-                    sortTarget,
-                    keysOnly,
-                    countOnly,
-                    minModRevision,
-                    maxModRevision,
-                    min,
-                    max);
+        /** Returns this read with other bounds. */
+        public Range withBounds(Bounds newBounds) {
+            return new Range(key, rangeEnd, limit, revision, sortOrder, sortTarget, keysOnly, countOnly, newBounds);
         }
 
         @Override
@@ -243,10 +150,7 @@ public sealed interface Operation {
                     && sortTarget == that.sortTarget
                     && keysOnly == that.keysOnly
                     && countOnly == that.countOnly
-                    && minModRevision == that.minModRevision
-                    && maxModRevision == that.maxModRevision
-                    && minCreateRevision == that.minCreateRevision
-                    && maxCreateRevision == that.maxCreateRevision
+                    && bounds.equals(that.bounds)
                     && Arrays.equals(key, that.key)
                     && Arrays.equals(rangeEnd, that.rangeEnd);
         }
@@ -254,6 +158,16 @@ public sealed interface Operation {
         @Override
         public int hashCode() {
             return 31 * (31 * Arrays.hashCode(key) + Arrays.hashCode(rangeEnd)) + Long.hashCode(revision);
+        }
+    }
+
+    /** The least and the greatest revisions of the last write and of the creation of a key; 0 for any. */
+    record Bounds(long minMod, long maxMod, long minCreate, long maxCreate) {
+        public static final Bounds NONE = new Bounds(0, 0, 0, 0);
+
+        /** Whether all keys are within these bounds. */
+        public boolean isNone() {
+            return (minMod | maxMod | minCreate | maxCreate) == 0;
         }
     }
 

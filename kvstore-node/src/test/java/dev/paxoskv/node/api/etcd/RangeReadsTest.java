@@ -14,6 +14,7 @@ import dev.paxoskv.node.service.Parts;
 import dev.paxoskv.node.service.RequestContext;
 import dev.paxoskv.node.statemachine.ReadView;
 import dev.paxoskv.node.statemachine.command.KeyValue;
+import dev.paxoskv.node.statemachine.command.Operation.Bounds;
 import dev.paxoskv.node.statemachine.command.Operation.Compact;
 import dev.paxoskv.node.statemachine.command.Operation.Put;
 import dev.paxoskv.node.statemachine.command.Operation.Range;
@@ -76,7 +77,7 @@ class RangeReadsTest {
         assertThat(view.examinesAtMost(all, 5)).isTrue();
         assertThat(view.examinesAtMost(all, 4)).isFalse();
         assertThat(view.examinesAtMost(all.withLimit(2), 4)).isTrue();
-        assertThat(view.examinesAtMost(all.withLimit(2).withCreateRevisions(9, 0), 4))
+        assertThat(view.examinesAtMost(all.withLimit(2).withBounds(new Bounds(0, 0, 9, 0)), 4))
                 .isFalse();
         assertThat(view.examinesAtMost(all.withRevision(2), 5)).isFalse();
         Txn twice = new Txn(List.of(), List.of(all, all), List.of());
