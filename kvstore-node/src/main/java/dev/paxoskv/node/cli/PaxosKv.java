@@ -23,7 +23,7 @@ import picocli.CommandLine.ScopeType;
  * a server starts Quarkus in its {@code call} method.
  *
  * <p>A subcommand is a class with picocli annotations that takes the {@link Console} in its constructor and throws
- * {@link CommandFailure} to fail. Add it to {@link Subcommands}.
+ * {@link CommandFailure} to fail. Those that use a cluster extend {@code ClientCommand}. Add it to {@link Subcommands}.
  */
 @QuarkusMain
 @Command(

@@ -126,7 +126,7 @@ final class Subcommands {
             case "import" -> new ImportCommand(console);
             case "diff" -> new DiffCommand(console);
             case "revert" -> new RevertCommand(console);
-            case "lease" -> LeaseCommand.commandLine(console);
+            case "lease" -> new LeaseCommand(console);
             case "lock" -> new LockCommand(console);
             case "elect" -> new ElectCommand(console);
             case "holders" -> new HoldersCommand(console);

@@ -23,6 +23,9 @@ import javax.net.ssl.SSLHandshakeException;
  * last one. Used by one thread.
  */
 public final class RestClient implements AutoCloseable {
+    /** The headers of a request with a JSON body. */
+    public static final Map<String, String> JSON = Map.of("Content-Type", "application/json");
+
     private static final int SERVICE_UNAVAILABLE = 503;
     private static final byte[] NO_BODY = {};
     /** More than a page of a list has; limits the memory of the command. */

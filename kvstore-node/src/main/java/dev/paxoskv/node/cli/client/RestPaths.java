@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.paxoskv.node.cli.console.CommandFailure;
 import dev.paxoskv.node.cli.console.ExitCode;
+import java.net.URLEncoder;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -21,8 +22,6 @@ public final class RestPaths {
     public static final String HISTORY = "/api/v1/history";
     public static final String COMPACTIONS = "/api/v1/admin/compactions";
     private static final String KV = "/api/v1/kv";
-    private static final String UNRESERVED = "-._~";
-    private static final String HEX = "0123456789ABCDEF";
 
     private RestPaths() {}
 
@@ -49,20 +48,10 @@ public final class RestPaths {
 
     /** Encodes every byte except RFC 3986's unreserved characters as {@code %XX}. */
     public static String escape(String text) {
-        StringBuilder escaped = new StringBuilder();
-        for (byte b : text.getBytes(UTF_8)) {
-            char c = (char) (b & 0xff);
-            if (isUnreserved(c)) {
-                escaped.append(c);
-            } else {
-                escaped.append('%').append(HEX.charAt(c >> 4)).append(HEX.charAt(c & 15));
-            }
-        }
-        return escaped.toString();
-    }
-
-    private static boolean isUnreserved(char c) {
-        return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9') || UNRESERVED.indexOf(c) >= 0;
+        return URLEncoder.encode(text, UTF_8)
+                .replace("+", "%20")
+                .replace("*", "%2A")
+                .replace("%7E", "~");
     }
 
     /** Returns a query string of the parameters that have a value. */

@@ -1,8 +1,11 @@
 package dev.paxoskv.node.cli.context;
 
 import dev.paxoskv.node.cli.console.Console;
+import dev.paxoskv.node.cli.console.Contexts;
+import dev.paxoskv.node.cli.console.ExitCode;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Parameters;
 
 /** {@code paxoskv context}: the commands for contexts. */
 @Command(
@@ -16,14 +19,41 @@ import picocli.CommandLine.Command;
             "  paxoskv context use test"
         })
 public final class ContextCommand {
-    private ContextCommand() {}
+    private final Console console;
+
+    private ContextCommand(Console console) {
+        this.console = console;
+    }
 
     /** Creates the command with its subcommands. */
     public static CommandLine commandLine(Console console) {
-        return new CommandLine(new ContextCommand())
+        return new CommandLine(new ContextCommand(console))
                 .addSubcommand(new ContextSetCommand(console))
-                .addSubcommand(new ContextUseCommand(console))
-                .addSubcommand(new ContextListCommand(console))
-                .addSubcommand(new ContextDeleteCommand(console));
+                .addSubcommand(new ContextListCommand(console));
+    }
+
+    @Command(
+            name = "use",
+            description = "Make a context the current one. Exit code 3 if it does not exist.",
+            footer = {
+                "",
+                "Examples:",
+                "  paxoskv context use prod",
+                "  paxoskv status --context test   # only for one command"
+            })
+    int use(@Parameters(paramLabel = "CONTEXT", description = "The name of the context.") String name) {
+        Contexts.ofUser().use(name);
+        console.out().println("the current context is " + name);
+        return ExitCode.OK;
+    }
+
+    @Command(
+            name = "delete",
+            description = "Delete a context. Exit code 3 if it does not exist.",
+            footer = {"", "Examples:", "  paxoskv context delete test"})
+    int delete(@Parameters(paramLabel = "CONTEXT", description = "The name of the context.") String name) {
+        Contexts.ofUser().delete(name);
+        console.out().println("deleted context " + name);
+        return ExitCode.OK;
     }
 }

@@ -1,17 +1,14 @@
 package dev.paxoskv.node.cli.keys;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.paxoskv.node.cli.client.EndpointOptions;
+import dev.paxoskv.node.cli.client.ClientCommand;
 import dev.paxoskv.node.cli.client.Json;
 import dev.paxoskv.node.cli.client.RestClient;
 import dev.paxoskv.node.cli.client.RestPaths;
 import dev.paxoskv.node.cli.console.CommandFailure;
 import dev.paxoskv.node.cli.console.Console;
 import dev.paxoskv.node.cli.console.ExitCode;
-import java.util.Map;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
 /** {@code paxoskv compact REVISION}: deletes the history below a revision. */
@@ -27,17 +24,12 @@ import picocli.CommandLine.Parameters;
             "  paxoskv status          # shows the current revision",
             "  paxoskv compact 12000"
         })
-public final class CompactCommand implements Callable<Integer> {
-    private final Console console;
-
-    @Mixin
-    private EndpointOptions endpoints = new EndpointOptions();
-
+public final class CompactCommand extends ClientCommand {
     @Parameters(paramLabel = "REVISION", description = "The oldest revision to keep.")
     private long revision;
 
     public CompactCommand(Console console) {
-        this.console = console;
+        super(console);
     }
 
     @Override
@@ -47,7 +39,7 @@ public final class CompactCommand implements Callable<Integer> {
         }
         ObjectNode body = Json.object().put("revision", Long.toString(revision));
         try (RestClient client = endpoints.connect()) {
-            client.write("POST", RestPaths.COMPACTIONS, Json.bytes(body), Map.of("Content-Type", "application/json"));
+            client.write("POST", RestPaths.COMPACTIONS, Json.bytes(body), RestClient.JSON);
             console.out().println("compacted at revision " + revision);
         }
         return ExitCode.OK;

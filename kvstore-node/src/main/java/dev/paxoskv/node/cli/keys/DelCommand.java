@@ -1,7 +1,7 @@
 package dev.paxoskv.node.cli.keys;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.paxoskv.node.cli.client.EndpointOptions;
+import dev.paxoskv.node.cli.client.ClientCommand;
 import dev.paxoskv.node.cli.client.Json;
 import dev.paxoskv.node.cli.client.RestClient;
 import dev.paxoskv.node.cli.client.RestPaths;
@@ -10,7 +10,6 @@ import dev.paxoskv.node.cli.console.Console;
 import dev.paxoskv.node.cli.console.ExitCode;
 import dev.paxoskv.node.cli.console.Output;
 import java.util.Map;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -28,13 +27,8 @@ import picocli.CommandLine.Parameters;
             "  paxoskv del greeting --if-revision 5   # only if unchanged since revision 5",
             "  paxoskv del --prefix app/              # every key that starts with app/"
         })
-public final class DelCommand implements Callable<Integer> {
+public final class DelCommand extends ClientCommand {
     private static final byte[] NO_BODY = {};
-
-    private final Console console;
-
-    @Mixin
-    private EndpointOptions endpoints = new EndpointOptions();
 
     @Parameters(paramLabel = "KEY")
     private String key = "";
@@ -52,7 +46,7 @@ public final class DelCommand implements Callable<Integer> {
     private Output output = new Output();
 
     public DelCommand(Console console) {
-        this.console = console;
+        super(console);
     }
 
     @Override

@@ -2,7 +2,7 @@ package dev.paxoskv.node.cli.keys;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.paxoskv.node.cli.client.EndpointOptions;
+import dev.paxoskv.node.cli.client.ClientCommand;
 import dev.paxoskv.node.cli.client.Json;
 import dev.paxoskv.node.cli.client.RestClient;
 import dev.paxoskv.node.cli.client.RestPaths;
@@ -21,7 +21,6 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Objects;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -43,12 +42,7 @@ import picocli.CommandLine.Parameters;
             "  paxoskv export --prefix app/ app.jsonl",
             "  paxoskv export --context test | paxoskv import --context local -"
         })
-public final class ExportCommand implements Callable<Integer> {
-    private final Console console;
-
-    @Mixin
-    private EndpointOptions endpoints = new EndpointOptions();
-
+public final class ExportCommand extends ClientCommand {
     @Mixin
     private ReadOptions read = new ReadOptions();
 
@@ -64,7 +58,7 @@ public final class ExportCommand implements Callable<Integer> {
     private long exported;
 
     public ExportCommand(Console console) {
-        this.console = console;
+        super(console);
     }
 
     @Override

@@ -3,7 +3,7 @@ package dev.paxoskv.node.cli.keys;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.paxoskv.node.cli.client.Answer;
-import dev.paxoskv.node.cli.client.EndpointOptions;
+import dev.paxoskv.node.cli.client.ClientCommand;
 import dev.paxoskv.node.cli.client.Json;
 import dev.paxoskv.node.cli.client.OneLine;
 import dev.paxoskv.node.cli.client.RestClient;
@@ -11,7 +11,6 @@ import dev.paxoskv.node.cli.client.RestPaths;
 import dev.paxoskv.node.cli.console.Console;
 import dev.paxoskv.node.cli.console.ExitCode;
 import dev.paxoskv.node.cli.console.Output;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -30,12 +29,7 @@ import picocli.CommandLine.Parameters;
             "  paxoskv get greeting --at -2m               # the value two minutes ago",
             "  paxoskv get --prefix app/                   # key, tab and value of every key that starts with app/"
         })
-public final class GetCommand implements Callable<Integer> {
-    private final Console console;
-
-    @Mixin
-    private EndpointOptions endpoints = new EndpointOptions();
-
+public final class GetCommand extends ClientCommand {
     @Mixin
     private ReadOptions read = new ReadOptions();
 
@@ -52,7 +46,7 @@ public final class GetCommand implements Callable<Integer> {
     private Output output = new Output();
 
     public GetCommand(Console console) {
-        this.console = console;
+        super(console);
     }
 
     @Override

@@ -1,7 +1,7 @@
 package dev.paxoskv.node.cli.keys;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.paxoskv.node.cli.client.EndpointOptions;
+import dev.paxoskv.node.cli.client.ClientCommand;
 import dev.paxoskv.node.cli.client.Json;
 import dev.paxoskv.node.cli.client.OneLine;
 import dev.paxoskv.node.cli.client.RestClient;
@@ -10,7 +10,6 @@ import dev.paxoskv.node.cli.console.CommandFailure;
 import dev.paxoskv.node.cli.console.Console;
 import dev.paxoskv.node.cli.console.ExitCode;
 import dev.paxoskv.node.cli.console.Output;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -30,13 +29,8 @@ import picocli.CommandLine.Parameters;
             "  paxoskv history greeting --limit 1 -o json",
             "  paxoskv get greeting --revision 7    # the value at an old revision"
         })
-public final class HistoryCommand implements Callable<Integer> {
+public final class HistoryCommand extends ClientCommand {
     private static final int PAGE = 1000;
-
-    private final Console console;
-
-    @Mixin
-    private EndpointOptions endpoints = new EndpointOptions();
 
     @Parameters(paramLabel = "KEY")
     private String key = "";
@@ -51,7 +45,7 @@ public final class HistoryCommand implements Callable<Integer> {
     private Output output = new Output();
 
     public HistoryCommand(Console console) {
-        this.console = console;
+        super(console);
     }
 
     @Override

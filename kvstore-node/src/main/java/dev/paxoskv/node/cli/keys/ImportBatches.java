@@ -20,7 +20,6 @@ import java.util.ArrayList;
 import java.util.Base64;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 
 /**
@@ -35,7 +34,6 @@ final class ImportBatches implements AutoCloseable {
     private static final int MOST_CONTROL_CHARACTERS = 8;
 
     private static final Duration PATIENCE = Duration.ofMinutes(2);
-    private static final Map<String, String> JSON = Map.of("Content-Type", "application/json");
 
     private final RestClient client;
     private final Console console;
@@ -132,7 +130,7 @@ final class ImportBatches implements AutoCloseable {
         sent = true;
         Waiting waiting = new Waiting(console, PATIENCE);
         while (true) {
-            Attempt attempt = client.repeat("POST", RestPaths.TXN, body, JSON);
+            Attempt attempt = client.repeat("POST", RestPaths.TXN, body, RestClient.JSON);
             if (attempt instanceof Attempt.Answered(Answer answer) && answer.isSuccess()) {
                 return Json.objectOf(answer);
             }

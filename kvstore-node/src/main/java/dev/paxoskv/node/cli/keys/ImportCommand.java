@@ -1,7 +1,7 @@
 package dev.paxoskv.node.cli.keys;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.paxoskv.node.cli.client.EndpointOptions;
+import dev.paxoskv.node.cli.client.ClientCommand;
 import dev.paxoskv.node.cli.client.Json;
 import dev.paxoskv.node.cli.client.OneLine;
 import dev.paxoskv.node.cli.console.CommandFailure;
@@ -19,12 +19,10 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.concurrent.Callable;
 import java.util.function.LongConsumer;
 import java.util.function.ObjLongConsumer;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -46,12 +44,7 @@ import picocli.CommandLine.Parameters;
             "  etcdctl get --prefix '' -w json | paxoskv import -",
             "  echo '{\"key\": \"color\", \"value\": \"red\"}' | paxoskv import --partial -"
         })
-public final class ImportCommand implements Callable<Integer> {
-    private final Console console;
-
-    @Mixin
-    private EndpointOptions endpoints = new EndpointOptions();
-
+public final class ImportCommand extends ClientCommand {
     @Option(names = "--if-absent", description = "Write only keys that do not exist.")
     private boolean ifAbsent;
 
@@ -81,7 +74,7 @@ public final class ImportCommand implements Callable<Integer> {
     private long listed;
 
     public ImportCommand(Console console) {
-        this.console = console;
+        super(console);
     }
 
     @Override

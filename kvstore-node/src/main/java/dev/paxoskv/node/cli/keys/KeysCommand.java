@@ -1,7 +1,7 @@
 package dev.paxoskv.node.cli.keys;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.paxoskv.node.cli.client.EndpointOptions;
+import dev.paxoskv.node.cli.client.ClientCommand;
 import dev.paxoskv.node.cli.client.Json;
 import dev.paxoskv.node.cli.client.OneLine;
 import dev.paxoskv.node.cli.client.RestClient;
@@ -11,7 +11,6 @@ import dev.paxoskv.node.cli.console.Console;
 import dev.paxoskv.node.cli.console.ExitCode;
 import dev.paxoskv.node.cli.console.Output;
 import dev.paxoskv.node.cli.usage.PrefixOption;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -35,12 +34,7 @@ import picocli.CommandLine.Parameters;
             "  paxoskv keys --delimiter /",
             "  paxoskv keys -o wide                    # with revision, version and lease"
         })
-public final class KeysCommand implements Callable<Integer> {
-    private final Console console;
-
-    @Mixin
-    private EndpointOptions endpoints = new EndpointOptions();
-
+public final class KeysCommand extends ClientCommand {
     @Mixin
     private ReadOptions read = new ReadOptions();
 
@@ -69,7 +63,7 @@ public final class KeysCommand implements Callable<Integer> {
     private Output output = new Output();
 
     public KeysCommand(Console console) {
-        this.console = console;
+        super(console);
     }
 
     @Override

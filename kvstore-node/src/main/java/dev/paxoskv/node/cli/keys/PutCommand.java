@@ -3,7 +3,7 @@ package dev.paxoskv.node.cli.keys;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.paxoskv.node.cli.client.Answer;
-import dev.paxoskv.node.cli.client.EndpointOptions;
+import dev.paxoskv.node.cli.client.ClientCommand;
 import dev.paxoskv.node.cli.client.Json;
 import dev.paxoskv.node.cli.client.RestClient;
 import dev.paxoskv.node.cli.client.RestPaths;
@@ -18,7 +18,6 @@ import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
@@ -40,14 +39,9 @@ import picocli.CommandLine.Parameters;
             "  date | paxoskv put greeting -",
             "  paxoskv put -- greeting -5              # a value that starts with a dash"
         })
-public final class PutCommand implements Callable<Integer> {
+public final class PutCommand extends ClientCommand {
     /** Far above the limit of a node (which answers 413); limits only the memory of this command. */
     private static final int MAX_VALUE_BYTES = 64 << 20;
-
-    private final Console console;
-
-    @Mixin
-    private EndpointOptions endpoints = new EndpointOptions();
 
     @Parameters(index = "0", paramLabel = "KEY")
     private String key = "";
@@ -68,7 +62,7 @@ public final class PutCommand implements Callable<Integer> {
     private Output output = new Output();
 
     public PutCommand(Console console) {
-        this.console = console;
+        super(console);
     }
 
     @Override

@@ -6,7 +6,7 @@ import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.paxoskv.node.cli.client.EndpointOptions;
+import dev.paxoskv.node.cli.client.ClientCommand;
 import dev.paxoskv.node.cli.client.Json;
 import dev.paxoskv.node.cli.client.RestClient;
 import dev.paxoskv.node.cli.client.RestPaths;
@@ -17,10 +17,7 @@ import dev.paxoskv.node.cli.console.JsonText;
 import dev.paxoskv.node.cli.console.TextInput;
 import java.io.IOException;
 import java.io.StringReader;
-import java.util.Map;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
 /** {@code paxoskv txn FILE}: runs a transaction of conditions and operations, in the format of REST v1. */
@@ -41,28 +38,22 @@ import picocli.CommandLine.Parameters;
             "   \"failure\": [{\"get\": {\"key\": \"color\"}}]}",
             "  END"
         })
-public final class TxnCommand implements Callable<Integer> {
+public final class TxnCommand extends ClientCommand {
     /** Far above the limit of a node; limits the memory of this command. */
     private static final int MAX_CHARS = 16 << 20;
-
-    private final Console console;
-
-    @Mixin
-    private EndpointOptions endpoints = new EndpointOptions();
 
     @Parameters(paramLabel = "FILE", description = "The file with the transaction; '-' reads standard input.")
     private String file = "";
 
     public TxnCommand(Console console) {
-        this.console = console;
+        super(console);
     }
 
     @Override
     public Integer call() {
         byte[] body = read();
         try (RestClient client = endpoints.connect()) {
-            JsonNode answer = Json.objectOf(
-                    client.write("POST", RestPaths.TXN, body, Map.of("Content-Type", "application/json")));
+            JsonNode answer = Json.objectOf(client.write("POST", RestPaths.TXN, body, RestClient.JSON));
             console.out().println(Json.print(answer));
             return answer.path("succeeded").asBoolean() ? ExitCode.OK : ExitCode.CONFLICT;
         }

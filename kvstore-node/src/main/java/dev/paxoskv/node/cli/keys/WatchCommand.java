@@ -2,7 +2,7 @@ package dev.paxoskv.node.cli.keys;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.paxoskv.node.cli.client.EndpointOptions;
+import dev.paxoskv.node.cli.client.ClientCommand;
 import dev.paxoskv.node.cli.client.EventStream;
 import dev.paxoskv.node.cli.client.Json;
 import dev.paxoskv.node.cli.client.OneLine;
@@ -14,7 +14,6 @@ import dev.paxoskv.node.cli.console.ExitCode;
 import dev.paxoskv.node.cli.console.Output;
 import dev.paxoskv.node.cli.usage.PrefixOption;
 import java.time.Duration;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -34,13 +33,8 @@ import picocli.CommandLine.Parameters;
             "  paxoskv watch --prefix app/ -o json",
             "  paxoskv watch --prefix \"\" --from-revision 100    all keys, from revision 100 on"
         })
-public final class WatchCommand implements Callable<Integer> {
+public final class WatchCommand extends ClientCommand {
     private static final Duration FOR_EVER = Duration.ofDays(10_000);
-
-    private final Console console;
-
-    @Mixin
-    private EndpointOptions endpoints = new EndpointOptions();
 
     @Parameters(paramLabel = "KEY", arity = "0..1")
     private @Nullable String key;
@@ -69,7 +63,7 @@ public final class WatchCommand implements Callable<Integer> {
     private Output output = new Output();
 
     public WatchCommand(Console console) {
-        this.console = console;
+        super(console);
     }
 
     @Override

@@ -1,17 +1,15 @@
 package dev.paxoskv.node.cli.leases;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.paxoskv.node.cli.client.EndpointOptions;
+import dev.paxoskv.node.cli.client.ClientCommand;
 import dev.paxoskv.node.cli.console.CommandFailure;
 import dev.paxoskv.node.cli.console.Console;
 import dev.paxoskv.node.cli.console.ExitCode;
 import dev.paxoskv.node.cli.usage.Quantities;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -25,13 +23,8 @@ import picocli.CommandLine.Parameters;
             "  paxoskv elect leader node-1             # leads until Ctrl-C",
             "  paxoskv elect leader --listen"
         })
-public final class ElectCommand implements Callable<Integer> {
+public final class ElectCommand extends ClientCommand {
     private static final long LOOK_MILLIS = 500;
-
-    private final Console console;
-
-    @Mixin
-    private EndpointOptions endpoints = new EndpointOptions();
 
     @Option(
             names = "--ttl",
@@ -51,7 +44,7 @@ public final class ElectCommand implements Callable<Integer> {
     private @Nullable String value;
 
     public ElectCommand(Console console) {
-        this.console = console;
+        super(console);
     }
 
     @Override

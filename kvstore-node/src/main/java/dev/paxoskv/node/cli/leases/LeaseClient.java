@@ -10,7 +10,6 @@ import java.util.Map;
 
 /** Leases over REST. Used by one thread. */
 final class LeaseClient implements AutoCloseable {
-    private static final Map<String, String> JSON = Map.of("Content-Type", "application/json");
     private static final byte[] NO_BODY = {};
 
     private final RestClient client;
@@ -26,7 +25,7 @@ final class LeaseClient implements AutoCloseable {
 
     JsonNode grant(long ttl) {
         byte[] body = Json.bytes(Json.object().put("ttl", Long.toString(ttl)));
-        return Json.objectOf(client.write("POST", RestPaths.LEASES, body, JSON));
+        return Json.objectOf(client.write("POST", RestPaths.LEASES, body, RestClient.JSON));
     }
 
     JsonNode list() {

@@ -10,13 +10,11 @@ import dev.paxoskv.node.cli.client.RestClient.Attempt;
 import dev.paxoskv.node.cli.client.RestPaths;
 import dev.paxoskv.node.cli.console.CommandFailure;
 import dev.paxoskv.node.cli.console.ExitCode;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /** Locks and elections over REST. Used by one thread. */
 final class LockClient implements AutoCloseable {
-    private static final Map<String, String> JSON = Map.of("Content-Type", "application/json");
     private static final long PAUSE_MILLIS = 500;
 
     private final RestClient client;
@@ -34,7 +32,7 @@ final class LockClient implements AutoCloseable {
         byte[] body = Json.bytes(Json.object().put("lease", lease.id()).put("value", value));
         while (true) {
             lease.requireHeld();
-            switch (client.repeat("POST", target, body, JSON)) {
+            switch (client.repeat("POST", target, body, RestClient.JSON)) {
                 case Attempt.Answered(Answer answer)
                 when answer.isSuccess() -> {
                     return Json.objectOf(answer);

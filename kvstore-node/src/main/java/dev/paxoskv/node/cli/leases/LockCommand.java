@@ -1,7 +1,7 @@
 package dev.paxoskv.node.cli.leases;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.paxoskv.node.cli.client.EndpointOptions;
+import dev.paxoskv.node.cli.client.ClientCommand;
 import dev.paxoskv.node.cli.console.Causes;
 import dev.paxoskv.node.cli.console.CommandFailure;
 import dev.paxoskv.node.cli.console.Console;
@@ -9,9 +9,7 @@ import dev.paxoskv.node.cli.console.ExitCode;
 import dev.paxoskv.node.cli.usage.Quantities;
 import java.io.IOException;
 import java.util.List;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -29,12 +27,7 @@ import picocli.CommandLine.Parameters;
             "  paxoskv lock backup                     # until Ctrl-C",
             "  paxoskv lock backup -- tar -cf backup.tar data"
         })
-public final class LockCommand implements Callable<Integer> {
-    private final Console console;
-
-    @Mixin
-    private EndpointOptions endpoints = new EndpointOptions();
-
+public final class LockCommand extends ClientCommand {
     @Option(
             names = "--ttl",
             paramLabel = "DURATION",
@@ -51,7 +44,7 @@ public final class LockCommand implements Callable<Integer> {
     private List<String> program = List.of();
 
     public LockCommand(Console console) {
-        this.console = console;
+        super(console);
     }
 
     @Override

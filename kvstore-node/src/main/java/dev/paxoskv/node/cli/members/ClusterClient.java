@@ -24,7 +24,6 @@ import org.jspecify.annotations.Nullable;
  * configuration is unchanged. Used by one thread.
  */
 final class ClusterClient implements AutoCloseable {
-    private static final Map<String, String> JSON = Map.of("Content-Type", "application/json");
 
     private final RestClient client;
     private final Waiting waiting;
@@ -92,7 +91,7 @@ final class ClusterClient implements AutoCloseable {
     private Optional<String> send(Sending sending) {
         byte[] body = sending.change.body();
         String target = sending.change.target() + RestPaths.expectedEpoch(sending.epoch);
-        Map<String, String> headers = body.length == 0 ? Map.of() : JSON;
+        Map<String, String> headers = body.length == 0 ? Map.of() : RestClient.JSON;
         return switch (client.attempt(sending.change.method(), target, body, headers)) {
             case Attempt.Answered(Answer answer)
             when answer.isSuccess() ->
@@ -188,7 +187,7 @@ final class ClusterClient implements AutoCloseable {
         byte[] body =
                 Json.bytes(targetId.isEmpty() ? Json.object() : Json.object().put("member_id", targetId));
         while (true) {
-            switch (client.attempt("PUT", RestPaths.LEADER, body, JSON)) {
+            switch (client.attempt("PUT", RestPaths.LEADER, body, RestClient.JSON)) {
                 case Attempt.Answered(Answer answer)
                 when answer.isSuccess() -> {
                     return;

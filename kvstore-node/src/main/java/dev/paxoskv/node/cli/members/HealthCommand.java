@@ -2,8 +2,8 @@ package dev.paxoskv.node.cli.members;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import dev.paxoskv.node.cli.client.Answer;
+import dev.paxoskv.node.cli.client.ClientCommand;
 import dev.paxoskv.node.cli.client.ClusterInfo;
-import dev.paxoskv.node.cli.client.EndpointOptions;
 import dev.paxoskv.node.cli.client.Json;
 import dev.paxoskv.node.cli.client.Problem;
 import dev.paxoskv.node.cli.client.RestClient;
@@ -17,7 +17,6 @@ import dev.paxoskv.node.cli.console.TextTable;
 import java.io.IOException;
 import java.net.URI;
 import java.util.List;
-import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -35,14 +34,9 @@ import picocli.CommandLine.Option;
             "  paxoskv health",
             "  paxoskv health --cluster --timeout 2   # all members"
         })
-public final class HealthCommand implements Callable<Integer> {
+public final class HealthCommand extends ClientCommand {
     private static final int FORBIDDEN = 403;
     private static final int NOT_FOUND = 404;
-
-    private final Console console;
-
-    @Mixin
-    private EndpointOptions endpoints = new EndpointOptions();
 
     @Option(names = "--cluster", description = "Check all members of the cluster, at their announced HTTP addresses.")
     private boolean wholeCluster;
@@ -51,7 +45,7 @@ public final class HealthCommand implements Callable<Integer> {
     private Output output = new Output();
 
     public HealthCommand(Console console) {
-        this.console = console;
+        super(console);
     }
 
     /** The result of one check; {@code error} is empty if the endpoint is healthy. */

@@ -1,12 +1,11 @@
 package dev.paxoskv.node.cli.members;
 
+import dev.paxoskv.node.cli.client.ClientCommand;
 import dev.paxoskv.node.cli.client.ClusterInfo;
 import dev.paxoskv.node.cli.client.ClusterInfo.MemberInfo;
-import dev.paxoskv.node.cli.client.EndpointOptions;
 import dev.paxoskv.node.cli.console.Console;
 import dev.paxoskv.node.cli.console.ExitCode;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -22,12 +21,7 @@ import picocli.CommandLine.Parameters;
             "  paxoskv leader transfer n2",
             "  paxoskv leader transfer                 # to the most suitable follower"
         })
-public final class LeaderTransferCommand implements Callable<Integer> {
-    private final Console console;
-
-    @Mixin
-    private EndpointOptions endpoints = new EndpointOptions();
-
+public final class LeaderTransferCommand extends ClientCommand {
     @Mixin
     private ChangeOptions options = new ChangeOptions();
 
@@ -40,7 +34,7 @@ public final class LeaderTransferCommand implements Callable<Integer> {
     private @Nullable String member;
 
     LeaderTransferCommand(Console console) {
-        this.console = console;
+        super(console);
     }
 
     @Override

@@ -1,8 +1,8 @@
 package dev.paxoskv.node.cli.members;
 
+import dev.paxoskv.node.cli.client.ClientCommand;
 import dev.paxoskv.node.cli.client.ClusterInfo;
 import dev.paxoskv.node.cli.client.ClusterInfo.MemberInfo;
-import dev.paxoskv.node.cli.client.EndpointOptions;
 import dev.paxoskv.node.cli.client.Json;
 import dev.paxoskv.node.cli.client.RestPaths;
 import dev.paxoskv.node.cli.console.CommandFailure;
@@ -11,7 +11,6 @@ import dev.paxoskv.node.cli.console.ExitCode;
 import dev.paxoskv.node.cli.members.ClusterClient.Change;
 import java.net.URI;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -33,12 +32,7 @@ import picocli.CommandLine.Parameters;
             "Examples:",
             "  paxoskv member add http://node-4:4000 --voter"
         })
-public final class MemberAddCommand implements Callable<Integer> {
-    private final Console console;
-
-    @Mixin
-    private EndpointOptions endpoints = new EndpointOptions();
-
+public final class MemberAddCommand extends ClientCommand {
     @Mixin
     private ChangeOptions options = new ChangeOptions();
 
@@ -58,7 +52,7 @@ public final class MemberAddCommand implements Callable<Integer> {
     private boolean voter;
 
     MemberAddCommand(Console console) {
-        this.console = console;
+        super(console);
     }
 
     @Override

@@ -1,22 +1,16 @@
 package dev.paxoskv.node.cli.members;
 
+import dev.paxoskv.node.cli.client.ClientCommand;
 import dev.paxoskv.node.cli.client.ClusterInfo;
-import dev.paxoskv.node.cli.client.EndpointOptions;
 import dev.paxoskv.node.cli.console.Console;
 import dev.paxoskv.node.cli.console.ExitCode;
 import dev.paxoskv.node.cli.members.ClusterClient.Change;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
 /** The common parts of commands that change one member. */
-abstract class MemberChangeCommand implements Callable<Integer> {
-    private final Console console;
-
-    @Mixin
-    private EndpointOptions endpoints = new EndpointOptions();
-
+abstract class MemberChangeCommand extends ClientCommand {
     @Mixin
     private ChangeOptions options = new ChangeOptions();
 
@@ -27,7 +21,7 @@ abstract class MemberChangeCommand implements Callable<Integer> {
     private String member = "";
 
     MemberChangeCommand(Console console) {
-        this.console = console;
+        super(console);
     }
 
     @Override

@@ -2,15 +2,14 @@ package dev.paxoskv.node.cli.members;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.paxoskv.node.cli.client.ClientCommand;
 import dev.paxoskv.node.cli.client.ClusterInfo;
-import dev.paxoskv.node.cli.client.EndpointOptions;
 import dev.paxoskv.node.cli.client.Json;
 import dev.paxoskv.node.cli.client.RestClient;
 import dev.paxoskv.node.cli.console.Console;
 import dev.paxoskv.node.cli.console.ExitCode;
 import dev.paxoskv.node.cli.console.Output;
 import dev.paxoskv.node.cli.console.TextTable;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
@@ -28,17 +27,12 @@ import picocli.CommandLine.Mixin;
             "  paxoskv member list",
             "  paxoskv member list -o wide             # with all addresses"
         })
-public final class MemberListCommand implements Callable<Integer> {
-    private final Console console;
-
-    @Mixin
-    private EndpointOptions endpoints = new EndpointOptions();
-
+public final class MemberListCommand extends ClientCommand {
     @Mixin
     private Output output = new Output();
 
     MemberListCommand(Console console) {
-        this.console = console;
+        super(console);
     }
 
     @Override

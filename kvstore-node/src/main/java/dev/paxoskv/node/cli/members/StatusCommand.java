@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.paxoskv.node.cli.client.Answer;
-import dev.paxoskv.node.cli.client.EndpointOptions;
+import dev.paxoskv.node.cli.client.ClientCommand;
 import dev.paxoskv.node.cli.client.Json;
 import dev.paxoskv.node.cli.client.Problem;
 import dev.paxoskv.node.cli.client.RestPaths;
@@ -20,7 +20,6 @@ import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.Callable;
 import java.util.function.Function;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -36,12 +35,7 @@ import picocli.CommandLine.Option;
             "  paxoskv status",
             "  paxoskv status --cluster -o wide        # all members, all columns"
         })
-public final class StatusCommand implements Callable<Integer> {
-    private final Console console;
-
-    @Mixin
-    private EndpointOptions endpoints = new EndpointOptions();
-
+public final class StatusCommand extends ClientCommand {
     @Option(
             names = "--cluster",
             description = "Ask all members that the endpoints know, at their announced HTTP addresses.")
@@ -51,7 +45,7 @@ public final class StatusCommand implements Callable<Integer> {
     private Output output = new Output();
 
     public StatusCommand(Console console) {
-        this.console = console;
+        super(console);
     }
 
     @Override

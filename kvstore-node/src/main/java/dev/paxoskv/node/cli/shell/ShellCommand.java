@@ -1,5 +1,6 @@
 package dev.paxoskv.node.cli.shell;
 
+import dev.paxoskv.node.cli.client.ClientCommand;
 import dev.paxoskv.node.cli.client.EndpointOptions;
 import dev.paxoskv.node.cli.console.CommandFailure;
 import dev.paxoskv.node.cli.console.Console;
@@ -12,12 +13,10 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.Callable;
 import java.util.function.Function;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.IExecutionStrategy;
-import picocli.CommandLine.Mixin;
 
 /** {@code paxoskv shell}: runs many commands in one process, which avoids the start of a JVM for each. */
 @Command(
@@ -34,20 +33,16 @@ import picocli.CommandLine.Mixin;
             "  paxoskv shell --endpoints http://node-1:4000",
             "  paxoskv shell < commands.txt"
         })
-public final class ShellCommand implements Callable<Integer> {
+public final class ShellCommand extends ClientCommand {
     private static final Set<String> REJECTED = Set.of("shell", "node", "local");
     private static final Set<String> EXIT = Set.of("exit", "quit");
     private static final int LONGEST_LINE = 16 << 20;
 
-    private final Console console;
     private final Function<Console, Commands> commandsOn;
-
-    @Mixin
-    private EndpointOptions endpoints = new EndpointOptions();
 
     /** A shell whose commands use the streams that it gives to {@code commandsOn}. */
     public ShellCommand(Console console, Function<Console, Commands> commandsOn) {
-        this.console = console;
+        super(console);
         this.commandsOn = commandsOn;
     }
 

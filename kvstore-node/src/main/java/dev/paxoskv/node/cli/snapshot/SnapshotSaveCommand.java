@@ -1,6 +1,6 @@
 package dev.paxoskv.node.cli.snapshot;
 
-import dev.paxoskv.node.cli.client.EndpointOptions;
+import dev.paxoskv.node.cli.client.ClientCommand;
 import dev.paxoskv.node.cli.client.Json;
 import dev.paxoskv.node.cli.console.Causes;
 import dev.paxoskv.node.cli.console.CommandFailure;
@@ -18,7 +18,6 @@ import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Objects;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -45,10 +44,8 @@ import picocli.CommandLine.Parameters;
             "  paxoskv snapshot save s3://backups/monday --verify"
         })
 @SuppressWarnings("unused") // picocli reads the fields of the options
-public final class SnapshotSaveCommand implements Callable<Integer> {
+public final class SnapshotSaveCommand extends ClientCommand {
     private static final int BUFFER_BYTES = 1 << 20;
-
-    private final Console console;
 
     @Parameters(
             paramLabel = "FILE",
@@ -75,11 +72,8 @@ public final class SnapshotSaveCommand implements Callable<Integer> {
     @Mixin
     private Output output = new Output();
 
-    @Mixin
-    private EndpointOptions endpoints = new EndpointOptions();
-
     public SnapshotSaveCommand(Console console) {
-        this.console = console;
+        super(console);
     }
 
     @Override

@@ -6,19 +6,12 @@ import dev.paxoskv.node.cli.client.EndpointOptions;
 import dev.paxoskv.node.cli.client.Json;
 import dev.paxoskv.node.cli.client.RestClient;
 import dev.paxoskv.node.cli.client.RestPaths;
-import java.util.Map;
+import dev.paxoskv.node.cli.console.Console;
+import dev.paxoskv.node.cli.console.ExitCode;
 
-/** Users, roles and logins over REST. Used by one thread. */
-final class AuthClient implements AutoCloseable {
+/** Users, roles, logins and quotas over REST. Each call has a connection of its own. */
+record AuthClient(Console console) {
     static final String AUTH = "/api/v1/auth";
-
-    private static final Map<String, String> JSON = Map.of("Content-Type", "application/json");
-
-    private final RestClient client;
-
-    AuthClient(EndpointOptions endpoints) {
-        client = endpoints.connect();
-    }
 
     /** The path of a user. */
     static String user(String name) {
@@ -30,20 +23,32 @@ final class AuthClient implements AutoCloseable {
         return AUTH + "/roles/" + RestPaths.escape(name);
     }
 
-    JsonNode read(String path) {
-        return Json.objectOf(client.read(path));
+    static JsonNode read(EndpointOptions endpoints, String path) {
+        try (RestClient client = endpoints.connect()) {
+            return Json.objectOf(client.read(path));
+        }
     }
 
-    JsonNode change(String method, String path) {
-        return change(method, path, Json.object());
+    static JsonNode write(EndpointOptions endpoints, String method, String path, ObjectNode body) {
+        try (RestClient client = endpoints.connect()) {
+            return Json.objectOf(client.write(method, path, Json.bytes(body), RestClient.JSON));
+        }
     }
 
-    JsonNode change(String method, String path, ObjectNode body) {
-        return Json.objectOf(client.write(method, path, Json.bytes(body), JSON));
+    /** Prints the names in a field of an answer, and returns the exit code. */
+    int printNames(EndpointOptions endpoints, String path, String field) {
+        read(endpoints, path).path(field).forEach(name -> console.out().println(name.asText()));
+        return ExitCode.OK;
     }
 
-    @Override
-    public void close() {
-        client.close();
+    /** Makes a change, prints {@code done}, and returns the exit code. */
+    int change(EndpointOptions endpoints, String method, String path, ObjectNode body, String done) {
+        write(endpoints, method, path, body);
+        console.out().println(done);
+        return ExitCode.OK;
+    }
+
+    int change(EndpointOptions endpoints, String method, String path, String done) {
+        return change(endpoints, method, path, Json.object(), done);
     }
 }

@@ -21,9 +21,11 @@ import picocli.CommandLine.Mixin;
         })
 public final class AuthCommand {
     private final Console console;
+    private final AuthClient client;
 
     public AuthCommand(Console console) {
         this.console = console;
+        client = new AuthClient(console);
     }
 
     @Command(
@@ -31,7 +33,7 @@ public final class AuthCommand {
             description = "Require a login from all clients.",
             footer = {"", "Example:", "  paxoskv auth enable --user root"})
     int enable(@Mixin EndpointOptions endpoints) {
-        return change(endpoints, "/enable", "authentication enabled");
+        return client.change(endpoints, "POST", AuthClient.AUTH + "/enable", "authentication enabled");
     }
 
     @Command(
@@ -39,15 +41,7 @@ public final class AuthCommand {
             description = "Let clients do everything without a login.",
             footer = {"", "Example:", "  paxoskv auth disable --user root"})
     int disable(@Mixin EndpointOptions endpoints) {
-        return change(endpoints, "/disable", "authentication disabled");
-    }
-
-    private int change(EndpointOptions endpoints, String path, String done) {
-        try (AuthClient client = new AuthClient(endpoints)) {
-            client.change("POST", AuthClient.AUTH + path);
-            console.out().println(done);
-        }
-        return ExitCode.OK;
+        return client.change(endpoints, "POST", AuthClient.AUTH + "/disable", "authentication disabled");
     }
 
     @Command(
@@ -55,10 +49,8 @@ public final class AuthCommand {
             description = "Show whether clients have to log in.",
             footer = {"", "Example:", "  paxoskv auth status"})
     int status(@Mixin EndpointOptions endpoints) {
-        try (AuthClient client = new AuthClient(endpoints)) {
-            JsonNode status = client.read(AuthClient.AUTH);
-            console.out().println("authentication " + (status.path("enabled").asBoolean() ? "enabled" : "disabled"));
-        }
+        JsonNode status = AuthClient.read(endpoints, AuthClient.AUTH);
+        console.out().println("authentication " + (status.path("enabled").asBoolean() ? "enabled" : "disabled"));
         return ExitCode.OK;
     }
 }

@@ -25,9 +25,11 @@ public final class QuotaCommand {
     private static final String QUOTAS = "/api/v1/admin/quotas";
 
     private final Console console;
+    private final AuthClient client;
 
     public QuotaCommand(Console console) {
         this.console = console;
+        client = new AuthClient(console);
     }
 
     @Command(
@@ -48,7 +50,7 @@ public final class QuotaCommand {
                 .with("prefix", prefix)
                 .with("max_keys", maxKeys)
                 .with("max_bytes", maxBytes);
-        return change(endpoints, "PUT", query, "set the quota of '" + prefix + "'");
+        return client.change(endpoints, "PUT", QUOTAS + query, "set the quota of '" + prefix + "'");
     }
 
     @Command(
@@ -56,19 +58,11 @@ public final class QuotaCommand {
             description = "Remove the quota of a prefix.",
             footer = {"", "Example:", "  paxoskv quota remove app/"})
     int remove(@Mixin EndpointOptions endpoints, @Parameters(paramLabel = "PREFIX") String prefix) {
-        return change(
+        return client.change(
                 endpoints,
                 "DELETE",
-                new RestPaths.Query().with("prefix", prefix),
+                QUOTAS + new RestPaths.Query().with("prefix", prefix),
                 "removed the quota of '" + prefix + "'");
-    }
-
-    private int change(EndpointOptions endpoints, String method, RestPaths.Query query, String done) {
-        try (AuthClient client = new AuthClient(endpoints)) {
-            client.change(method, QUOTAS + query);
-            console.out().println(done);
-        }
-        return ExitCode.OK;
     }
 
     @Command(
@@ -76,10 +70,8 @@ public final class QuotaCommand {
             description = "List all quotas with their usage.",
             footer = {"", "Example:", "  paxoskv quota list"})
     int list(@Mixin EndpointOptions endpoints, @Mixin Output output) {
-        try (AuthClient client = new AuthClient(endpoints)) {
-            JsonNode answer = client.read(QUOTAS);
-            output.print(console, table(answer.path("quotas")), () -> answer);
-        }
+        JsonNode answer = AuthClient.read(endpoints, QUOTAS);
+        output.print(console, table(answer.path("quotas")), () -> answer);
         return ExitCode.OK;
     }
 

@@ -1,6 +1,7 @@
 package dev.paxoskv.node.cli.users;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.paxoskv.node.cli.client.EndpointOptions;
 import dev.paxoskv.node.cli.client.Json;
 import dev.paxoskv.node.cli.client.OneLine;
@@ -32,9 +33,11 @@ public final class RoleCommand {
     private static final String FIRST_KEY = "\0";
 
     private final Console console;
+    private final AuthClient client;
 
     public RoleCommand(Console console) {
         this.console = console;
+        client = new AuthClient(console);
     }
 
     /** The options that name keys. */
@@ -77,11 +80,8 @@ public final class RoleCommand {
             description = "Create a role without permissions.",
             footer = {"", "Example:", "  paxoskv role add app"})
     int add(@Mixin EndpointOptions endpoints, @Parameters(paramLabel = "NAME") String name) {
-        try (AuthClient client = new AuthClient(endpoints)) {
-            client.change("POST", AuthClient.AUTH + "/roles", Json.object().put("name", name));
-            console.out().println("created role " + name);
-        }
-        return ExitCode.OK;
+        ObjectNode body = Json.object().put("name", name);
+        return client.change(endpoints, "POST", AuthClient.AUTH + "/roles", body, "created role " + name);
     }
 
     @Command(
@@ -89,7 +89,7 @@ public final class RoleCommand {
             description = "Delete a role, and revoke it from all users.",
             footer = {"", "Example:", "  paxoskv role delete app"})
     int delete(@Mixin EndpointOptions endpoints, @Parameters(paramLabel = "NAME") String name) {
-        return change(endpoints, "DELETE", AuthClient.role(name), "deleted role " + name);
+        return client.change(endpoints, "DELETE", AuthClient.role(name), "deleted role " + name);
     }
 
     @Command(
@@ -105,7 +105,7 @@ public final class RoleCommand {
         String query = keys.query(key)
                 .with("access", access.name().toLowerCase(Locale.ROOT))
                 .toString();
-        return change(endpoints, "PUT", AuthClient.role(name) + "/permissions" + query, "updated role " + name);
+        return client.change(endpoints, "PUT", AuthClient.role(name) + "/permissions" + query, "updated role " + name);
     }
 
     @Command(
@@ -118,15 +118,7 @@ public final class RoleCommand {
             @Parameters(index = "1", arity = "0..1", paramLabel = "KEY", description = "One key.") @Nullable String key,
             @Mixin Keys keys) {
         String path = AuthClient.role(name) + "/permissions" + keys.query(key);
-        return change(endpoints, "DELETE", path, "updated role " + name);
-    }
-
-    private int change(EndpointOptions endpoints, String method, String path, String done) {
-        try (AuthClient client = new AuthClient(endpoints)) {
-            client.change(method, path);
-            console.out().println(done);
-        }
-        return ExitCode.OK;
+        return client.change(endpoints, "DELETE", path, "updated role " + name);
     }
 
     @Command(
@@ -134,12 +126,7 @@ public final class RoleCommand {
             description = "Print the names of all roles.",
             footer = {"", "Example:", "  paxoskv role list"})
     int list(@Mixin EndpointOptions endpoints) {
-        try (AuthClient client = new AuthClient(endpoints)) {
-            client.read(AuthClient.AUTH + "/roles")
-                    .path("roles")
-                    .forEach(name -> console.out().println(name.asText()));
-        }
-        return ExitCode.OK;
+        return client.printNames(endpoints, AuthClient.AUTH + "/roles", "roles");
     }
 
     @Command(
@@ -147,11 +134,9 @@ public final class RoleCommand {
             description = "Print the permissions of a role.",
             footer = {"", "Example:", "  paxoskv role get app"})
     int get(@Mixin EndpointOptions endpoints, @Parameters(paramLabel = "NAME") String name) {
-        try (AuthClient client = new AuthClient(endpoints)) {
-            client.read(AuthClient.role(name))
-                    .path("permissions")
-                    .forEach(permission -> console.out().println(line(permission)));
-        }
+        AuthClient.read(endpoints, AuthClient.role(name))
+                .path("permissions")
+                .forEach(permission -> console.out().println(line(permission)));
         return ExitCode.OK;
     }
 

@@ -25,9 +25,11 @@ import picocli.CommandLine.Parameters;
         footer = {"", "Examples:", "  paxoskv user add alice", "  paxoskv user list"})
 public final class UserCommand {
     private final Console console;
+    private final AuthClient client;
 
     public UserCommand(Console console) {
         this.console = console;
+        client = new AuthClient(console);
     }
 
     @Command(
@@ -60,7 +62,7 @@ public final class UserCommand {
             body.put("name", split.user()).put("password", split.password());
         }
         String done = "created user " + body.path("name").asText();
-        return change(endpoints, "POST", AuthClient.AUTH + "/users", body, done);
+        return client.change(endpoints, "POST", AuthClient.AUTH + "/users", body, done);
     }
 
     @Command(
@@ -68,7 +70,7 @@ public final class UserCommand {
             description = "Delete a user.",
             footer = {"", "Example:", "  paxoskv user delete alice"})
     int delete(@Mixin EndpointOptions endpoints, @Parameters(paramLabel = "NAME") String name) {
-        return change(endpoints, "DELETE", AuthClient.user(name), Json.object(), "deleted user " + name);
+        return client.change(endpoints, "DELETE", AuthClient.user(name), "deleted user " + name);
     }
 
     @Command(
@@ -87,7 +89,7 @@ public final class UserCommand {
         boolean isName =
                 source.hasPassword() || source.readsStandardInput() || !user.contains(":") || isName(endpoints, user);
         Credentials changed = isName ? new Credentials(user, source.read(console, user)) : Credentials.split(user);
-        return change(
+        return client.change(
                 endpoints,
                 "PUT",
                 AuthClient.user(changed.user()) + "/password",
@@ -102,11 +104,10 @@ public final class UserCommand {
     private static boolean isName(EndpointOptions endpoints, String argument) {
         String first = Credentials.split(argument).user();
         List<String> meant = new ArrayList<>();
-        try (AuthClient client = new AuthClient(endpoints)) {
-            for (JsonNode user : client.read(AuthClient.AUTH + "/users").path("users")) {
-                if ((argument + ":").startsWith(user.asText() + ":")) {
-                    meant.add(user.asText());
-                }
+        for (JsonNode user :
+                AuthClient.read(endpoints, AuthClient.AUTH + "/users").path("users")) {
+            if ((argument + ":").startsWith(user.asText() + ":")) {
+                meant.add(user.asText());
             }
         }
         if (meant.isEmpty() || meant.equals(List.of(first))) {
@@ -130,7 +131,7 @@ public final class UserCommand {
             @Parameters(index = "0", paramLabel = "NAME") String name,
             @Parameters(index = "1", paramLabel = "ROLE") String role) {
         String path = AuthClient.user(name) + "/roles/" + RestPaths.escape(role);
-        return change(endpoints, "PUT", path, Json.object(), "granted role " + role + " to user " + name);
+        return client.change(endpoints, "PUT", path, "granted role " + role + " to user " + name);
     }
 
     @Command(
@@ -142,15 +143,7 @@ public final class UserCommand {
             @Parameters(index = "0", paramLabel = "NAME") String name,
             @Parameters(index = "1", paramLabel = "ROLE") String role) {
         String path = AuthClient.user(name) + "/roles/" + RestPaths.escape(role);
-        return change(endpoints, "DELETE", path, Json.object(), "revoked role " + role + " from user " + name);
-    }
-
-    private int change(EndpointOptions endpoints, String method, String path, ObjectNode body, String done) {
-        try (AuthClient client = new AuthClient(endpoints)) {
-            client.change(method, path, body);
-            console.out().println(done);
-        }
-        return ExitCode.OK;
+        return client.change(endpoints, "DELETE", path, "revoked role " + role + " from user " + name);
     }
 
     @Command(
@@ -158,12 +151,7 @@ public final class UserCommand {
             description = "Print the names of all users.",
             footer = {"", "Example:", "  paxoskv user list"})
     int list(@Mixin EndpointOptions endpoints) {
-        try (AuthClient client = new AuthClient(endpoints)) {
-            client.read(AuthClient.AUTH + "/users")
-                    .path("users")
-                    .forEach(name -> console.out().println(name.asText()));
-        }
-        return ExitCode.OK;
+        return client.printNames(endpoints, AuthClient.AUTH + "/users", "users");
     }
 
     @Command(
@@ -171,10 +159,6 @@ public final class UserCommand {
             description = "Print the roles of a user.",
             footer = {"", "Example:", "  paxoskv user get alice"})
     int get(@Mixin EndpointOptions endpoints, @Parameters(paramLabel = "NAME") String name) {
-        try (AuthClient client = new AuthClient(endpoints)) {
-            JsonNode user = client.read(AuthClient.user(name));
-            user.path("roles").forEach(role -> console.out().println(role.asText()));
-        }
-        return ExitCode.OK;
+        return client.printNames(endpoints, AuthClient.user(name), "roles");
     }
 }
