@@ -1,5 +1,6 @@
 package dev.paxoskv.node.cli;
 
+import dev.paxoskv.node.cli.archive.ArchiveCommand;
 import dev.paxoskv.node.cli.bench.BenchCommand;
 import dev.paxoskv.node.cli.console.Console;
 import dev.paxoskv.node.cli.context.ContextCommand;
@@ -88,6 +89,7 @@ final class Subcommands {
             "local",
             "log",
             "snapshot",
+            "archive",
             "recover",
             "shell",
             "completion",
@@ -148,6 +150,7 @@ final class Subcommands {
             case "local" -> new LocalCommand(console);
             case "log" -> LogCommand.commandLine(console);
             case "snapshot" -> SnapshotCommand.commandLine(console);
+            case "archive" -> ArchiveCommand.commandLine(console);
             case "recover" -> new RecoverCommand(console);
             case "shell" -> new ShellCommand(console, AllCommands::new);
             case "completion" -> new CompletionCommand(console);

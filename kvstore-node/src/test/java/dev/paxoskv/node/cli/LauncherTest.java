@@ -134,8 +134,10 @@ class LauncherTest {
 
     @Test
     void commandsThatBuildAnIndexOfAllKeysHaveTheHeapOfANode() throws Exception {
-        for (List<String> command :
-                List.of(List.of("recover", "--data-dir", "d"), List.of("snapshot", "restore", "f"))) {
+        for (List<String> command : List.of(
+                List.of("recover", "--data-dir", "d"),
+                List.of("snapshot", "restore", "f"),
+                List.of("archive", "restore", "a"))) {
             assertThat(inTheImage("", command.toArray(String[]::new)))
                     .contains("-XX:MaxRAMPercentage=50")
                     .doesNotContain("-Xmx256m");

@@ -3,7 +3,7 @@ package dev.paxoskv.node.cli.offline;
 import java.util.Map;
 
 /** The settings for S3 in this process. The commands read them from system properties. */
-final class BucketSettings {
+public final class BucketSettings {
     static final String KEY = "aws.accessKeyId";
     static final String SECRET = "aws.secretAccessKey";
 
@@ -14,12 +14,12 @@ final class BucketSettings {
     private BucketSettings() {}
 
     /** Selects a server, and logs in with the key {@code id} and the secret {@code secret}. */
-    static void use(String endpoint) {
+    public static void use(String endpoint) {
         System.setProperty(ENDPOINT, endpoint);
         LOGIN.forEach(System::setProperty);
     }
 
-    static void clear() {
+    public static void clear() {
         System.clearProperty(ENDPOINT);
         LOGIN.keySet().forEach(System::clearProperty);
     }

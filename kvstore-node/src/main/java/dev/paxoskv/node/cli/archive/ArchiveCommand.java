@@ -1,0 +1,30 @@
+package dev.paxoskv.node.cli.archive;
+
+import dev.paxoskv.node.cli.console.Console;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+
+/** {@code paxoskv archive}: the commands for the continuous archive. */
+@Command(
+        name = "archive",
+        description = "Archive every write, see who changed what, and restore any point in time.",
+        synopsisSubcommandLabel = "COMMAND",
+        footer = {
+            "",
+            "Examples:",
+            "  paxoskv archive run s3://backups/archive",
+            "  paxoskv archive log s3://backups/archive --prefix config/ --from -1h"
+        })
+public final class ArchiveCommand {
+    private ArchiveCommand() {}
+
+    /** Creates the command with its subcommands. */
+    public static CommandLine commandLine(Console console) {
+        return new CommandLine(new ArchiveCommand())
+                .addSubcommand(new ArchiveRunCommand(console))
+                .addSubcommand(new ArchiveStatusCommand(console))
+                .addSubcommand(new ArchiveVerifyCommand(console))
+                .addSubcommand(new ArchiveLogCommand(console))
+                .addSubcommand(new ArchiveRestoreCommand(console));
+    }
+}

@@ -1,0 +1,75 @@
+package dev.paxoskv.node.cli.archive;
+
+import dev.paxoskv.node.archive.Archive;
+import dev.paxoskv.node.archive.ArchiveException;
+import dev.paxoskv.node.archive.ArchiveStore;
+import dev.paxoskv.node.cli.console.Causes;
+import dev.paxoskv.node.cli.console.CommandFailure;
+import dev.paxoskv.node.cli.console.Console;
+import dev.paxoskv.node.cli.console.ExitCode;
+import dev.paxoskv.node.cli.location.ArchiveLocation;
+import dev.paxoskv.node.cli.offline.RestoreOptions;
+import dev.paxoskv.node.input.PointInTime;
+import dev.paxoskv.node.paxos.model.ClusterId;
+import dev.paxoskv.node.storage.StorageException;
+import java.io.IOException;
+import java.time.Clock;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** The arguments that select an archive for reading. */
+@SuppressWarnings("unused") // picocli sets the fields
+final class ArchiveInput {
+    static final String LOCATION = "A directory, or s3://BUCKET/PREFIX.";
+    static final String POINT = "a revision, a time such as 10:42 or 2026-03-01T10:42:00Z, or a distance such as -5m";
+
+    @Parameters(paramLabel = "LOCATION", converter = ArchiveLocation.Converter.class, description = LOCATION)
+    private @Nullable ArchiveLocation location;
+
+    @Option(
+            names = "--from-cluster",
+            paramLabel = "ID",
+            description = "The cluster whose archive to read, if LOCATION has several.")
+    private @Nullable String cluster;
+
+    /** The work of a command. */
+    interface Use {
+        void of(Archive archive) throws IOException;
+    }
+
+    /** Opens the archive. Errors end the command with a message. */
+    void use(Console console, Use use) {
+        Optional<ClusterId> wanted =
+                Optional.ofNullable(cluster).map(id -> RestoreOptions.clusterId("--from-cluster", id));
+        try (ArchiveStore store =
+                Objects.requireNonNull(location, "picocli sets it").open()) {
+            try {
+                use.of(Archive.open(store, wanted, warning -> console.err().println("warning: " + warning)));
+            } catch (IOException e) {
+                throw new CommandFailure(ExitCode.ERROR, "cannot read " + store + ": " + Causes.of(e));
+            }
+        } catch (ArchiveException | StorageException rejected) {
+            throw new CommandFailure(ExitCode.ERROR, String.valueOf(rejected.getMessage()));
+        }
+    }
+
+    /** Reads the value of an option that is a point in time. */
+    static Optional<PointInTime> point(String option, @Nullable String text) {
+        try {
+            return Optional.ofNullable(text)
+                    .map(given -> PointInTime.parse(given, Clock.system(ZoneId.systemDefault())));
+        } catch (IllegalArgumentException invalid) {
+            throw new CommandFailure(ExitCode.USAGE, "invalid " + option + ": " + invalid.getMessage());
+        }
+    }
+
+    /** Returns a time in the form of RFC 3339. */
+    static String time(long millis) {
+        return Instant.ofEpochMilli(millis).toString();
+    }
+}

@@ -1,0 +1,131 @@
+package dev.paxoskv.node.cli.archive;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.paxoskv.node.archive.ChangeLog;
+import dev.paxoskv.node.archive.Gap;
+import dev.paxoskv.node.archive.Part;
+import dev.paxoskv.node.cli.client.Json;
+import dev.paxoskv.node.cli.client.OneLine;
+import dev.paxoskv.node.cli.console.Console;
+import dev.paxoskv.node.cli.console.ExitCode;
+import dev.paxoskv.node.cli.console.Output;
+import dev.paxoskv.node.input.PointInTime;
+import dev.paxoskv.node.statemachine.store.Version;
+import java.time.Clock;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** {@code paxoskv archive log LOCATION}: prints who changed which keys, and when. */
+@Command(
+        name = "log",
+        description = "Print who changed which keys: time, revision, user, request, put or delete, and key.",
+        footer = {
+            "",
+            "The oldest change is first, and tabs separate the fields. The user is - if nobody had logged in.",
+            "The formats wide, json and yaml also have the new values.",
+            "",
+            "Examples:",
+            "  paxoskv archive log s3://backups/archive --prefix config/ --from 10:30 --to 10:45"
+        })
+@SuppressWarnings("unused") // picocli reads the fields of the options
+final class ArchiveLogCommand implements Callable<Integer> {
+    private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HH:mm:ss.SSSX", Locale.ROOT)
+            .withZone(ZoneOffset.UTC);
+
+    private final Console console;
+
+    @Mixin
+    private ArchiveInput input = new ArchiveInput();
+
+    @Option(names = "--prefix", paramLabel = "PREFIX", description = "Only the keys with this prefix (default: all).")
+    private String prefix = "";
+
+    @Option(
+            names = "--from",
+            paramLabel = "POINT",
+            description = "Begin after this point: " + ArchiveInput.POINT + " (default: the oldest).")
+    private @Nullable String from;
+
+    @Option(names = "--to", paramLabel = "POINT", description = "End at this point (default: the newest).")
+    private @Nullable String to;
+
+    @Mixin
+    private WorkDirectory work = new WorkDirectory();
+
+    @Mixin
+    private Output output = new Output();
+
+    ArchiveLogCommand(Console console) {
+        this.console = console;
+    }
+
+    @Override
+    public Integer call() {
+        Optional<PointInTime> start = ArchiveInput.point("--from", from);
+        Optional<PointInTime> end = ArchiveInput.point("--to", to);
+        input.use(console, archive -> {
+            if (start.isPresent() || end.isPresent()) {
+                archive.catalog().doubts().forEach(this::warn);
+            }
+            archive.changes(prefix.getBytes(UTF_8), start, end, Clock.systemUTC(), work.path(), new Printer());
+        });
+        return ExitCode.OK;
+    }
+
+    private void warn(Part.Doubt doubt) {
+        console.err()
+                .println("warning: a clock jumped, so times from " + ArchiveInput.time(doubt.fromMillis()) + " to "
+                        + ArchiveInput.time(doubt.toMillis()) + " may be wrong");
+    }
+
+    private final class Printer implements ChangeLog.Reader {
+        @Override
+        public boolean changed(ChangeLog.Change change) {
+            ObjectNode json = json(change);
+            String line = String.join(
+                    "\t",
+                    json.path("time").asText("-"),
+                    json.path("revision").asText(),
+                    json.has("user") ? OneLine.of(json, "user") : "-",
+                    change.request(),
+                    json.path("type").asText(),
+                    OneLine.of(json, "key"));
+            boolean withValue = output.isWide() && !change.version().isTombstone();
+            output.print(console, withValue ? line + "\t" + OneLine.of(json, "value") : line, line, () -> json);
+            return !console.out().checkError();
+        }
+
+        @Override
+        public void skipped(Gap gap) {
+            console.err().println("warning: the archive has no changes " + gap.text());
+        }
+    }
+
+    private static ObjectNode json(ChangeLog.Change change) {
+        Version version = change.version();
+        ObjectNode json = Json.object();
+        if (change.millis() != 0) {
+            json.put("time", TIME.format(Instant.ofEpochMilli(change.millis())));
+        }
+        json.put("revision", Long.toString(version.modRevision()));
+        if (!change.user().isEmpty()) {
+            json.put("user", change.user());
+        }
+        json.put("request", change.request()).put("type", version.isTombstone() ? "delete" : "put");
+        Json.putBytes(json, "key", change.key());
+        if (!version.isTombstone()) {
+            Json.putBytes(json, "value", version.value());
+        }
+        return json;
+    }
+}

@@ -1,0 +1,83 @@
+package dev.paxoskv.node.cli.archive;
+
+import dev.paxoskv.node.archive.Archive;
+import dev.paxoskv.node.archive.Replay;
+import dev.paxoskv.node.cli.console.CommandFailure;
+import dev.paxoskv.node.cli.console.Console;
+import dev.paxoskv.node.cli.console.ExitCode;
+import dev.paxoskv.node.cli.offline.RestoreOptions;
+import dev.paxoskv.node.cli.snapshot.SnapshotProgress;
+import dev.paxoskv.node.input.PointInTime;
+import dev.paxoskv.node.snapshot.SnapshotSink;
+import java.io.IOException;
+import java.time.Clock;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** {@code paxoskv archive restore LOCATION}: restores a point of an archive as the first member of a new cluster. */
+@Command(
+        name = "restore",
+        description = "Restore a point in time into an empty data directory, as a new cluster of one node.",
+        footer = {
+            "",
+            "The new cluster has the keys, leases, users and quotas of that point, and a new id. Start a node with the",
+            "directory, then add members with 'paxoskv member add'.",
+            "If the command is interrupted, run it again. With --cluster-id, this is safe even after it completed.",
+            "",
+            "Examples:",
+            "  paxoskv archive restore s3://backups/archive --to 10:41 --data-dir data \\",
+            "      --name n1 --peer node-1:3000 --http node-1:4000 --grpc node-1:5000"
+        })
+@SuppressWarnings("unused") // picocli reads the fields of the options
+final class ArchiveRestoreCommand implements Callable<Integer> {
+    private final Console console;
+
+    @Mixin
+    private ArchiveInput input = new ArchiveInput();
+
+    @Option(
+            names = "--to",
+            paramLabel = "POINT",
+            description = "The point to restore: " + ArchiveInput.POINT + " (default: the newest).")
+    private @Nullable String to;
+
+    @Mixin
+    private WorkDirectory work = new WorkDirectory();
+
+    @Mixin
+    private RestoreOptions restore = new RestoreOptions();
+
+    ArchiveRestoreCommand(Console console) {
+        this.console = console;
+    }
+
+    @Override
+    public Integer call() {
+        Optional<PointInTime> point = ArchiveInput.point("--to", to);
+        if (work.path()
+                .toAbsolutePath()
+                .normalize()
+                .startsWith(restore.directory().toAbsolutePath().normalize())) {
+            throw new CommandFailure(ExitCode.USAGE, "--work-dir must be outside of --data-dir");
+        }
+        restore.run(console, sink -> input.use(console, archive -> copy(archive, point, sink)));
+        return ExitCode.OK;
+    }
+
+    private void copy(Archive archive, Optional<PointInTime> point, SnapshotSink sink) throws IOException {
+        if (restore.wantedCluster().equals(Optional.of(archive.cluster()))) {
+            throw new CommandFailure(ExitCode.USAGE, "--cluster-id must be a new id, not that of the archived cluster");
+        }
+        try (Replay state = point.isPresent()
+                ? archive.stateAt(point.get(), Clock.systemUTC(), work.path())
+                : archive.latest(work.path())) {
+            long revision = state.view().revision();
+            console.err().println("restoring revision " + revision + " of cluster " + archive.cluster());
+            state.copyTo(new SnapshotProgress(console, sink));
+        }
+    }
+}

@@ -1,0 +1,128 @@
+package dev.paxoskv.node.cli.archive;
+
+import dev.paxoskv.node.archive.ArchiveException;
+import dev.paxoskv.node.archive.ArchiveStore;
+import dev.paxoskv.node.archive.Archiver;
+import dev.paxoskv.node.cli.client.EndpointOptions;
+import dev.paxoskv.node.cli.console.CommandFailure;
+import dev.paxoskv.node.cli.console.Console;
+import dev.paxoskv.node.cli.console.ExitCode;
+import dev.paxoskv.node.cli.location.ArchiveLocation;
+import dev.paxoskv.node.cli.usage.Quantities;
+import dev.paxoskv.node.config.Address;
+import dev.paxoskv.node.config.ConfigException;
+import java.io.IOException;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code paxoskv archive run LOCATION}: archives a cluster until it is stopped. */
+@Command(
+        name = "run",
+        description = "Write snapshots and every write of the cluster to a directory or an S3 bucket, until stopped.",
+        footer = {
+            "",
+            "The command needs the role root. It follows changes of the members, tries again after failures, and continues",
+            "where an earlier run ended. Two archivers may use the same location.",
+            "For S3, set the variables of the AWS tools, as for 'paxoskv snapshot save'.",
+            "",
+            "Examples:",
+            "  paxoskv archive run archive",
+            "  paxoskv archive run s3://backups/archive --retention 30d --metrics-addr :9090"
+        })
+@SuppressWarnings("unused") // picocli reads the fields of the options
+final class ArchiveRunCommand implements Callable<Integer> {
+    private static final Duration SHORTEST = Duration.ofMinutes(1);
+    private static final Duration LONGEST = Duration.ofDays(36_500);
+    private static final Duration SECOND = Duration.ofSeconds(1);
+
+    private final Console console;
+
+    @Parameters(
+            paramLabel = "LOCATION",
+            converter = ArchiveLocation.Converter.class,
+            description = ArchiveInput.LOCATION)
+    private @Nullable ArchiveLocation location;
+
+    @Option(
+            names = "--retention",
+            paramLabel = "DURATION",
+            converter = Quantities.Time.class,
+            description = "How long points stay restorable (default: 7d).")
+    private Duration retention = Duration.ofDays(7);
+
+    @Option(
+            names = "--snapshot-interval",
+            paramLabel = "DURATION",
+            converter = Quantities.Time.class,
+            description = "The time between snapshots. A shorter one makes restores faster (default: 6h).")
+    private Duration snapshotInterval = Duration.ofHours(6);
+
+    @Option(
+            names = "--metrics-addr",
+            paramLabel = "HOST:PORT",
+            description = "Serve /metrics, /status, /healthz and /readyz there, over plain HTTP (default: nowhere).")
+    private @Nullable String metricsAddress;
+
+    @Mixin
+    private EndpointOptions endpoints = new EndpointOptions();
+
+    ArchiveRunCommand(Console console) {
+        this.console = console;
+    }
+
+    @Override
+    public Integer call() throws IOException {
+        Archiver.Options options = new Archiver.Options(
+                checked("--retention", retention), checked("--snapshot-interval", snapshotInterval));
+        Optional<Address> address = metricsAddress();
+        try (ArchiveStore store =
+                        Objects.requireNonNull(location, "picocli sets it").open();
+                RestSource source = new RestSource(endpoints, System::nanoTime);
+                ArchiverTasks tasks = new ArchiverTasks(console.err())) {
+            Archiver archiver = new Archiver(store, source, options, Clock.systemUTC(), tasks);
+            try (var _ = address.isPresent() ? new ArchiverEndpoint(address.get(), archiver, tasks) : null) {
+                start(tasks, archiver, source);
+                tasks.await();
+            }
+            return ExitCode.OK;
+        } catch (ArchiveException rejected) {
+            throw new CommandFailure(ExitCode.ERROR, String.valueOf(rejected.getMessage()));
+        }
+    }
+
+    private static void start(ArchiverTasks tasks, Archiver archiver, RestSource source) {
+        tasks.repeat("archive the log", SECOND, SECOND.multipliedBy(2), archiver::copyLog);
+        tasks.repeat("take snapshots and tidy up", SECOND.dividedBy(4), Duration.ofMinutes(2), () -> {
+            archiver.maintain();
+            return false;
+        });
+        tasks.repeat("follow the members", SECOND.multipliedBy(3), SECOND, () -> {
+            source.remindMembers();
+            return false;
+        });
+    }
+
+    private static Duration checked(String option, Duration value) {
+        if (value.compareTo(SHORTEST) < 0 || value.compareTo(LONGEST) > 0) {
+            throw new CommandFailure(
+                    ExitCode.USAGE, option + " must be from 1m to 36500d; a number without a unit counts seconds");
+        }
+        return value;
+    }
+
+    private Optional<Address> metricsAddress() {
+        try {
+            return Optional.ofNullable(metricsAddress).map(text -> Address.parse(text, "--metrics-addr"));
+        } catch (ConfigException invalid) {
+            throw new CommandFailure(ExitCode.USAGE, String.valueOf(invalid.getMessage()));
+        }
+    }
+}

@@ -1,0 +1,111 @@
+package dev.paxoskv.node.cli.archive;
+
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.paxoskv.node.archive.Archive;
+import dev.paxoskv.node.archive.Catalog;
+import dev.paxoskv.node.archive.Part;
+import dev.paxoskv.node.archive.Window;
+import dev.paxoskv.node.cli.client.Json;
+import dev.paxoskv.node.cli.console.Console;
+import dev.paxoskv.node.cli.console.ExitCode;
+import dev.paxoskv.node.cli.console.Output;
+import dev.paxoskv.node.cli.snapshot.SnapshotReport;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+
+/** {@code paxoskv archive status LOCATION}: shows what can be restored, from the names of the files. */
+@Command(
+        name = "status",
+        description = "Show the times that an archive can restore, and its gaps.",
+        footer = {
+            "",
+            "The command only lists the files. To check their content, use 'paxoskv archive verify'.",
+            "",
+            "Examples:",
+            "  paxoskv archive status s3://backups/archive"
+        })
+@SuppressWarnings("unused") // picocli reads the fields of the options
+final class ArchiveStatusCommand implements Callable<Integer> {
+    private final Console console;
+
+    @Mixin
+    private ArchiveInput input = new ArchiveInput();
+
+    @Mixin
+    private Output output = new Output();
+
+    ArchiveStatusCommand(Console console) {
+        this.console = console;
+    }
+
+    @Override
+    public Integer call() {
+        input.use(console, archive -> {
+            output.print(console, lines(archive), () -> json(archive));
+        });
+        return ExitCode.OK;
+    }
+
+    private static List<String> lines(Archive archive) {
+        Catalog catalog = archive.catalog();
+        List<String> lines = new ArrayList<>(List.of("cluster     " + archive.cluster()));
+        for (int i = 0; i < catalog.windows().size(); i++) {
+            Window window = catalog.windows().get(i);
+            lines.add("restorable  from " + ArchiveInput.time(window.fromMillis()) + " (revision "
+                    + window.firstRevision() + ") to " + ArchiveInput.time(window.toMillis()));
+            if (i < catalog.gaps().size()) {
+                lines.add("gap         " + catalog.gaps().get(i).text());
+            }
+        }
+        if (!catalog.knowsItsEnd()) {
+            lines.add("end         uncertain: the file head is missing or damaged");
+        }
+        for (Part.Doubt doubt : catalog.doubts()) {
+            lines.add("clock jump  from " + ArchiveInput.time(doubt.fromMillis()) + " to "
+                    + ArchiveInput.time(doubt.toMillis()) + ": restorable only by revision");
+        }
+        lines.add("snapshots   " + catalog.snapshots().size());
+        lines.add("segments    " + catalog.segments().size());
+        lines.add("size        " + SnapshotReport.size(catalog.bytes()));
+        return lines;
+    }
+
+    private static ObjectNode json(Archive archive) {
+        Catalog catalog = archive.catalog();
+        ObjectNode json = Json.object().put("cluster_id", archive.cluster().toString());
+        span(json, catalog.windows().getFirst(), catalog.windows().getLast())
+                .put("gaps", catalog.gaps().size())
+                .put("bytes", Long.toString(catalog.bytes()))
+                .put("snapshots", catalog.snapshots().size())
+                .put("segments", catalog.segments().size())
+                .put("end_known", catalog.knowsItsEnd());
+        ArrayNode windows = json.putArray("windows");
+        for (int i = 0; i < catalog.windows().size(); i++) {
+            Window window = catalog.windows().get(i);
+            ObjectNode item = span(windows.addObject(), window, window);
+            if (i < catalog.gaps().size()) {
+                item.put("gap_after", catalog.gaps().get(i).cause().name().toLowerCase(Locale.ROOT));
+            }
+        }
+        ArrayNode jumps = json.putArray("clock_jumps");
+        for (Part.Doubt doubt : catalog.doubts()) {
+            jumps.addObject()
+                    .put("from", ArchiveInput.time(doubt.fromMillis()))
+                    .put("to", ArchiveInput.time(doubt.toMillis()));
+        }
+        return json;
+    }
+
+    private static ObjectNode span(ObjectNode json, Window first, Window last) {
+        return json.put("earliest_time", ArchiveInput.time(first.fromMillis()))
+                .put("latest_time", ArchiveInput.time(last.toMillis()))
+                .put("first_revision", Long.toString(first.firstRevision()))
+                .put("first_log_index", Long.toString(first.firstSlot()))
+                .put("last_log_index", Long.toString(last.lastSlot()));
+    }
+}

@@ -1,0 +1,80 @@
+package dev.paxoskv.node.cli.archive;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.paxoskv.node.archive.Archive;
+import dev.paxoskv.node.archive.Verification;
+import dev.paxoskv.node.cli.client.Json;
+import dev.paxoskv.node.cli.console.CommandFailure;
+import dev.paxoskv.node.cli.console.Console;
+import dev.paxoskv.node.cli.console.ExitCode;
+import dev.paxoskv.node.cli.console.Output;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+
+/** {@code paxoskv archive verify LOCATION}: replays an archive, and compares hashes. */
+@Command(
+        name = "verify",
+        description = "Replay a whole archive, and compare its hashes with those that the cluster recorded.",
+        footer = {
+            "",
+            "The exit code is 1 if a file is missing, truncated or changed.",
+            "",
+            "Examples:",
+            "  paxoskv archive verify s3://backups/archive"
+        })
+@SuppressWarnings("unused") // picocli reads the fields of the options
+final class ArchiveVerifyCommand implements Callable<Integer> {
+    private final Console console;
+
+    @Mixin
+    private ArchiveInput input = new ArchiveInput();
+
+    @Mixin
+    private WorkDirectory work = new WorkDirectory();
+
+    @Mixin
+    private Output output = new Output();
+
+    ArchiveVerifyCommand(Console console) {
+        this.console = console;
+    }
+
+    @Override
+    public Integer call() {
+        input.use(console, archive -> {
+            Verification result = archive.verify(work.path());
+            output.print(console, lines(archive, result), () -> json(archive, result));
+            if (!result.problems().isEmpty()) {
+                throw new CommandFailure(
+                        ExitCode.ERROR, "the archive is damaged\n  " + String.join("\n  ", result.problems()));
+            }
+        });
+        return ExitCode.OK;
+    }
+
+    private static List<String> lines(Archive archive, Verification result) {
+        List<String> lines = new ArrayList<>();
+        lines.add("cluster     " + archive.cluster());
+        lines.add("snapshots   " + result.snapshots() + " intact");
+        lines.add("replayed    " + result.commands() + " commands in "
+                + result.replayTime().toMillis() + " ms");
+        lines.add("hashes      " + result.hashes() + " equal");
+        archive.catalog().gaps().forEach(gap -> lines.add("gap         " + gap.text()));
+        return lines;
+    }
+
+    private static ObjectNode json(Archive archive, Verification result) {
+        ObjectNode json = Json.object()
+                .put("cluster_id", archive.cluster().toString())
+                .put("snapshots", result.snapshots())
+                .put("commands", Long.toString(result.commands()))
+                .put("replay_ms", Long.toString(result.replayTime().toMillis()))
+                .put("hashes", Long.toString(result.hashes()))
+                .put("gaps", archive.catalog().gaps().size());
+        result.problems().forEach(json.putArray("problems")::add);
+        return json;
+    }
+}

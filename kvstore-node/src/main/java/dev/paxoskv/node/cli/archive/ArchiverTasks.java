@@ -1,0 +1,131 @@
+package dev.paxoskv.node.cli.archive;
+
+import dev.paxoskv.node.archive.Archiver;
+import dev.paxoskv.node.cli.console.Causes;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.atomic.AtomicLong;
+
+/** Repeats the tasks of an archiver, each in its own thread, and remembers their failures. */
+final class ArchiverTasks implements Archiver.Events, AutoCloseable {
+    private static final Duration STOP_LIMIT = Duration.ofSeconds(5);
+
+    private final PrintStream log;
+    private final List<Thread> threads = new ArrayList<>();
+    private final CompletableFuture<Void> ended = new CompletableFuture<>();
+    private final Map<String, String> errors = new ConcurrentSkipListMap<>();
+    private final AtomicLong failures = new AtomicLong();
+
+    /** One round of a task. */
+    interface Task {
+        /** Returns whether the next round should begin at once. */
+        boolean run() throws IOException;
+    }
+
+    ArchiverTasks(PrintStream log) {
+        this.log = log;
+    }
+
+    /**
+     * Starts a task.
+     *
+     * @param what what it does, after "cannot"
+     * @param interval the time from the start of a round to that of the next
+     * @param longestPause the time between attempts doubles up to this
+     */
+    void repeat(String what, Duration interval, Duration longestPause, Task task) {
+        threads.add(Thread.ofPlatform().name(what).daemon().start(() -> {
+            try {
+                loop(what, interval, longestPause, task);
+            } catch (InterruptedException _) {
+                // closed
+            } catch (RuntimeException | Error fatal) {
+                ended.completeExceptionally(fatal);
+            }
+        }));
+    }
+
+    private void loop(String what, Duration interval, Duration longestPause, Task task) throws InterruptedException {
+        Duration pause = interval;
+        while (!ended.isDone()) {
+            long start = System.nanoTime();
+            try {
+                boolean more = task.run();
+                if (errors.remove(what) != null) {
+                    info("can " + what + " again");
+                }
+                pause = interval;
+                Thread.sleep(more ? Duration.ZERO : interval.minusNanos(System.nanoTime() - start));
+            } catch (IOException e) {
+                failed(what, "cannot " + what + ": " + Causes.of(e));
+                Thread.sleep(pause);
+                pause = Collections.min(List.of(pause.multipliedBy(2), longestPause));
+            }
+        }
+    }
+
+    private void failed(String what, String message) {
+        failures.incrementAndGet();
+        if (!message.equals(errors.put(what, message)) && !ended.isDone()) {
+            info(message + "; trying again");
+        }
+    }
+
+    @Override
+    public void info(String message) {
+        log.println(Instant.now().truncatedTo(ChronoUnit.SECONDS) + " " + message);
+    }
+
+    @Override
+    public void damage(String message) {
+        failures.incrementAndGet();
+        info(message);
+    }
+
+    /** The number of failed rounds and damaged files so far. */
+    long failures() {
+        return failures.get();
+    }
+
+    /** Why tasks fail at present; empty if none does. */
+    String error() {
+        return String.join("; ", errors.values());
+    }
+
+    /** Waits until a task fails for good, and throws its exception. Returns if this thread is interrupted. */
+    void await() {
+        try {
+            ended.get();
+        } catch (InterruptedException _) {
+            // asked to stop
+        } catch (ExecutionException e) {
+            if (e.getCause() instanceof Error error) {
+                throw error;
+            }
+            throw e.getCause() instanceof RuntimeException fatal ? fatal : new IllegalStateException(e);
+        }
+    }
+
+    @Override
+    public void close() {
+        ended.complete(null);
+        threads.forEach(Thread::interrupt);
+        try {
+            for (Thread thread : threads) {
+                boolean _ = thread.join(STOP_LIMIT);
+            }
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+        }
+    }
+}

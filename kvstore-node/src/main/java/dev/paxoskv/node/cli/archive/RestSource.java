@@ -1,0 +1,235 @@
+package dev.paxoskv.node.cli.archive;
+
+import dev.paxoskv.node.archive.ArchiveException;
+import dev.paxoskv.node.archive.ArchiveSource;
+import dev.paxoskv.node.cli.client.Answer;
+import dev.paxoskv.node.cli.client.ClusterInfo;
+import dev.paxoskv.node.cli.client.EndpointOptions;
+import dev.paxoskv.node.cli.client.Problem;
+import dev.paxoskv.node.cli.client.RestPaths;
+import dev.paxoskv.node.cli.console.Causes;
+import dev.paxoskv.node.cli.console.CommandFailure;
+import dev.paxoskv.node.cli.console.ExitCode;
+import dev.paxoskv.node.cli.http.Http;
+import dev.paxoskv.node.cli.http.HttpReply;
+import dev.paxoskv.node.codec.LogPage;
+import dev.paxoskv.node.codec.MalformedException;
+import dev.paxoskv.node.paxos.model.ClusterId;
+import dev.paxoskv.node.snapshot.SnapshotFormat;
+import java.io.FilterInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.HttpURLConnection;
+import java.net.URI;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.LongSupplier;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads the log and snapshots from any member. It learns the members from the cluster, so it continues when all that it was
+ * given have been replaced. {@link #remindMembers} is for a third thread.
+ */
+final class RestSource implements ArchiveSource, AutoCloseable {
+    private static final String LOG = "/api/v1/admin/log";
+    private static final String SNAPSHOT = "/api/v1/admin/snapshot?max_format=" + SnapshotFormat.NEWEST.number();
+    private static final int MOST_ANSWER_BYTES = 64 << 20;
+    private static final byte[] NO_BODY = {};
+
+    /** A member that hangs must not delay the archive for long. */
+    private static final Duration LONGEST_SILENCE = Duration.ofSeconds(3);
+
+    /** How long a member that does not answer may have what the others lack. No later point is archived meanwhile. */
+    static final Duration PATIENCE = Duration.ofSeconds(30);
+
+    private final EndpointOptions options;
+    private final LongSupplier nanoTime;
+    private final List<URI> given;
+    private final Http reading;
+    private final Http reminding;
+    private volatile List<URI> members = List.of();
+    private volatile long cluster;
+    private volatile long wanted;
+    private URI current;
+    private int snapshots;
+    private @Nullable Long lackingSince;
+
+    RestSource(EndpointOptions options, LongSupplier nanoTime) throws IOException {
+        this.nanoTime = nanoTime;
+        this.options = options;
+        given = options.addresses();
+        current = given.getFirst();
+        options.askForLogin();
+        reading = impatient(options);
+        reminding = impatient(options);
+    }
+
+    private static Http impatient(EndpointOptions options) throws IOException {
+        Http http = options.http();
+        http.setTimeout(Collections.min(List.of(LONGEST_SILENCE, options.timeout())));
+        return http;
+    }
+
+    private List<URI> endpoints() {
+        return Stream.concat(given.stream(), members.stream()).distinct().toList();
+    }
+
+    @Override
+    public LogPage status() throws IOException {
+        LogPage page = firstPage(LOG, _ -> true);
+        cluster = page.cluster();
+        return page;
+    }
+
+    @Override
+    public LogPage read(long from) throws IOException {
+        wanted = from;
+        return firstPage(LOG + "?from=" + from + "&keep=" + from, page -> !page.isGone());
+    }
+
+    /**
+     * Returns the first page that is complete. An incomplete one means a gap for good, so it is returned only if all members have
+     * answered, or after {@link #PATIENCE}. Begins with the member that served the last page.
+     */
+    private LogPage firstPage(String path, Predicate<LogPage> isComplete) throws IOException {
+        boolean knowsMembers = !members.isEmpty();
+        List<URI> endpoints = new ArrayList<>(endpoints());
+        Collections.rotate(endpoints, -Math.max(0, endpoints.indexOf(current)));
+        List<String> failures = new ArrayList<>();
+        LogPage incomplete = null;
+        LogPage foreign = null;
+        for (URI endpoint : endpoints) {
+            try {
+                LogPage page = page(endpoint, path);
+                if (cluster != 0 && page.cluster() != cluster) {
+                    foreign = page;
+                } else if (isComplete.test(page)) {
+                    current = endpoint;
+                    lackingSince = null;
+                    return page;
+                } else {
+                    incomplete = page;
+                }
+            } catch (IOException e) {
+                failures.add(endpoint + ": " + Causes.of(e));
+            }
+        }
+        if (incomplete == null && foreign == null) {
+            throw new IOException("no endpoint delivered the log: " + String.join("; ", failures));
+        }
+        if (!(knowsMembers && failures.isEmpty()) && isPatient()) {
+            throw new IOException("the endpoints that answer do not have the next part of the log, but others may: "
+                    + (failures.isEmpty() ? "the members are not known yet" : String.join("; ", failures)));
+        }
+        lackingSince = null;
+        if (incomplete != null) {
+            return incomplete;
+        }
+        throw new ArchiveException("the endpoints now belong to cluster "
+                + new ClusterId(Objects.requireNonNull(foreign).cluster()) + ", not " + new ClusterId(cluster)
+                + ". Start the archiver again to archive that cluster");
+    }
+
+    private boolean isPatient() {
+        long now = nanoTime.getAsLong();
+        if (lackingSince == null) {
+            lackingSince = now;
+        }
+        return now - lackingSince < PATIENCE.toNanos();
+    }
+
+    private LogPage page(URI endpoint, String path) throws IOException {
+        try {
+            return LogPage.decode(get(reading, endpoint, path).body());
+        } catch (MalformedException e) {
+            throw new IOException(e.getMessage(), e);
+        }
+    }
+
+    private Answer get(Http http, URI endpoint, String path) throws IOException {
+        HttpReply reply = send(http, endpoint, path);
+        try (InputStream body = reply.body()) {
+            return new Answer(endpoint, reply.status(), reply.headers(), body.readNBytes(MOST_ANSWER_BYTES));
+        }
+    }
+
+    /** Returns a successful response. A rejected login ends the command only at its start. */
+    private HttpReply send(Http http, URI endpoint, String path) throws IOException {
+        try {
+            HttpReply reply = http.send(endpoint, "GET", path, NO_BODY, Map.of());
+            if (reply.status() == HttpURLConnection.HTTP_OK) {
+                return reply;
+            }
+            try (InputStream body = reply.body()) {
+                Answer answer =
+                        new Answer(endpoint, reply.status(), reply.headers(), body.readNBytes(MOST_ANSWER_BYTES));
+                throw Problem.of(answer).asFailure();
+            }
+        } catch (CommandFailure rejected) {
+            if (cluster == 0 && rejected.exitCode() != ExitCode.UNAVAILABLE) {
+                throw rejected;
+            }
+            throw new IOException(rejected.getMessage(), rejected);
+        }
+    }
+
+    /** Each call begins with another member, in case one breaks off every snapshot. */
+    @Override
+    public InputStream snapshot() throws IOException {
+        List<URI> endpoints = new ArrayList<>(endpoints());
+        Collections.rotate(endpoints, snapshots++);
+        List<String> failures = new ArrayList<>();
+        Http http = options.http();
+        for (URI endpoint : endpoints) {
+            try {
+                return new FilterInputStream(send(http, endpoint, SNAPSHOT).body()) {
+                    @Override
+                    public void close() {
+                        http.close();
+                    }
+                };
+            } catch (IOException e) {
+                failures.add(endpoint + ": " + Causes.of(e));
+            }
+        }
+        http.close();
+        throw new IOException("no endpoint delivered a snapshot: " + String.join("; ", failures));
+    }
+
+    /** Asks all members to keep the log that is not archived yet, so that each can take over, and learns of new members. */
+    void remindMembers() {
+        if (wanted == 0) {
+            return;
+        }
+        List<URI> newest = members;
+        long newestEpoch = -1;
+        for (URI endpoint : endpoints()) {
+            try {
+                byte[] status = get(reminding, endpoint, LOG + "?consistency=stale&keep=" + wanted)
+                        .body();
+                ClusterInfo info = ClusterInfo.of(get(reminding, endpoint, RestPaths.CLUSTER));
+                if (LogPage.decode(status).cluster() == cluster && Long.parseLong(info.epoch()) > newestEpoch) {
+                    newest = info.members().stream()
+                            .map(member -> options.member(member.httpAddress()))
+                            .toList();
+                    newestEpoch = Long.parseLong(info.epoch());
+                }
+            } catch (IOException | MalformedException | CommandFailure _) {
+                // the reader of the log reports it if no member is left
+            }
+        }
+        members = newest;
+    }
+
+    @Override
+    public void close() {
+        reading.close();
+        reminding.close();
+    }
+}

@@ -1,0 +1,19 @@
+package dev.paxoskv.node.cli.archive;
+
+import java.nio.file.Path;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/** The option of the commands that replay an archive. */
+@SuppressWarnings("unused") // picocli sets the field
+final class WorkDirectory {
+    @Option(
+            names = "--work-dir",
+            paramLabel = "DIR",
+            description = "The place for a temporary copy of the store (default: the system's temporary directory).")
+    private @Nullable Path directory;
+
+    Path path() {
+        return directory == null ? Path.of(System.getProperty("java.io.tmpdir")) : directory;
+    }
+}

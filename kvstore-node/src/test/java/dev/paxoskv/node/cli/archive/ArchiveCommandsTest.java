@@ -1,0 +1,155 @@
+package dev.paxoskv.node.cli.archive;
+
+import static dev.paxoskv.node.archive.ArchivedCluster.put;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.paxoskv.node.archive.ArchiveStore;
+import dev.paxoskv.node.archive.ArchivedCluster;
+import dev.paxoskv.node.archive.Archiving;
+import dev.paxoskv.node.cli.CommandLineRun;
+import dev.paxoskv.node.cli.FakeNode;
+import dev.paxoskv.node.cli.console.ExitCode;
+import dev.paxoskv.node.cli.location.ArchiveLocation;
+import dev.paxoskv.node.statemachine.ReadView;
+import dev.paxoskv.node.statemachine.StateMachine;
+import dev.paxoskv.node.statemachine.command.KeyValue;
+import dev.paxoskv.node.statemachine.command.Limits;
+import dev.paxoskv.node.statemachine.command.Operation;
+import dev.paxoskv.node.statemachine.command.Principal;
+import dev.paxoskv.node.storage.NodeStorage;
+import dev.paxoskv.node.storage.StorageEngines;
+import dev.paxoskv.node.storage.StorageOptions;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The commands that read an archive, on a directory. */
+class ArchiveCommandsTest {
+    @TempDir
+    private Path directory;
+
+    private final ArchivedCluster cluster = ArchivedCluster.withId(1);
+
+    @BeforeEach
+    void archive() throws IOException {
+        try (ArchiveStore store = new ArchiveLocation.InDirectory(directory.resolve("archive")).open()) {
+            Archiving archiving = new Archiving(cluster, store);
+            archiving.step();
+            archiving.write(put("a/1", "one"), put("a/2", "two"), put("b", "other"));
+            archiving.write(
+                    new Operation.GrantLease(5, 60),
+                    new Operation.Put(bytes("a/leased"), bytes("x"), 5, false, false, false),
+                    new Operation.SetQuota(bytes("a/"), 10, 0),
+                    new Operation.AddUser("alice", new byte[0]));
+            archiving.write(new Operation.OnBehalf(
+                    Principal.ofCertificate("alice"), new Operation.DeleteRange(bytes("a/1"), bytes("a/3"), false)));
+            archiving.write(new Operation.RevokeLease(5), new Operation.Compact(7));
+        }
+    }
+
+    private static byte[] bytes(String text) {
+        return text.getBytes(UTF_8);
+    }
+
+    private CommandLineRun run(String command, String... options) {
+        return CommandLineRun.of(Stream.concat(
+                        Stream.of(
+                                "archive", command, directory.resolve("archive").toString()),
+                        Stream.of(options))
+                .toArray(String[]::new));
+    }
+
+    private CommandLineRun restore(String... options) {
+        Stream<String> node = Stream.of("--name=n1", "--peer=h:1", "--http=h:2", "--grpc=h:3", "--data-dir=" + data());
+        return run("restore", Stream.concat(node, Stream.of(options)).toArray(String[]::new));
+    }
+
+    private Path data() {
+        return directory.resolve("data");
+    }
+
+    private static void assertFails(CommandLineRun run, int exitCode, String message) {
+        assertThat(run.errors()).contains(message);
+        assertThat(run.exitCode()).isEqualTo(exitCode);
+    }
+
+    @Test
+    void statusShowsTheWindow() {
+        assertThat(run("status").text())
+                .contains("restorable  from 2026-03-01T10:00:00Z (revision 1) to 2026-03-01T10:00:04Z");
+        assertThat(run("status", "-o", "json").text()).contains("\"last_log_index\":\"5\"", "\"gaps\":0");
+    }
+
+    @Test
+    void logSaysWhoChangedWhatAndWhen() {
+        assertThat(run("log", "--prefix", "a/", "--from", "2").text().lines())
+                .containsExactly(
+                        "2026-03-01T10:00:01.000Z\t3\t-\tput\tput\ta/2",
+                        "2026-03-01T10:00:02.000Z\t5\t-\tput\tput\ta/leased",
+                        "2026-03-01T10:00:03.000Z\t6\talice\tdelete\tdelete\ta/1",
+                        "2026-03-01T10:00:03.000Z\t6\talice\tdelete\tdelete\ta/2",
+                        "2026-03-01T10:00:04.000Z\t7\t-\tlease-revoke\tdelete\ta/leased");
+        assertThat(run("log", "--from", "2026-03-01T10:00:02Z", "--to", "2026-03-01T10:00:03Z", "-o", "wide")
+                        .text()
+                        .lines())
+                .containsExactly("2026-03-01T10:00:02.000Z\t5\t-\tput\tput\ta/leased\tx");
+        assertThat(run("log", "--from", "-36500d").text().lines()).hasSize(7);
+        assertThat(run("log", "--to", "3").text().lines()).hasSize(2);
+    }
+
+    @Test
+    void restoresKeysLeasesUsersAndQuotasOnce() {
+        String[] options = {"--to=2026-03-01T10:00:02.5Z", "--cluster-id=00000000000000aa", "-o", "json"};
+        CommandLineRun first = restore(options);
+
+        assertThat(first.text()).as(first.errors()).contains("\"revision\":\"1000000005\"", "\"keys\":\"4\"");
+        assertThat(restore(options).text()).contains("\"done_before\":true");
+        try (NodeStorage storage =
+                StorageEngines.named(StorageEngines.DEFAULT).open(data(), StorageOptions.defaults())) {
+            ReadView view = new StateMachine(storage.state(), Limits.DEFAULT).view();
+            assertThat(view.get(bytes("a/leased"))).extracting(KeyValue::lease).isEqualTo(5L);
+            assertThat(view.leases().size()).isEqualTo(1);
+            assertThat(view.quotas()).hasSize(1);
+            assertThat(view.auth().user("alice")).isNotNull();
+        }
+    }
+
+    @Test
+    void rejectsInvalidInputAndCanRestoreAfterwards() {
+        assertFails(restore("--to", "yesterday"), ExitCode.USAGE, "invalid --to");
+        assertFails(restore("--to", "2020-01-01T00:00:00Z"), ExitCode.ERROR, "before the oldest restorable time");
+        assertFails(restore("--cluster-id", "0000000000000001"), ExitCode.USAGE, "must be a new id");
+        assertFails(restore("--from-cluster", "0000000000000002"), ExitCode.ERROR, "only of 0000000000000001");
+        assertFails(restore("--work-dir", data().toString()), ExitCode.USAGE, "must be outside");
+        assertFails(run("run", "--retention", "7"), ExitCode.USAGE, "--retention must be from 1m");
+        assertFails(CommandLineRun.of("archive", "status", "gs://b/p"), ExitCode.USAGE, "invalid location");
+        assertFails(CommandLineRun.of("archive", "status", data() + "x"), ExitCode.ERROR, "has no archive");
+
+        assertThat(restore().text()).contains("at revision 1000000007");
+    }
+
+    @Test
+    void verifyFailsForATruncatedSegment() throws IOException {
+        CommandLineRun intact = run("verify");
+        assertThat(intact.text()).as(intact.errors()).contains("replayed    10 commands", "hashes      4 equal");
+        assertThat(intact.exitCode()).isEqualTo(ExitCode.OK);
+
+        try (Stream<Path> segments = Files.list(directory.resolve("archive/0000000000000001/log"))) {
+            Files.write(segments.sorted().toList().get(1), new byte[0]);
+        }
+        assertFails(run("verify"), ExitCode.ERROR, "truncated or changed");
+        assertFails(restore(), ExitCode.ERROR, "truncated or changed");
+    }
+
+    @Test
+    void runEndsIfTheUserMayNotReadTheLog() {
+        try (FakeNode node = new FakeNode().answeringProblem(403, "{\"detail\":\"needs the role root\"}")) {
+            assertFails(run("run", "--endpoints", node.url()), ExitCode.ERROR, "needs the role root");
+        }
+    }
+}

@@ -1,0 +1,105 @@
+package dev.paxoskv.node.cli.archive;
+
+import static dev.paxoskv.node.archive.ArchivedCluster.put;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.paxoskv.node.archive.ArchiveStore;
+import dev.paxoskv.node.archive.ArchivedCluster;
+import dev.paxoskv.node.archive.Archiving;
+import dev.paxoskv.node.archive.MemoryArchiveStore;
+import dev.paxoskv.node.cli.CommandLineRun;
+import dev.paxoskv.node.cli.FakeNode;
+import dev.paxoskv.node.cli.console.ExitCode;
+import dev.paxoskv.node.cli.location.ArchiveLocation;
+import dev.paxoskv.node.cli.offline.BucketSettings;
+import dev.paxoskv.node.cluster.Await;
+import dev.paxoskv.node.cluster.NodePorts;
+import dev.paxoskv.node.cluster.TestCluster;
+import dev.paxoskv.node.config.Address;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.PrintStream;
+import java.net.URI;
+import java.time.Duration;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/** What users and their monitoring see of a bucket that fails. */
+class ArchiverFaultsTest {
+    private static final Duration MOMENT = Duration.ofMillis(1);
+
+    @AfterEach
+    void forgetBucket() {
+        BucketSettings.clear();
+    }
+
+    @Test
+    void fullBucketIsWorthAnotherAttempt() throws IOException {
+        try (FakeNode bucket = new FakeNode()
+                .answering(507, "application/xml", "<Error><Code>Full</Code><Message>no space</Message></Error>")) {
+            BucketSettings.use(bucket.url());
+            try (ArchiveStore store = new ArchiveLocation.InBucket("b", "p/").open()) {
+                assertThatThrownBy(() -> store.put("head", new byte[1]))
+                        .isInstanceOf(IOException.class)
+                        .hasMessage("S3 responded with status 507: no space");
+            }
+        }
+    }
+
+    @Test
+    void unreachableBucketIsNotTakenForAnEmptyOne() {
+        try (FakeNode bucket = new FakeNode()) {
+            for (int attempt = 0; attempt < 20; attempt++) {
+                bucket.answering(0, "", "");
+            }
+            BucketSettings.use(bucket.url());
+            CommandLineRun run = CommandLineRun.of("archive", "status", "s3://b/p");
+            assertThat(run.errors()).contains("cannot read s3://b/p/: S3 request failed");
+            assertThat(run.exitCode()).isEqualTo(ExitCode.ERROR);
+        }
+    }
+
+    @Test
+    void endpointShowsAFailureAndKeepsTheLastRestorableTime() throws IOException {
+        ArchivedCluster cluster = ArchivedCluster.withId(1);
+        MemoryArchiveStore store = new MemoryArchiveStore();
+        Archiving archiving = new Archiving(cluster, store);
+        archiving.step();
+        AtomicBoolean full = new AtomicBoolean(true);
+        store.failWhen(full::get);
+        cluster.pass(Duration.ofSeconds(1));
+        cluster.write(put("k", "v"));
+
+        ByteArrayOutputStream log = new ByteArrayOutputStream();
+        int port = NodePorts.free(1).getFirst().http();
+        try (ArchiverTasks tasks = new ArchiverTasks(new PrintStream(log, true, UTF_8));
+                var _ = new ArchiverEndpoint(new Address("127.0.0.1", port), archiving.archiver(), tasks)) {
+            tasks.repeat("archive the log", MOMENT, MOMENT, archiving.archiver()::copyLog);
+            Await.until("it fails twice", TestCluster.PATIENCE, () -> tasks.failures() > 1);
+            assertThat(get(port, "/status")).contains("\"latest_time\":\"2026-03-01T10:00:00Z\"", "the bucket is full");
+            assertThat(get(port, "/metrics"))
+                    .contains("paxoskv_archive_latest_restorable_timestamp_seconds 1.7723592E9")
+                    .containsPattern("paxoskv_archive_failures_total [1-9]");
+
+            full.set(false);
+            Await.until("it recovers", TestCluster.PATIENCE, () -> tasks.error().isEmpty());
+            assertThat(get(port, "/status"))
+                    .contains("\"latest_time\":\"2026-03-01T10:00:01Z\"")
+                    .doesNotContain("error");
+        }
+        assertThat(log.toString(UTF_8))
+                .containsOnlyOnce("the bucket is full; trying again")
+                .contains("can archive the log again");
+    }
+
+    private static String get(int port, String path) throws IOException {
+        try (InputStream in =
+                URI.create("http://127.0.0.1:" + port + path).toURL().openStream()) {
+            return new String(in.readAllBytes(), UTF_8);
+        }
+    }
+}
