@@ -1,6 +1,9 @@
 package dev.paxoskv.node.cli.offline;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.paxoskv.node.cluster.Await;
+import dev.paxoskv.node.cluster.Commands;
 import dev.paxoskv.node.cluster.NodePorts;
 import dev.paxoskv.node.cluster.TestCluster;
 import java.io.IOException;
@@ -8,6 +11,7 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
 import software.amazon.awssdk.auth.credentials.StaticCredentialsProvider;
 import software.amazon.awssdk.core.exception.SdkException;
@@ -15,21 +19,22 @@ import software.amazon.awssdk.regions.Region;
 import software.amazon.awssdk.services.s3.S3Client;
 
 /** The S3 server of SeaweedFS, with the bucket {@code backups}. It checks signatures. */
-final class SeaweedServer implements AutoCloseable {
+public final class SeaweedServer implements AutoCloseable {
     private static final String BUCKET = "backups";
 
     private final Process process;
+    private final String url;
 
     /** Creates and lists what the commands cannot. */
     private final S3Client client;
 
-    SeaweedServer(Path directory) throws IOException {
+    public SeaweedServer(Path directory) throws IOException {
         Path users = Files.writeString(directory.resolve("users.json"), """
             {"identities": [{"name": "backup", "actions": ["Admin", "Read", "Write", "List"],
               "credentials": [{"accessKey": "id", "secretKey": "secret"}]}]}
             """);
         List<NodePorts> ports = NodePorts.free(3);
-        String url = "http://127.0.0.1:" + ports.get(2).peer();
+        url = "http://127.0.0.1:" + ports.get(2).peer();
         this.process = new ProcessBuilder(
                         "weed",
                         "server",
@@ -60,6 +65,27 @@ final class SeaweedServer implements AutoCloseable {
                 .build();
         Await.until("the S3 server creates a bucket", TestCluster.PATIENCE, this::createBucket);
         BucketSettings.use(url);
+    }
+
+    /** The environment with which another process uses this server. */
+    public Map<String, String> variables() {
+        return Map.of(
+                "AWS_ENDPOINT_URL_S3", url,
+                "AWS_REGION", "us-east-1",
+                "AWS_ACCESS_KEY_ID", "id",
+                "AWS_SECRET_ACCESS_KEY", "secret",
+                "AWS_EC2_METADATA_DISABLED", "true");
+    }
+
+    /** Freezes the server while an action runs, so that requests get no answer. */
+    public void whileFrozen(Runnable action) {
+        String pid = Long.toString(process.pid());
+        assertThat(Commands.succeeds("kill", "-STOP", pid)).isTrue();
+        try {
+            action.run();
+        } finally {
+            boolean _ = Commands.succeeds("kill", "-CONT", pid);
+        }
     }
 
     private boolean createBucket() {
