@@ -2,8 +2,6 @@ package dev.paxoskv.node.archive;
 
 /** An archive that cannot do what was asked. The message says why, for users. */
 public sealed class ArchiveException extends RuntimeException permits DamagedFileException {
-    private static final long serialVersionUID = 1L;
-
     public ArchiveException(String message) {
         super(message);
     }

@@ -54,8 +54,6 @@ public final class Replay implements AutoCloseable {
 
     /** Leaves the applier in the middle of a batch. */
     private static final class Stop extends RuntimeException {
-        private static final long serialVersionUID = 1L;
-
         Stop() {
             super(null, null, false, false);
         }
