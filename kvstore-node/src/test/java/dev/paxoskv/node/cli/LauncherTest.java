@@ -137,6 +137,8 @@ class LauncherTest {
         for (List<String> command : List.of(
                 List.of("recover", "--data-dir", "d"),
                 List.of("snapshot", "restore", "f"),
+                List.of("revert", "--prefix", "p", "--archive", "a"),
+                List.of("diff", "--archive=a"),
                 List.of("archive", "restore", "a"))) {
             assertThat(inTheImage("", command.toArray(String[]::new)))
                     .contains("-XX:MaxRAMPercentage=50")

@@ -50,12 +50,14 @@ class LargeRevertIT {
             assertThat(node.grpc().count("big/")).as(log()).isBetween(1L, KEYS - 1L);
             run("compact", run("put", "mark", "2", "-o", "raw").strip());
 
+            long resumed = System.nanoTime();
             Process second = start("revert", "--resume", plan().toString());
             try {
                 assertThat(second.waitFor()).as(log()).isZero();
             } finally {
                 second.destroyForcibly();
             }
+            System.out.println("The resumed revert took " + Duration.ofNanos(System.nanoTime() - resumed));
             assertThat(log()).contains("reverted " + KEYS + " keys");
             Path after = directory.resolve("after.jsonl");
             run("export", "--prefix", "big/", after.toString());

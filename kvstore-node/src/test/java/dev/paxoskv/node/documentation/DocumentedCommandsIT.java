@@ -52,6 +52,7 @@ class DocumentedCommandsIT {
             "src-docs/operations/quorum-loss.md",
             "src-docs/operations/membership.md",
             "src-docs/operations/security.md",
+            "src-docs/how-to/undo-a-mistake.md",
             "src-docs/how-to/migrate-from-etcd.md",
             "src-docs/reference/cli.md",
             "src-docs/reference/configuration.md");

@@ -24,7 +24,7 @@ import picocli.CommandLine.Parameters;
 
 /** The arguments that select an archive for reading. */
 @SuppressWarnings("unused") // picocli sets the fields
-final class ArchiveInput {
+public final class ArchiveInput {
     static final String LOCATION = "A directory, or s3://BUCKET/PREFIX.";
     static final String POINT = "a revision, a time such as 10:42 or 2026-03-01T10:42:00Z, or a distance such as -5m";
 
@@ -38,7 +38,8 @@ final class ArchiveInput {
     private @Nullable String cluster;
 
     /** The work of a command. */
-    interface Use {
+    public interface Use {
+        /** The archive can be read until this returns. */
         void of(Archive archive) throws IOException;
     }
 
@@ -46,8 +47,12 @@ final class ArchiveInput {
     void use(Console console, Use use) {
         Optional<ClusterId> wanted =
                 Optional.ofNullable(cluster).map(id -> RestoreOptions.clusterId("--from-cluster", id));
-        try (ArchiveStore store =
-                Objects.requireNonNull(location, "picocli sets it").open()) {
+        use(console, Objects.requireNonNull(location, "picocli sets it"), wanted, use);
+    }
+
+    /** The same for a command with other options. */
+    public static void use(Console console, ArchiveLocation location, Optional<ClusterId> wanted, Use use) {
+        try (ArchiveStore store = location.open()) {
             try {
                 use.of(Archive.open(store, wanted, warning -> console.err().println("warning: " + warning)));
             } catch (IOException e) {

@@ -6,14 +6,15 @@ import picocli.CommandLine.Option;
 
 /** The option of the commands that replay an archive. */
 @SuppressWarnings("unused") // picocli sets the field
-final class WorkDirectory {
+public final class WorkDirectory {
     @Option(
             names = "--work-dir",
             paramLabel = "DIR",
             description = "The place for a temporary copy of the store (default: the system's temporary directory).")
     private @Nullable Path directory;
 
-    Path path() {
+    /** Returns the directory, which may not exist yet. */
+    public Path path() {
         return directory == null ? Path.of(System.getProperty("java.io.tmpdir")) : directory;
     }
 }

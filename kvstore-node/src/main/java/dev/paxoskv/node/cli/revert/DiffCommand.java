@@ -1,16 +1,18 @@
 package dev.paxoskv.node.cli.revert;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.paxoskv.node.cli.client.EndpointOptions;
+import dev.paxoskv.node.cli.client.ClientCommand;
 import dev.paxoskv.node.cli.client.Json;
 import dev.paxoskv.node.cli.client.OneLine;
+import dev.paxoskv.node.cli.client.Points;
 import dev.paxoskv.node.cli.console.Console;
 import dev.paxoskv.node.cli.console.ExitCode;
 import dev.paxoskv.node.cli.console.Output;
+import dev.paxoskv.node.input.PointInTime;
 import dev.paxoskv.node.revert.Difference;
 import dev.paxoskv.node.statemachine.command.KeyValue;
 import java.util.Locale;
-import java.util.concurrent.Callable;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -19,36 +21,40 @@ import picocli.CommandLine.Option;
 /** {@code paxoskv diff}: lists the keys of a prefix that differ from an older state. */
 @Command(
         name = "diff",
-        description = "Show which keys were created, changed or deleted since a revision.",
+        description = "Show which keys were created, changed or deleted since a point in time.",
         footer = {
             "",
             "Examples:",
             "  paxoskv diff --prefix app/ --from 41",
-            "  paxoskv diff --prefix app/ --from 41 -o wide   # with the old and the new value"
+            "  paxoskv diff --prefix app/ --from -2m -o wide   # with the old and the new value",
+            "  paxoskv diff --prefix app/ --from 10:42 --archive s3://backups/archive"
         })
-public final class DiffCommand implements Callable<Integer> {
-    private final Console console;
-
-    @Mixin
-    private EndpointOptions endpoints = new EndpointOptions();
-
+public final class DiffCommand extends ClientCommand {
     @Option(names = "--prefix", paramLabel = "TEXT", description = "Compare only keys with this prefix.")
     private String prefix = "";
 
-    @Option(names = "--from", required = true, paramLabel = "POINT", description = "The revision to compare with.")
-    private long from;
+    @Option(
+            names = "--from",
+            required = true,
+            paramLabel = "POINT",
+            converter = Points.Converter.class,
+            description = "The state to compare with: " + Points.FORMS + ".")
+    private @Nullable PointInTime from;
+
+    @Mixin
+    private Past past = new Past();
 
     @Mixin
     private Output output = new Output();
 
     public DiffCommand(Console console) {
-        this.console = console;
+        super(console);
     }
 
     @Override
     public Integer call() {
         try (RevertClient client = new RevertClient(endpoints, console)) {
-            client.compare(prefix, from, this::print);
+            past.compare(console, client, prefix, Objects.requireNonNull(from, "picocli sets it"), this::print);
         }
         return ExitCode.OK;
     }

@@ -12,24 +12,22 @@ import dev.paxoskv.node.cli.client.RestPaths;
 import dev.paxoskv.node.cli.client.Waiting;
 import dev.paxoskv.node.cli.console.CommandFailure;
 import dev.paxoskv.node.cli.console.Console;
-import dev.paxoskv.node.cli.console.ExitCode;
+import dev.paxoskv.node.input.PointInTime;
 import dev.paxoskv.node.revert.Batches;
-import dev.paxoskv.node.revert.Difference;
 import dev.paxoskv.node.revert.Step;
 import dev.paxoskv.node.statemachine.command.KeyValue;
 import java.time.Duration;
 import java.util.Base64;
-import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Consumer;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** The requests of {@code diff} and {@code revert}. They need permissions only for the prefix. Used by one thread. */
 final class RevertClient implements Batches.Store, AutoCloseable {
     private static final Duration PATIENCE = Duration.ofMinutes(2);
-    private static final Map<String, String> JSON = Map.of("Content-Type", "application/json");
+    private static final Set<String> NO_HISTORY = Set.of("compacted", "time_unknown");
 
     private final RestClient client;
     private final Console console;
@@ -45,39 +43,52 @@ final class RevertClient implements Batches.Store, AutoCloseable {
                 .asText();
     }
 
-    /** Compares the keys of a prefix at a revision with the current ones, in key order. */
-    void compare(String prefix, long revision, Consumer<Difference> receiver) {
-        if (revision < 1) {
-            throw new CommandFailure(ExitCode.USAGE, "invalid revision " + revision + ": expected 1 or more");
+    /** The cluster has compacted a point, or does not know its revision. An archive may still have it. */
+    static final class NoHistoryException extends RuntimeException {
+        private final transient Problem problem;
+
+        NoHistoryException(Problem problem) {
+            super(problem.text(), null, false, false);
+            this.problem = problem;
         }
-        Difference.between(new Pages(prefix, revision), new Pages(prefix, null), receiver);
+
+        Problem problem() {
+            return problem;
+        }
     }
 
-    /** The keys of a prefix at one revision, with one page in memory. */
-    private final class Pages implements Iterator<KeyValue> {
-        private Iterator<JsonNode> items = Collections.emptyIterator();
-        private RestPaths.@Nullable Query next;
+    /** Returns the revision of a point, or throws a {@link NoHistoryException}. */
+    long revisionAt(PointInTime point) {
+        return point instanceof PointInTime.Revision(long revision)
+                ? revision
+                : readHistory(RestPaths.REVISION + new RestPaths.Query().with("at", point.text()))
+                        .required("revision")
+                        .asLong();
+    }
 
-        Pages(String prefix, @Nullable Long revision) {
-            next = new RestPaths.Query().with("prefix", prefix).with("revision", revision);
-        }
+    /**
+     * Returns the keys of a prefix in their order. It and they can throw a {@link NoHistoryException}.
+     *
+     * @param revision null for the current one
+     */
+    Iterator<KeyValue> keys(String prefix, @Nullable Long revision) {
+        return new Pages<>(new RestPaths.Query().with("prefix", prefix).with("revision", revision), query -> {
+            JsonNode page = readHistory(RestPaths.ofRange() + query);
+            String cursor = page.path("cursor").asText("");
+            return new Pages.Page<>(
+                    page.path("items").valueStream().map(RevertClient::entry).toList(),
+                    cursor.isEmpty() ? null : new RestPaths.Query().with("cursor", cursor));
+        });
+    }
 
-        @Override
-        public boolean hasNext() {
-            while (!items.hasNext() && next != null) {
-                JsonNode page = Json.objectOf(client.read(RestPaths.ofRange() + next));
-                String cursor = page.path("cursor").asText("");
-                items = page.path("items").iterator();
-                next = cursor.isEmpty() ? null : new RestPaths.Query().with("cursor", cursor);
-            }
-            return items.hasNext();
+    private JsonNode readHistory(String path) {
+        RestClient.Attempt attempt = client.repeat("GET", path, new byte[0], Map.of());
+        if (attempt instanceof RestClient.Attempt.Answered(Answer answer)
+                && !answer.isSuccess()
+                && NO_HISTORY.contains(Problem.of(answer).code())) {
+            throw new NoHistoryException(Problem.of(answer));
         }
-
-        @Override
-        public KeyValue next() {
-            var _ = hasNext();
-            return entry(items.next());
-        }
+        return Json.objectOf(RestClient.successOf(attempt));
     }
 
     private static KeyValue entry(JsonNode item) {
@@ -124,7 +135,7 @@ final class RevertClient implements Batches.Store, AutoCloseable {
         byte[] body = Json.bytes(transaction);
         Waiting waiting = new Waiting(console, PATIENCE);
         while (true) {
-            RestClient.Attempt attempt = client.repeat("POST", RestPaths.TXN, body, JSON);
+            RestClient.Attempt attempt = client.repeat("POST", RestPaths.TXN, body, RestClient.JSON);
             try {
                 return Json.objectOf(RestClient.successOf(attempt));
             } catch (CommandFailure failure) {

@@ -1,14 +1,16 @@
 package dev.paxoskv.node.cli.revert;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.paxoskv.node.cli.client.EndpointOptions;
+import dev.paxoskv.node.cli.client.ClientCommand;
 import dev.paxoskv.node.cli.client.Json;
 import dev.paxoskv.node.cli.client.OneLine;
+import dev.paxoskv.node.cli.client.Points;
 import dev.paxoskv.node.cli.console.Causes;
 import dev.paxoskv.node.cli.console.CommandFailure;
 import dev.paxoskv.node.cli.console.Console;
 import dev.paxoskv.node.cli.console.ExitCode;
 import dev.paxoskv.node.cli.console.ProgressBar;
+import dev.paxoskv.node.input.PointInTime;
 import dev.paxoskv.node.revert.Batches;
 import dev.paxoskv.node.revert.Difference;
 import dev.paxoskv.node.revert.PlanFile;
@@ -22,7 +24,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -31,32 +32,35 @@ import picocli.CommandLine.Option;
 /** {@code paxoskv revert}: writes a plan to a file, shows it, asks, and executes it. */
 @Command(
         name = "revert",
-        description = "Put the keys of a prefix back as they were at a revision. Shows the plan and asks first.",
+        description = "Put the keys of a prefix back as they were at a point in time. Shows the plan and asks first.",
         footer = {
             "",
             "Keys that change after the plan are left alone; the exit code is 4 then.",
             "",
             "Examples:",
             "  paxoskv revert --prefix app/ --to 41",
-            "  paxoskv revert --prefix app/ --to 41 --dry-run   # only show the plan",
+            "  paxoskv revert --prefix app/ --to -2m --dry-run   # only show the plan",
+            "  paxoskv revert --prefix app/ --to 10:42 --archive s3://backups/archive",
             "  paxoskv revert --resume /tmp/paxoskv-revert-1.plan"
         })
-public final class RevertCommand implements Callable<Integer> {
+public final class RevertCommand extends ClientCommand {
     /** The keys of a plan that are shown before the question. A dry run shows all. */
     private static final int SHOWN_KEYS = 20;
 
     private static final int LONGEST_ANSWER = 100;
 
-    private final Console console;
-
-    @Mixin
-    private EndpointOptions endpoints = new EndpointOptions();
-
     @Option(names = "--prefix", paramLabel = "TEXT", description = "Revert the keys with this prefix; '' for all.")
     private @Nullable String prefix;
 
-    @Option(names = "--to", paramLabel = "POINT", description = "The revision to go back to.")
-    private @Nullable Long to;
+    @Option(
+            names = "--to",
+            paramLabel = "POINT",
+            converter = Points.Converter.class,
+            description = "The state to go back to: " + Points.FORMS + ".")
+    private @Nullable PointInTime to;
+
+    @Mixin
+    private Past past = new Past();
 
     @Option(names = "--dry-run", description = "Show the whole plan, and change nothing.")
     private boolean dryRun;
@@ -77,14 +81,15 @@ public final class RevertCommand implements Callable<Integer> {
     private long seen;
 
     public RevertCommand(Console console) {
-        this.console = console;
+        super(console);
     }
 
     @Override
     public Integer call() {
-        if (resume != null && (prefix != null || to != null || dryRun || includeLeased)) {
+        if (resume != null && (prefix != null || to != null || past.isGiven() || dryRun || includeLeased)) {
             throw new CommandFailure(
-                    ExitCode.USAGE, "--resume continues a plan: omit --prefix, --to, --dry-run and --include-leased");
+                    ExitCode.USAGE,
+                    "--resume continues a plan: omit --prefix, --to, --archive, --dry-run and --include-leased");
         }
         if (resume == null && (prefix == null || to == null)) {
             throw new CommandFailure(ExitCode.USAGE, "give --prefix and --to; use --prefix '' for all keys");
@@ -103,15 +108,19 @@ public final class RevertCommand implements Callable<Integer> {
     }
 
     private int planAndExecute(RevertClient client) throws IOException {
-        Path file = Files.createTempFile("paxoskv-revert-", ".plan"); // only its owner can read it
+        // The plan has old values. Only its owner can read it, and Ctrl-C at the question must not leave it behind.
+        Path file = Files.createTempFile(Files.createDirectories(past.workDirectory()), "paxoskv-revert-", ".plan");
+        Thread discard = new Thread(() -> file.toFile().delete());
+        Runtime.getRuntime().addShutdownHook(discard);
         boolean confirmed = false;
         try {
             plan(client, file);
             confirmed = !dryRun && seen > skipped && confirm();
         } finally {
             if (!confirmed) {
-                Files.delete(file);
+                Files.deleteIfExists(file);
             }
+            Runtime.getRuntime().removeShutdownHook(discard);
         }
         if (!confirmed) {
             return ExitCode.OK;
@@ -121,15 +130,21 @@ public final class RevertCommand implements Callable<Integer> {
     }
 
     private void plan(RevertClient client, Path file) throws IOException {
+        long revision;
         try (PlanFile.Writer plan = new PlanFile.Writer(file, client.clusterId())) {
-            client.compare(Objects.requireNonNull(prefix), Objects.requireNonNull(to), each -> add(plan, each));
+            revision = past.compare(
+                    console,
+                    client,
+                    Objects.requireNonNull(prefix),
+                    Objects.requireNonNull(to),
+                    each -> add(plan, each));
             plan.finish();
         }
         if (!dryRun && seen > SHOWN_KEYS) {
             console.out().println("... and " + (seen - SHOWN_KEYS) + " more; --dry-run shows all");
         }
         console.out()
-                .println("back to revision " + to + ": " + planned.getOrDefault(Difference.Kind.DELETED, 0L)
+                .println("back to revision " + revision + ": " + planned.getOrDefault(Difference.Kind.DELETED, 0L)
                         + " to restore, "
                         + planned.getOrDefault(Difference.Kind.CHANGED, 0L) + " to reset, "
                         + planned.getOrDefault(Difference.Kind.CREATED, 0L) + " to delete"

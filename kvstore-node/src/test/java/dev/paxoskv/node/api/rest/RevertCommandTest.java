@@ -3,22 +3,33 @@ package dev.paxoskv.node.api.rest;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.paxoskv.node.api.LocalKeyValueService;
+import dev.paxoskv.node.archive.ArchiveStore;
+import dev.paxoskv.node.archive.ArchivedCluster;
+import dev.paxoskv.node.archive.Archiving;
 import dev.paxoskv.node.cli.CommandLineRun;
 import dev.paxoskv.node.cli.console.ExitCode;
+import dev.paxoskv.node.cli.location.ArchiveLocation;
 import dev.paxoskv.node.statemachine.command.Operation;
 import io.quarkus.test.junit.QuarkusTest;
 import io.quarkus.test.junit.TestProfile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** {@code paxoskv diff} and {@code paxoskv revert} against the REST API. */
 @QuarkusTest
 @TestProfile(LocalStoreProfile.class)
 class RevertCommandTest extends HttpTestBase {
     private static final List<String> DIFFERENCES = List.of("changed\tapp/a", "deleted\tapp/b", "created\tapp/c");
+
+    @TempDir
+    Path directory;
 
     private static CommandLineRun answering(String input, String command) {
         return CommandLineRun.withInput(
@@ -144,13 +155,83 @@ class RevertCommandTest extends HttpTestBase {
     }
 
     @Test
+    void takesTimesAndDistances() {
+        store.dateWrites(Instant.parse("2026-03-01T10:40:00Z").toEpochMilli());
+        put("app/a", "1");
+        store.dateWrites(Instant.parse("2026-03-01T10:42:00Z").toEpochMilli());
+        put("app/a", "wrong");
+
+        assertThat(done("diff --from 2026-03-01T10:41:00Z")).isEqualTo("changed\tapp/a\n");
+        assertThat(paxoskv("diff --from -1h").errors()).contains("is before the history", "Add --archive");
+        assertThat(paxoskv("diff --from 2999-01-01T00:00:00Z").errors()).contains("in the future");
+        assertThat(done("revert --prefix app/ --to -1m --yes")).contains("back to revision 2", "reverted 1 keys");
+        assertThat(done("get app/a")).isEqualTo("1");
+    }
+
+    /** Archives a cluster that has app/a and 40 keys below app/b at revision 42, and deletes them a second later. */
+    private String archiveOf(long clusterId) throws IOException {
+        Path location = directory.resolve("archive");
+        try (ArchiveStore files = new ArchiveLocation.InDirectory(location).open()) {
+            Archiving archiving = new Archiving(ArchivedCluster.withId(clusterId), files);
+            archiving.step();
+            archiving.write(IntStream.range(0, 40)
+                    .mapToObj(i -> ArchivedCluster.put("app/b" + i, "archived"))
+                    .toArray(Operation[]::new));
+            archiving.write(ArchivedCluster.put("app/a", "archived"));
+            archiving.write(new Operation.DeleteRange(new byte[1], new byte[1], false));
+        }
+        return " --archive " + location + " --work-dir " + directory;
+    }
+
+    @Test
+    void readsTheArchiveOnlyForCompactedPoints() throws IOException {
+        String archive = archiveOf(LocalKeyValueService.CLUSTER.value());
+        makeMistakes();
+        assertThat(done("diff --prefix app/ --from 3" + archive).lines()).isEqualTo(DIFFERENCES);
+        for (int i = 0; i < 40; i++) {
+            put("other", "filler");
+        }
+        done("compact 45");
+
+        assertThat(done("diff --prefix app/a --from 42 -o wide" + archive))
+                .isEqualTo("changed\tapp/a\tarchived\twrong\n");
+        assertThat(paxoskv("diff --from 44" + archive).errors()).contains("after the newest restorable revision, 43");
+        assertThat(done("revert --prefix app/ --to 2026-03-01T10:00:02.5Z --yes" + archive))
+                .contains("back to revision 42: 40 to restore, 1 to reset, 1 to delete", "reverted 42 keys");
+        assertThat(done("diff --from 42" + archive)).isEqualTo("created\tother\n");
+        assertThat(directory.toFile().list()).containsExactly("archive");
+    }
+
+    @Test
+    void readsTheArchiveOfAnotherClusterOnlyIfItIsNamed() throws IOException {
+        String archive = archiveOf(0xab);
+        makeMistakes();
+
+        CommandLineRun refused = paxoskv("revert --prefix app/ --to 3 --yes" + archive);
+        assertThat(refused.exitCode()).isEqualTo(ExitCode.ERROR);
+        assertThat(refused.errors())
+                .contains("has no archive of cluster " + LocalKeyValueService.CLUSTER, "only of 00000000000000ab");
+        assertThat(done("diff --prefix app/ --from 3").lines()).isEqualTo(DIFFERENCES);
+
+        done("revert --prefix app/ --to 3 --yes --from-cluster 00000000000000ab" + archive);
+        assertThat(done("keys app/").lines()).containsExactly("app/b0", "app/b1");
+    }
+
+    @Test
     void rejectsWhatItCannotRevert() {
         makeMistakes();
         done("compact 4");
 
-        assertThat(paxoskv("revert --prefix app/ --to 3 --yes").errors()).contains("compacted");
+        assertThat(paxoskv("revert --prefix app/ --to 3 --yes").errors()).contains("compacted", "Add --archive");
         assertThat(paxoskv("revert --prefix app/ --to 99 --yes").errors()).contains("HTTP 400");
-        for (String options : List.of("--to 4", "--prefix app/", "--prefix app/ --to 0", "--resume x --to 4")) {
+        for (String options : List.of(
+                "--to 4",
+                "--prefix app/",
+                "--prefix app/ --to 0",
+                "--resume x --to 4",
+                "--resume x --archive a",
+                "--prefix a --to yesterday",
+                "--prefix a --to 4 --from-cluster 1")) {
             assertThat(paxoskv("revert --yes " + options).exitCode())
                     .as(options)
                     .isEqualTo(ExitCode.USAGE);

@@ -1,0 +1,115 @@
+package dev.paxoskv.node.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.paxoskv.node.cli.client.Json;
+import dev.paxoskv.node.tls.ClientTls;
+import dev.paxoskv.node.tls.LocalAuthority;
+import dev.paxoskv.node.tls.LocalAuthority.Subject;
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.CancellationException;
+import java.util.stream.Stream;
+
+/** A real API server of Kubernetes on a loopback port, without controllers, that keeps its objects in a node. */
+final class KubeApiServer implements AutoCloseable {
+    private static final String PROGRAM = Objects.requireNonNullElse(System.getenv("KUBE_APISERVER"), "kube-apiserver");
+    private static final String TOKEN = "test";
+
+    private final int port = NodePorts.free(1).getFirst().http();
+    private final HttpClient http;
+    private final NodeProcess process;
+
+    /** Whether the program is on the {@code PATH}, or named by {@code KUBE_APISERVER}. */
+    static boolean isInstalled() {
+        return Commands.succeeds(PROGRAM, "--version");
+    }
+
+    /** Starts the server without waiting for it. */
+    KubeApiServer(NodePorts store, Path directory) throws IOException {
+        Path authority = Files.createDirectories(directory).resolve("ca.pem");
+        Path certificate = directory.resolve("server.pem");
+        Path key = directory.resolve("server-key.pem");
+        try (LocalAuthority issuer = new LocalAuthority("kubernetes")) {
+            issuer.writeCertificate(authority);
+            issuer.issue(new Subject("kube-apiserver", List.of(NodePorts.HOST), 0, 2), certificate, key);
+        }
+        Path tokens = Files.writeString(directory.resolve("tokens.csv"), TOKEN + ",admin,1,system:masters\n");
+        http = HttpClient.newBuilder()
+                .sslContext(ClientTls.read(authority, certificate, key).context())
+                .build();
+        List<String> arguments = List.of(
+                "--etcd-servers=http://" + store.host() + ":" + store.grpc(),
+                "--bind-address=" + NodePorts.HOST,
+                "--advertise-address=" + NodePorts.HOST,
+                "--endpoint-reconciler-type=none",
+                "--secure-port=" + port,
+                "--tls-cert-file=" + certificate,
+                "--tls-private-key-file=" + key,
+                "--token-auth-file=" + tokens,
+                "--service-cluster-ip-range=10.96.0.0/16",
+                "--service-account-issuer=https://kubernetes.default.svc",
+                "--service-account-key-file=" + certificate,
+                "--service-account-signing-key-file=" + key);
+        process = new NodeProcess(arguments, directory.resolve("kube-apiserver.log"))
+                .launchedBy(Path.of(PROGRAM))
+                .start();
+    }
+
+    void awaitReady() {
+        Await.until(() -> "the API server is ready:\n" + process.output(), TestCluster.PATIENCE, () -> {
+            assertThat(process.isAlive()).as(process::output).isTrue();
+            try {
+                return http.send(request("GET", "/readyz", ""), BodyHandlers.discarding())
+                                .statusCode()
+                        == 200;
+            } catch (IOException _) {
+                return false;
+            } catch (InterruptedException _) {
+                throw new CancellationException("interrupted");
+            }
+        });
+    }
+
+    /** Sends a request that must succeed. */
+    JsonNode send(String method, String path, String body) throws IOException, InterruptedException {
+        HttpResponse<String> response = http.send(request(method, path, body), BodyHandlers.ofString());
+        assertThat(response.statusCode()).as(response.body()).isBetween(200, 299);
+        return Json.parse(response.body());
+    }
+
+    /** Returns the types of the first events of a collection after a resource version. */
+    List<String> watch(String path, String version, int count) throws IOException, InterruptedException {
+        HttpRequest request = request("GET", path + "?watch=true&timeoutSeconds=60&resourceVersion=" + version, "");
+        try (Stream<String> events = http.send(request, BodyHandlers.ofLines()).body()) {
+            return events.limit(count)
+                    .map(event -> Json.parse(event).path("type").asText())
+                    .toList();
+        }
+    }
+
+    private HttpRequest request(String method, String path, String body) {
+        return HttpRequest.newBuilder(URI.create("https://" + NodePorts.HOST + ":" + port + path))
+                .header("Authorization", "Bearer " + TOKEN)
+                .header("Content-Type", "application/json")
+                .method(method, BodyPublishers.ofString(body))
+                .timeout(TestCluster.PATIENCE)
+                .build();
+    }
+
+    @Override
+    public void close() {
+        process.close();
+        http.shutdownNow();
+    }
+}
