@@ -3147,7 +3147,7 @@ components:
           items:
             type: object
             title: Difference
-            description: "`before` and `after` have no key, and are missing where the key does not exist"
+            description: "`before` and `after` are missing where the key does not exist"
             required:
               - change
             properties:
@@ -3162,12 +3162,31 @@ components:
               key_base64:
                 type: string
               before:
-                $ref: '#/components/schemas/Entry'
+                $ref: '#/components/schemas/KeyState'
               after:
-                $ref: '#/components/schemas/Entry'
+                $ref: '#/components/schemas/KeyState'
         cursor:
           type: string
           description: Missing on the last page
+    KeyState:
+      type: object
+      required:
+        - create_revision
+        - mod_revision
+        - version
+      properties:
+        value:
+          type: string
+        value_base64:
+          type: string
+        create_revision:
+          type: string
+        mod_revision:
+          type: string
+        version:
+          type: string
+        lease:
+          type: string
     RevertedPart:
       type: object
       required:

@@ -1,12 +1,11 @@
 package dev.paxoskv.node.api.rest.v1;
 
-import com.fasterxml.jackson.core.JsonGenerator;
 import dev.paxoskv.node.api.rest.request.Exchange;
-import dev.paxoskv.node.api.rest.request.Json;
 import dev.paxoskv.node.api.rest.request.Measured;
 import dev.paxoskv.node.api.rest.request.Parameters;
 import dev.paxoskv.node.api.rest.request.Problem;
 import dev.paxoskv.node.api.rest.request.RequestTarget;
+import dev.paxoskv.node.api.rest.request.Utf8;
 import dev.paxoskv.node.input.PointInTime;
 import dev.paxoskv.node.revert.Comparison;
 import dev.paxoskv.node.revert.Difference;
@@ -19,8 +18,7 @@ import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.MediaType;
-import java.io.ByteArrayOutputStream;
-import java.io.IOException;
+import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
@@ -39,10 +37,31 @@ public class DiffResource {
         reverts = services.reverts();
     }
 
+    record Diff(
+            long fromRevision,
+            long revision,
+            List<Item> items,
+            @Nullable String cursor) {}
+
+    record Item(
+            String change,
+            @Nullable String key,
+            @Nullable String keyBase64,
+            @Nullable State before,
+            @Nullable State after) {}
+
+    record State(
+            @Nullable String value,
+            @Nullable String valueBase64,
+            long createRevision,
+            long modRevision,
+            long version,
+            @Nullable String lease) {}
+
     /** Returns one page. */
     @GET
     @Measured("diff")
-    public CompletionStage<byte[]> diff(RoutingContext http) {
+    public CompletionStage<Diff> diff(RoutingContext http) {
         Exchange exchange = Exchange.of(http).onlyReads();
         RequestTarget target = exchange.target().requireOnly("prefix", "from", "to", "limit", "cursor");
         long limit = target.positive("limit", Reverts.MAX_KEYS);
@@ -65,32 +84,32 @@ public class DiffResource {
         return reverts.compare(exchange.context(), prefix, from, to);
     }
 
-    private static byte[] encode(Comparison comparison, Comparison.Page page) {
-        return Json.object(new ByteArrayOutputStream(), json -> {
-            json.writeStringField("from_revision", Long.toString(comparison.older()));
-            json.writeStringField("revision", Long.toString(comparison.newer()));
-            json.writeArrayFieldStart("items");
-            for (Difference difference : page.differences()) {
-                json.writeStartObject();
-                json.writeStringField("change", difference.kind().name().toLowerCase(Locale.ROOT));
-                EntryJson.writeBytes(json, "key", difference.key());
-                write(json, "before", difference.before());
-                write(json, "after", difference.after());
-                json.writeEndObject();
-            }
-            json.writeEndArray();
-            if (page.rest() != null) {
-                json.writeStringField("cursor", RevertCursor.of(page.rest()));
-            }
-        });
+    private static Diff encode(Comparison comparison, Comparison.Page page) {
+        return new Diff(
+                comparison.older(),
+                comparison.newer(),
+                page.differences().stream().map(DiffResource::item).toList(),
+                page.rest() == null ? null : RevertCursor.of(page.rest()));
     }
 
-    private static void write(JsonGenerator json, String name, @Nullable KeyValue state) throws IOException {
-        if (state != null) {
-            json.writeObjectFieldStart(name);
-            EntryJson.writeBytes(json, "value", state.value());
-            EntryJson.writeRevisions(json, state.createRevision(), state.modRevision(), state.version(), state.lease());
-            json.writeEndObject();
-        }
+    private static Item item(Difference difference) {
+        return new Item(
+                difference.kind().name().toLowerCase(Locale.ROOT),
+                Utf8.textOrNull(difference.key()),
+                Utf8.base64OrNull(difference.key()),
+                state(difference.before()),
+                state(difference.after()));
+    }
+
+    private static @Nullable State state(@Nullable KeyValue entry) {
+        return entry == null
+                ? null
+                : new State(
+                        Utf8.textOrNull(entry.value()),
+                        Utf8.base64OrNull(entry.value()),
+                        entry.createRevision(),
+                        entry.modRevision(),
+                        entry.version(),
+                        entry.lease() == 0 ? null : Parameters.hex(entry.lease()));
     }
 }

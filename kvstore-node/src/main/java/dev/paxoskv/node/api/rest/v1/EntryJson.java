@@ -56,7 +56,7 @@ final class EntryJson {
         }
     }
 
-    static void writeRevisions(JsonGenerator json, long created, long modified, long version, long lease)
+    private static void writeRevisions(JsonGenerator json, long created, long modified, long version, long lease)
             throws IOException {
         json.writeStringField("create_revision", Long.toString(created));
         json.writeStringField("mod_revision", Long.toString(modified));
