@@ -1,21 +1,32 @@
 package dev.paxoskv.node.architecture;
 
+import static com.tngtech.archunit.base.DescribedPredicate.describe;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 
 import com.tngtech.archunit.core.domain.Dependency;
 import com.tngtech.archunit.core.domain.JavaAccess;
 import com.tngtech.archunit.core.domain.JavaClass;
+import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.lang.ArchCondition;
 import com.tngtech.archunit.lang.ArchRule;
 import com.tngtech.archunit.lang.ConditionEvents;
 import com.tngtech.archunit.lang.SimpleConditionEvent;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.NullMarked;
 
 /** The package rules as ArchUnit rules, for any tree of packages laid out by {@link PackageTable}. */
 final class PackageRules {
+
+    private static final Set<String> BELOW_SERVICES =
+            Set.of("replica", "statemachine", "watch", "snapshot", "storage", "api.auth", "api.lock", "api.admin");
+
+    /** What a service returns after it has checked the permission, and classes with only functions on data. */
+    private static final Set<String> HANDED_TO_ADAPTERS =
+            Set.of("Membership", "Watcher", "Change", "Quota", "VersionCursor", "Keys", "EtcdProbe");
 
     private final PackageTable table;
 
@@ -47,6 +58,44 @@ final class PackageRules {
                 report(events, user, dependency.getDescription());
             }
         }
+    }
+
+    /** The permissions of the table that no class needs, as {@code user -> used}. */
+    Set<String> unusedPermissions(JavaClasses classes) {
+        Set<String> unused = table.permissions();
+        for (JavaClass user : classes) {
+            table.rowOf(user.getPackageName())
+                    .ifPresent(row -> user.getDirectDependenciesFromSelf().stream()
+                            .map(dependency -> dependency
+                                    .getTargetClass()
+                                    .getBaseComponentType()
+                                    .getPackageName())
+                            .forEach(target -> unused.removeAll(table.permissionsFor(row, target))));
+        }
+        return unused;
+    }
+
+    /**
+     * Adapters only decode, call a service and encode. Of the packages below the services they see data, but nothing that
+     * reads or writes the store, or decides about a permission.
+     */
+    ArchRule adaptersUseOnlyServices() {
+        return noClasses()
+                .that(resideInAnyPackage(table.root() + ".api.rest..", table.root() + ".api.etcd.."))
+                .should()
+                .dependOnClassesThat(describe("work below the services", this::worksBelowServices))
+                .allowEmptyShould(true);
+    }
+
+    private boolean worksBelowServices(JavaClass type) {
+        if (table.rowOf(type.getPackageName()).filter(BELOW_SERVICES::contains).isEmpty()) {
+            return false;
+        }
+        boolean isData = type.isRecord()
+                || type.isEnum()
+                || Throwable.class.isAssignableFrom(type.reflect())
+                || type.reflect().isSealed();
+        return !isData && !HANDED_TO_ADAPTERS.contains(type.getSimpleName());
     }
 
     ArchRule packagesAreFreeOfCycles() {

@@ -39,6 +39,19 @@ class PackageRulesTest {
     }
 
     @Test
+    void theTablePermitsOnlyWhatIsUsed() {
+        assertThat(rules.unusedPermissions(node)).isEmpty();
+        assertThat(rulesOfBroken.unusedPermissions(broken)).contains("runtime -> service");
+    }
+
+    @Test
+    void adaptersUseOnlyServices() {
+        rules.adaptersUseOnlyServices().check(node);
+        assertThat(failures(rulesOfBroken.adaptersUseOnlyServices()))
+                .anyMatch(uses("api.rest.RouteThatStores", "storage.StorageThatDrives"));
+    }
+
+    @Test
     void packagesAreFreeOfCycles() {
         rules.packagesAreFreeOfCycles().check(node);
     }

@@ -3,9 +3,12 @@ package dev.paxoskv.node.architecture;
 import static java.util.Map.entry;
 
 import java.util.Comparator;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
  * Defines which packages and libraries each package may use. To change the package layout, change this table.
@@ -35,7 +38,6 @@ final class PackageTable {
                     Set.of(
                             "apply",
                             "paxos.model",
-                            "paxos.message",
                             "paxos",
                             "statemachine",
                             "storage",
@@ -96,7 +98,7 @@ final class PackageTable {
             entry("api.lock", Set.of("statemachine", "watch", "replica")),
             // only to create files that other users cannot read
             entry("api.audit", Set.of("storage")),
-            entry("api.auth", Set.of("api.audit", "statemachine", "replica", "tls", "input")),
+            entry("api.auth", Set.of("statemachine", "replica", "tls", "input")),
             entry(
                     "service",
                     Set.of(
@@ -116,8 +118,9 @@ final class PackageTable {
                             "snapshot",
                             "watch",
                             "replica",
-                            "tls")),
-            // responses contain IDs of the model and the node's role in the core
+                            "tls",
+                            "codec")),
+            // adapters see only data of the packages below the services: PackageRules checks that
             entry(
                     "api.rest",
                     Set.of(
@@ -132,12 +135,10 @@ final class PackageTable {
                             "api.limits",
                             "api.sites",
                             "api.admin",
-                            "api.audit",
                             "api.auth",
                             "api.lock",
                             "tls",
                             "paxos.model",
-                            "paxos",
                             "statemachine",
                             "snapshot",
                             "watch",
@@ -147,7 +148,6 @@ final class PackageTable {
                     "api.etcd",
                     Set.of(
                             "service",
-                            "input",
                             "memory",
                             "codec",
                             "api.metrics",
@@ -185,7 +185,6 @@ final class PackageTable {
                             "codec",
                             "insight",
                             "service",
-                            "input",
                             "memory",
                             "paxos.model",
                             "paxos",
@@ -200,19 +199,18 @@ final class PackageTable {
                             "config",
                             "tls",
                             "api.metrics",
-                            "api.admin",
                             "api.audit",
                             "api.auth",
                             "api.sites",
                             "api.rest",
-                            "api.etcd")),
+                            "api.etcd",
+                            "codec")),
             // the subcommand that dumps the log of a stopped node reads its data directory
             entry(
                     "cli",
                     Set.of(
                             "input",
                             "paxos.model",
-                            "paxos",
                             "statemachine",
                             "storage",
                             "snapshot",
@@ -232,10 +230,10 @@ final class PackageTable {
             entry("dev.paxoskv.command.", Set.of("codec")),
             entry("dev.paxoskv.peer.", Set.of("codec", "transport")),
             entry("com.google.protobuf.", Set.of("codec", "transport", "api.etcd", "cli", "snapshot.etcd")),
-            entry("io.grpc.", Set.of("codec", "network", "tls", "transport", "api.etcd", "cli")),
+            entry("io.grpc.", Set.of("network", "tls", "transport", "api.etcd", "cli")),
             entry("dev.paxoskv.etcd.", Set.of("api.etcd", "cli", "snapshot.etcd")),
-            entry("io.quarkus.", Set.of("runtime", "network", "api.limits", "api.rest", "api.etcd", "cli")),
-            entry("jakarta.", Set.of("runtime", "network", "api.metrics", "api.rest", "api.etcd", "api.admin", "cli")),
+            entry("io.quarkus.", Set.of("runtime", "network", "api.limits", "api.rest", "cli")),
+            entry("jakarta.", Set.of("runtime", "network", "api.metrics", "api.rest", "api.admin")),
             entry("org.h2.", Set.of("storage.mvstore")),
             entry("org.jline.", Set.of("cli")),
             entry("picocli.", Set.of("cli")));
@@ -272,6 +270,21 @@ final class PackageTable {
         return KNOWN_TO.entrySet().stream()
                 .filter(library -> (target + ".").startsWith(library.getKey()))
                 .allMatch(library -> library.getValue().contains(row));
+    }
+
+    /** All that the table permits, as {@code user -> used}. */
+    Set<String> permissions() {
+        Set<String> all = new TreeSet<>();
+        MAY_USE.forEach((row, used) -> used.forEach(each -> all.add(row + " -> " + each)));
+        KNOWN_TO.forEach((library, rows) -> rows.forEach(row -> all.add(row + " -> " + library)));
+        return all;
+    }
+
+    /** The permissions that code in {@code row} needs for a class of the package {@code target}. */
+    List<String> permissionsFor(String row, String target) {
+        return Stream.concat(rowOf(target).stream(), KNOWN_TO.keySet().stream().filter((target + ".")::startsWith))
+                .map(used -> row + " -> " + used)
+                .toList();
     }
 
     private static Set<String> mayUse(String row) {

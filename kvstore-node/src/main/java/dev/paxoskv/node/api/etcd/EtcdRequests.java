@@ -17,14 +17,13 @@ import dev.paxoskv.node.statemachine.command.Operation.SortOrder;
 import dev.paxoskv.node.statemachine.command.Operation.SortTarget;
 import dev.paxoskv.node.statemachine.command.Operation.Txn;
 import dev.paxoskv.node.statemachine.command.Operation.TxnOperation;
-import dev.paxoskv.node.statemachine.command.OperationValidator;
 import io.grpc.Status;
 import java.util.ArrayList;
 import java.util.List;
 
 /**
  * Converts etcd's requests to operations of the store. Requests without a counterpart, such as an unknown enum value, are
- * rejected here with etcd's error. {@link OperationValidator} checks everything else.
+ * rejected here with etcd's error. The services check everything else.
  */
 final class EtcdRequests {
 
