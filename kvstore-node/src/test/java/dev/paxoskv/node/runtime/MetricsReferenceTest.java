@@ -36,7 +36,12 @@ class MetricsReferenceTest {
     private static final Pattern NAME = Pattern.compile("`(paxoskv_[a-z_]+)`");
     private static final Pattern PARTS = Pattern.compile("_(count|sum|max|bucket)$");
 
-    private static final Pattern RECORDER = Pattern.compile("recorder\\(\"(\\w+)\", \"(\\w+)\"\\)");
+    /** How the adapters of each API name an operation. */
+    private static final Map<String, Pattern> RECORDERS = Map.of(
+            "etcd", Pattern.compile("calls\\.of\\(\"(\\w+)\"\\)"),
+            "rest", Pattern.compile("(?:@Measured\\(|recorder\\(| rest\\([^,]+, )\"(\\w+)\"(?!, operation)"),
+            "token", Pattern.compile(" token\\([^,]+, \"(\\w+)\""));
+
     private static final Pattern OPERATIONS = Pattern.compile("(?m)^\\| `operation` of `(\\w+)` \\| (.*) \\|$");
     private static final Pattern VALUE = Pattern.compile("`(\\w+)`");
 
@@ -114,11 +119,12 @@ class MetricsReferenceTest {
         Map<String, Set<String>> operations = new TreeMap<>();
         try (Stream<Path> files = Files.walk(Path.of("src/main/java/dev/paxoskv/node/api"))) {
             for (Path file : files.filter(Files::isRegularFile).toList()) {
-                RECORDER.matcher(Files.readString(file))
+                String source = Files.readString(file);
+                RECORDERS.forEach((api, recorder) -> recorder.matcher(source)
                         .results()
                         .forEach(call -> operations
-                                .computeIfAbsent(call.group(1), _ -> new TreeSet<>())
-                                .add(call.group(2)));
+                                .computeIfAbsent(api, _ -> new TreeSet<>())
+                                .add(call.group(1))));
             }
         }
         return operations;
