@@ -101,25 +101,7 @@ final class PackageTable {
             entry("api.auth", Set.of("statemachine", "replica", "tls", "input")),
             entry(
                     "service",
-                    Set.of(
-                            "revert",
-                            "replica.peers",
-                            "insight",
-                            "browse",
-                            "api.admin",
-                            "api.audit",
-                            "api.auth",
-                            "api.lock",
-                            "api.metrics",
-                            "codec",
-                            "input",
-                            "paxos.model",
-                            "statemachine",
-                            "snapshot",
-                            "watch",
-                            "replica",
-                            "tls",
-                            "codec")),
+                    Set.of("revert", "replica.peers", "insight", "browse", "api.admin", "api.audit", "api.auth", "api.lock", "api.metrics", "codec", "input", "paxos.model", "statemachine", "snapshot", "watch", "replica", "tls")),
             // adapters see only data of the packages below the services: PackageRules checks that
             entry(
                     "api.rest",
@@ -181,30 +163,7 @@ final class PackageTable {
             // assembles all parts
             entry(
                     "runtime",
-                    Set.of(
-                            "codec",
-                            "insight",
-                            "service",
-                            "memory",
-                            "paxos.model",
-                            "paxos",
-                            "paxos.formation",
-                            "statemachine",
-                            "storage",
-                            "snapshot",
-                            "transport",
-                            "replica",
-                            "replica.peers",
-                            "watch",
-                            "config",
-                            "tls",
-                            "api.metrics",
-                            "api.audit",
-                            "api.auth",
-                            "api.sites",
-                            "api.rest",
-                            "api.etcd",
-                            "codec")),
+                    Set.of("codec", "insight", "service", "memory", "paxos.model", "paxos", "paxos.formation", "statemachine", "storage", "snapshot", "transport", "replica", "replica.peers", "watch", "config", "tls", "api.metrics", "api.audit", "api.auth", "api.sites", "api.rest", "api.etcd")),
             // the subcommand that dumps the log of a stopped node reads its data directory
             entry(
                     "cli",
