@@ -1,6 +1,6 @@
 package dev.paxoskv.node.config;
 
-import dev.paxoskv.node.api.auth.IssuerOptions;
+import dev.paxoskv.node.service.auth.IssuerOptions;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,6 +1,5 @@
 package dev.paxoskv.node.config;
 
-import dev.paxoskv.node.api.auth.IssuerOptions;
 import dev.paxoskv.node.input.Sizes;
 import dev.paxoskv.node.memory.MemoryPlan;
 import dev.paxoskv.node.paxos.Tuning;
@@ -8,6 +7,7 @@ import dev.paxoskv.node.paxos.formation.FormationPlan;
 import dev.paxoskv.node.paxos.formation.ListedPeer;
 import dev.paxoskv.node.replica.ReplicaOptions;
 import dev.paxoskv.node.replica.space.SpaceLimits;
+import dev.paxoskv.node.service.auth.IssuerOptions;
 import dev.paxoskv.node.statemachine.command.Limits;
 import dev.paxoskv.node.storage.StorageListener;
 import dev.paxoskv.node.storage.StorageOptions;

@@ -1,6 +1,5 @@
 package dev.paxoskv.node.runtime;
 
-import dev.paxoskv.node.api.metrics.EtcdMetrics;
 import dev.paxoskv.node.insight.Vitals;
 import dev.paxoskv.node.paxos.Effect.Role;
 import dev.paxoskv.node.paxos.model.Ballot;
@@ -13,6 +12,7 @@ import dev.paxoskv.node.replica.lease.LeaseKeeper;
 import dev.paxoskv.node.replica.space.DataMemory;
 import dev.paxoskv.node.replica.space.SpaceStatus;
 import dev.paxoskv.node.replica.space.SpaceStatus.State;
+import dev.paxoskv.node.service.metrics.EtcdMetrics;
 import dev.paxoskv.node.statemachine.LeaseTable;
 import dev.paxoskv.node.storage.StorageListener;
 import dev.paxoskv.node.transport.TransportListener;

@@ -1,10 +1,6 @@
 package dev.paxoskv.node.runtime;
 
-import dev.paxoskv.node.api.audit.AuditLog;
-import dev.paxoskv.node.api.auth.Authenticator;
 import dev.paxoskv.node.api.etcd.EtcdServer;
-import dev.paxoskv.node.api.metrics.EtcdMetrics;
-import dev.paxoskv.node.api.metrics.RequestMetrics;
 import dev.paxoskv.node.api.sites.KnownHosts;
 import dev.paxoskv.node.config.Address;
 import dev.paxoskv.node.config.NodeConfig;
@@ -12,6 +8,10 @@ import dev.paxoskv.node.replica.KeyValueService.Consistency;
 import dev.paxoskv.node.replica.lease.LeaseKeeper;
 import dev.paxoskv.node.replica.peers.TokenUses;
 import dev.paxoskv.node.service.Services;
+import dev.paxoskv.node.service.audit.AuditLog;
+import dev.paxoskv.node.service.auth.Authenticator;
+import dev.paxoskv.node.service.metrics.EtcdMetrics;
+import dev.paxoskv.node.service.metrics.RequestMetrics;
 import dev.paxoskv.node.tls.NodeTls;
 import dev.paxoskv.node.transport.PeerEndpoint;
 import dev.paxoskv.node.transport.PeerServer;

@@ -1,10 +1,10 @@
 package dev.paxoskv.node.service;
 
-import dev.paxoskv.node.api.auth.ProtectedAdministrationException;
 import dev.paxoskv.node.replica.KeyValueService;
 import dev.paxoskv.node.replica.KeyValueService.Consistency;
 import dev.paxoskv.node.replica.NodeStatus;
 import dev.paxoskv.node.replica.request.RequestException;
+import dev.paxoskv.node.service.auth.ProtectedAdministrationException;
 import dev.paxoskv.node.statemachine.AuthState;
 import dev.paxoskv.node.statemachine.Authorization;
 import dev.paxoskv.node.statemachine.DeniedException;

@@ -1,7 +1,7 @@
 package dev.paxoskv.node.service;
 
-import dev.paxoskv.node.api.lock.StoreException;
 import dev.paxoskv.node.replica.KeyValueService.Consistency;
+import dev.paxoskv.node.service.lock.StoreException;
 import dev.paxoskv.node.statemachine.ReadView;
 import dev.paxoskv.node.statemachine.RevisionTimes;
 import dev.paxoskv.node.statemachine.command.KeyValue;

@@ -1,10 +1,10 @@
 package dev.paxoskv.node.service;
 
-import dev.paxoskv.node.api.audit.AuditLog;
-import dev.paxoskv.node.api.audit.AuditedRequest;
-import dev.paxoskv.node.api.auth.Authenticator;
-import dev.paxoskv.node.api.auth.Certificates;
 import dev.paxoskv.node.replica.KeyValueService;
+import dev.paxoskv.node.service.audit.AuditLog;
+import dev.paxoskv.node.service.audit.AuditedRequest;
+import dev.paxoskv.node.service.auth.Authenticator;
+import dev.paxoskv.node.service.auth.Certificates;
 import dev.paxoskv.node.statemachine.DeniedException;
 import dev.paxoskv.node.statemachine.command.ErrorCode;
 import dev.paxoskv.node.statemachine.command.Principal;

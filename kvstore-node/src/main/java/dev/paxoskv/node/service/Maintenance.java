@@ -1,6 +1,5 @@
 package dev.paxoskv.node.service;
 
-import dev.paxoskv.node.api.lock.StoreException;
 import dev.paxoskv.node.paxos.model.ClusterId;
 import dev.paxoskv.node.paxos.model.MemberId;
 import dev.paxoskv.node.replica.KeyValueService.Consistency;
@@ -8,6 +7,7 @@ import dev.paxoskv.node.replica.NodeAdmin;
 import dev.paxoskv.node.replica.NodeAdmin.NodeIdentity;
 import dev.paxoskv.node.replica.NodeStatus;
 import dev.paxoskv.node.replica.SnapshotService;
+import dev.paxoskv.node.service.lock.StoreException;
 import dev.paxoskv.node.snapshot.SnapshotFormat;
 import dev.paxoskv.node.snapshot.SnapshotStream;
 import dev.paxoskv.node.statemachine.command.ErrorCode;

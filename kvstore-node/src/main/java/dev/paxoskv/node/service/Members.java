@@ -1,9 +1,10 @@
 package dev.paxoskv.node.service;
 
-import dev.paxoskv.node.api.admin.Membership;
 import dev.paxoskv.node.replica.ClusterAdmin;
 import dev.paxoskv.node.replica.ClusterView;
 import dev.paxoskv.node.replica.NodeAdmin;
+import dev.paxoskv.node.service.members.MemberChanges;
+import dev.paxoskv.node.service.members.Membership;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 

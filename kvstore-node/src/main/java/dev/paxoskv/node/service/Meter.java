@@ -1,11 +1,11 @@
 package dev.paxoskv.node.service;
 
-import dev.paxoskv.node.api.metrics.RequestMetrics.Outcome;
-import dev.paxoskv.node.api.metrics.RequestMetrics.Recorder;
 import dev.paxoskv.node.insight.Traffic;
 import dev.paxoskv.node.insight.Usage;
 import dev.paxoskv.node.insight.Vitals;
 import dev.paxoskv.node.replica.KeyValueService;
+import dev.paxoskv.node.service.metrics.RequestMetrics.Outcome;
+import dev.paxoskv.node.service.metrics.RequestMetrics.Recorder;
 import dev.paxoskv.node.statemachine.command.Operation;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;

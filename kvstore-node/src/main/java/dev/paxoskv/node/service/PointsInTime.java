@@ -1,11 +1,11 @@
 package dev.paxoskv.node.service;
 
-import dev.paxoskv.node.api.lock.StoreException;
 import dev.paxoskv.node.input.PointInTime;
 import dev.paxoskv.node.paxos.model.Stamp;
 import dev.paxoskv.node.replica.KeyValueService.Consistency;
 import dev.paxoskv.node.replica.LogService;
 import dev.paxoskv.node.service.TimeException.Kind;
+import dev.paxoskv.node.service.lock.StoreException;
 import dev.paxoskv.node.statemachine.ReadView;
 import dev.paxoskv.node.statemachine.RevisionTimes;
 import dev.paxoskv.node.statemachine.command.ErrorCode;

@@ -1,10 +1,10 @@
 package dev.paxoskv.node.service;
 
-import dev.paxoskv.node.api.audit.AuditedRequest;
-import dev.paxoskv.node.api.metrics.RequestMetrics.Outcome;
-import dev.paxoskv.node.api.metrics.RequestMetrics.Recorder;
 import dev.paxoskv.node.insight.Client;
 import dev.paxoskv.node.replica.KeyValueService;
+import dev.paxoskv.node.service.audit.AuditedRequest;
+import dev.paxoskv.node.service.metrics.RequestMetrics.Outcome;
+import dev.paxoskv.node.service.metrics.RequestMetrics.Recorder;
 import dev.paxoskv.node.statemachine.command.Operation;
 import dev.paxoskv.node.statemachine.command.Principal;
 import java.time.Duration;

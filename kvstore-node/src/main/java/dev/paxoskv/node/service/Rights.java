@@ -1,6 +1,6 @@
 package dev.paxoskv.node.service;
 
-import dev.paxoskv.node.api.auth.ProtectedAdministrationException;
+import dev.paxoskv.node.service.auth.ProtectedAdministrationException;
 import dev.paxoskv.node.statemachine.AuthState;
 import dev.paxoskv.node.statemachine.User;
 import dev.paxoskv.node.statemachine.command.Permission;

@@ -1,7 +1,5 @@
 package dev.paxoskv.node.service;
 
-import dev.paxoskv.node.api.audit.AuditLog;
-import dev.paxoskv.node.api.auth.Authenticator;
 import dev.paxoskv.node.replica.ClusterAdmin;
 import dev.paxoskv.node.replica.KeyValueService;
 import dev.paxoskv.node.replica.LogService;
@@ -9,6 +7,8 @@ import dev.paxoskv.node.replica.NodeAdmin;
 import dev.paxoskv.node.replica.NodeStatus;
 import dev.paxoskv.node.replica.SnapshotService;
 import dev.paxoskv.node.replica.lease.LeaseKeeper;
+import dev.paxoskv.node.service.audit.AuditLog;
+import dev.paxoskv.node.service.auth.Authenticator;
 import dev.paxoskv.node.tls.NodeTls;
 import dev.paxoskv.node.watch.Watches;
 import java.util.concurrent.Executor;

@@ -1,8 +1,8 @@
 package dev.paxoskv.node.service;
 
-import dev.paxoskv.node.api.auth.Authenticator;
-import dev.paxoskv.node.api.lock.StoreException;
 import dev.paxoskv.node.replica.KeyValueService.Consistency;
+import dev.paxoskv.node.service.auth.Authenticator;
+import dev.paxoskv.node.service.lock.StoreException;
 import dev.paxoskv.node.statemachine.ReadView;
 import dev.paxoskv.node.statemachine.Role;
 import dev.paxoskv.node.statemachine.User;

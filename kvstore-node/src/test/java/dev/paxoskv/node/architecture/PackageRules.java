@@ -21,8 +21,15 @@ import org.jspecify.annotations.NullMarked;
 /** The package rules as ArchUnit rules, for any tree of packages laid out by {@link PackageTable}. */
 final class PackageRules {
 
-    private static final Set<String> BELOW_SERVICES =
-            Set.of("replica", "statemachine", "watch", "snapshot", "storage", "api.auth", "api.lock", "api.admin");
+    private static final Set<String> BELOW_SERVICES = Set.of(
+            "replica",
+            "statemachine",
+            "watch",
+            "snapshot",
+            "storage",
+            "service.auth",
+            "service.lock",
+            "service.members");
 
     /** What a service returns after it has checked the permission, and classes with only functions on data. */
     private static final Set<String> HANDED_TO_ADAPTERS =

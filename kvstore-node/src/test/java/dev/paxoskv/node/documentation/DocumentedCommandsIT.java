@@ -3,9 +3,9 @@ package dev.paxoskv.node.documentation;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.paxoskv.node.api.auth.TestIssuer;
 import dev.paxoskv.node.cluster.Commands;
 import dev.paxoskv.node.cluster.PackagedProgram;
+import dev.paxoskv.node.service.auth.TestIssuer;
 import dev.paxoskv.node.tls.LocalAuthority;
 import dev.paxoskv.node.tls.LocalAuthority.Subject;
 import io.vertx.core.json.JsonObject;

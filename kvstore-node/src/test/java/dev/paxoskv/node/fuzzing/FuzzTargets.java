@@ -1,10 +1,10 @@
 package dev.paxoskv.node.fuzzing;
 
-import dev.paxoskv.node.api.auth.AuthTargets;
 import dev.paxoskv.node.api.etcd.http.GatewayTargets;
 import dev.paxoskv.node.api.rest.v1.RestTargets;
 import dev.paxoskv.node.codec.CodecTargets;
 import dev.paxoskv.node.config.ConfigTargets;
+import dev.paxoskv.node.service.auth.AuthTargets;
 import dev.paxoskv.node.snapshot.SnapshotTargets;
 import dev.paxoskv.node.snapshot.etcd.EtcdTargets;
 import dev.paxoskv.node.statemachine.TableTargets;

@@ -1,8 +1,8 @@
 package dev.paxoskv.node.released;
 
-import dev.paxoskv.node.api.metrics.RequestMetrics;
 import dev.paxoskv.node.paxos.model.Ballot;
 import dev.paxoskv.node.paxos.model.MemberId;
+import dev.paxoskv.node.service.metrics.RequestMetrics;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.prometheus.PrometheusConfig;
 import io.micrometer.prometheus.PrometheusMeterRegistry;

@@ -3,9 +3,9 @@ package dev.paxoskv.node.runtime;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.paxoskv.node.api.auth.Certificates;
 import dev.paxoskv.node.cluster.Await;
 import dev.paxoskv.node.network.HttpChannels;
+import dev.paxoskv.node.service.auth.Certificates;
 import dev.paxoskv.node.tls.ClientTls;
 import dev.paxoskv.node.tls.NodeTls;
 import dev.paxoskv.node.tls.TestAuthority;

@@ -3,11 +3,11 @@ package dev.paxoskv.node.runtime;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.paxoskv.node.api.LocalKeyValueService;
-import dev.paxoskv.node.api.metrics.RequestMetrics;
 import dev.paxoskv.node.paxos.model.MemberId;
 import dev.paxoskv.node.replica.lease.LeaseKeeper;
 import dev.paxoskv.node.replica.peers.RenewalBackup;
 import dev.paxoskv.node.replica.space.DataMemory;
+import dev.paxoskv.node.service.metrics.RequestMetrics;
 import dev.paxoskv.node.tls.TestCertificates;
 import dev.paxoskv.node.transport.TransportListener.Drop;
 import dev.paxoskv.node.watch.Watches;

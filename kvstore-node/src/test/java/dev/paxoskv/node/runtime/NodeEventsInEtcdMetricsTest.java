@@ -2,10 +2,10 @@ package dev.paxoskv.node.runtime;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.paxoskv.node.api.metrics.EtcdMetrics;
 import dev.paxoskv.node.paxos.Effect.Role;
 import dev.paxoskv.node.paxos.model.Ballot;
 import dev.paxoskv.node.paxos.model.MemberId;
+import dev.paxoskv.node.service.metrics.EtcdMetrics;
 import dev.paxoskv.node.transport.TransportListener.Drop;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.time.Duration;

@@ -1,8 +1,8 @@
 package dev.paxoskv.node.simulation;
 
-import dev.paxoskv.node.api.lock.Claim;
-import dev.paxoskv.node.api.lock.Queues;
 import dev.paxoskv.node.replica.KeyValueService.Consistency;
+import dev.paxoskv.node.service.lock.Claim;
+import dev.paxoskv.node.service.lock.Queues;
 import dev.paxoskv.node.statemachine.ReadView;
 import dev.paxoskv.node.statemachine.command.KeyValue;
 import dev.paxoskv.node.statemachine.command.Operation.GrantLease;

@@ -1,9 +1,9 @@
 package dev.paxoskv.node.api.etcd;
 
 import dev.paxoskv.node.api.etcd.EventLoops.EventLoop;
-import dev.paxoskv.node.api.metrics.RequestMetrics.Outcome;
-import dev.paxoskv.node.api.metrics.RequestMetrics.Recorder;
 import dev.paxoskv.node.service.RequestContext;
+import dev.paxoskv.node.service.metrics.RequestMetrics.Outcome;
+import dev.paxoskv.node.service.metrics.RequestMetrics.Recorder;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
 import java.util.concurrent.CompletableFuture;

@@ -1,8 +1,8 @@
 package dev.paxoskv.node.api.etcd;
 
-import dev.paxoskv.node.api.metrics.RequestMetrics;
-import dev.paxoskv.node.api.metrics.RequestMetrics.Recorder;
 import dev.paxoskv.node.service.Services;
+import dev.paxoskv.node.service.metrics.RequestMetrics;
+import dev.paxoskv.node.service.metrics.RequestMetrics.Recorder;
 import io.grpc.stub.StreamObserver;
 
 /** What all of etcd's services need to answer calls. Their methods run on an event loop, and never block it. */

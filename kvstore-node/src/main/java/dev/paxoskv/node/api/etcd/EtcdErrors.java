@@ -1,13 +1,13 @@
 package dev.paxoskv.node.api.etcd;
 
-import dev.paxoskv.node.api.admin.AdminException;
-import dev.paxoskv.node.api.auth.ProtectedAdministrationException;
-import dev.paxoskv.node.api.lock.LostPlaceException;
-import dev.paxoskv.node.api.lock.StoreException;
-import dev.paxoskv.node.api.metrics.RequestMetrics.Outcome;
 import dev.paxoskv.node.paxos.model.ChangeOutcome;
 import dev.paxoskv.node.replica.request.RequestException;
-import dev.paxoskv.node.service.MemberChanges;
+import dev.paxoskv.node.service.auth.ProtectedAdministrationException;
+import dev.paxoskv.node.service.lock.LostPlaceException;
+import dev.paxoskv.node.service.lock.StoreException;
+import dev.paxoskv.node.service.members.AdminException;
+import dev.paxoskv.node.service.members.MemberChanges;
+import dev.paxoskv.node.service.metrics.RequestMetrics.Outcome;
 import dev.paxoskv.node.statemachine.DeniedException;
 import dev.paxoskv.node.statemachine.ReadView;
 import dev.paxoskv.node.statemachine.command.ErrorCode;

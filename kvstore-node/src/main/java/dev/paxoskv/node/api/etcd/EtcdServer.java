@@ -1,16 +1,21 @@
 package dev.paxoskv.node.api.etcd;
 
-import dev.paxoskv.node.api.audit.AuditLog;
 import dev.paxoskv.node.api.etcd.http.HttpPort;
 import dev.paxoskv.node.api.etcd.http.WebPageGuard;
-import dev.paxoskv.node.api.metrics.EtcdMetrics;
-import dev.paxoskv.node.api.metrics.GrpcMetrics;
-import dev.paxoskv.node.api.metrics.RequestMetrics;
+import dev.paxoskv.node.api.etcd.limits.CallLimits;
+import dev.paxoskv.node.api.etcd.limits.ClientLimits;
+import dev.paxoskv.node.api.etcd.limits.ConnectionLimit;
+import dev.paxoskv.node.api.etcd.limits.CountedCalls;
+import dev.paxoskv.node.api.etcd.limits.MalformedRequests;
 import dev.paxoskv.node.api.sites.KnownHosts;
 import dev.paxoskv.node.network.Sockets;
 import dev.paxoskv.node.paxos.model.Ballot;
 import dev.paxoskv.node.replica.NodeStatus;
 import dev.paxoskv.node.service.Services;
+import dev.paxoskv.node.service.audit.AuditLog;
+import dev.paxoskv.node.service.metrics.EtcdMetrics;
+import dev.paxoskv.node.service.metrics.GrpcMetrics;
+import dev.paxoskv.node.service.metrics.RequestMetrics;
 import dev.paxoskv.node.tls.NodeTls;
 import io.grpc.Server;
 import io.grpc.ServerInterceptor;

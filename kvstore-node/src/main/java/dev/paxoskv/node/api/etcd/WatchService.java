@@ -4,6 +4,7 @@ import dev.paxoskv.etcd.WatchGrpc;
 import dev.paxoskv.etcd.WatchRequest;
 import dev.paxoskv.etcd.WatchResponse;
 import dev.paxoskv.node.api.etcd.http.ClientConnection;
+import dev.paxoskv.node.api.etcd.limits.WatcherCount;
 import dev.paxoskv.node.paxos.model.Ballot;
 import io.grpc.Context;
 import io.grpc.Contexts;

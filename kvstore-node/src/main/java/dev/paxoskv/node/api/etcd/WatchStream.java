@@ -5,6 +5,7 @@ import dev.paxoskv.etcd.WatchCreateRequest;
 import dev.paxoskv.etcd.WatchRequest;
 import dev.paxoskv.etcd.WatchResponse;
 import dev.paxoskv.node.api.etcd.EventLoops.EventLoop;
+import dev.paxoskv.node.api.etcd.limits.WatcherCount;
 import dev.paxoskv.node.service.Subscription;
 import dev.paxoskv.node.statemachine.command.ErrorCode;
 import dev.paxoskv.node.watch.Change;

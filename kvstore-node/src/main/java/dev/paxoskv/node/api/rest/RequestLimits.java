@@ -1,13 +1,13 @@
 package dev.paxoskv.node.api.rest;
 
 import dev.paxoskv.node.api.limits.HeadLimit;
-import dev.paxoskv.node.api.metrics.RequestMetrics.Recorder;
 import dev.paxoskv.node.api.rest.request.BodyBudget;
 import dev.paxoskv.node.api.rest.request.Exchanges;
 import dev.paxoskv.node.api.rest.request.Problem;
 import dev.paxoskv.node.memory.MemoryPlan;
 import dev.paxoskv.node.network.GrpcRequests;
 import dev.paxoskv.node.network.HttpChannels;
+import dev.paxoskv.node.service.metrics.RequestMetrics.Recorder;
 import io.netty.channel.Channel;
 import io.netty.channel.socket.SocketChannel;
 import io.netty.handler.codec.http.HttpHeaderNames;

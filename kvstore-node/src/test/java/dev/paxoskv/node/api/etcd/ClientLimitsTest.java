@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
+import dev.paxoskv.node.api.etcd.limits.ClientLimits;
 import dev.paxoskv.node.api.limits.MemoryBudget;
 import dev.paxoskv.node.api.limits.MemoryLimits;
 import dev.paxoskv.node.api.limits.UnreadAnswers;

@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
-import dev.paxoskv.node.api.lock.Queues;
 import dev.paxoskv.node.cluster.Await;
 import dev.paxoskv.node.replica.KeyValueService.Consistency;
+import dev.paxoskv.node.service.lock.Queues;
 import dev.paxoskv.node.statemachine.command.Operation.Compact;
 import dev.paxoskv.node.statemachine.command.Operation.GrantLease;
 import dev.paxoskv.node.watch.Outbox;

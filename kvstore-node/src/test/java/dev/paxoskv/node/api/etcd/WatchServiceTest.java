@@ -5,13 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
 import dev.paxoskv.node.api.LocalKeyValueService;
-import dev.paxoskv.node.api.audit.AuditLog;
 import dev.paxoskv.node.api.etcd.http.HttpPort;
 import dev.paxoskv.node.api.etcd.http.WebPageGuard;
-import dev.paxoskv.node.api.metrics.RequestMetrics;
+import dev.paxoskv.node.api.etcd.limits.ClientLimits;
 import dev.paxoskv.node.api.rest.LocalServices;
 import dev.paxoskv.node.api.sites.KnownHosts;
 import dev.paxoskv.node.network.Sockets;
+import dev.paxoskv.node.service.audit.AuditLog;
+import dev.paxoskv.node.service.metrics.RequestMetrics;
 import dev.paxoskv.node.statemachine.command.Operation.Put;
 import io.etcd.jetcd.api.WatchCreateRequest;
 import io.etcd.jetcd.api.WatchGrpc;

@@ -2,9 +2,9 @@ package dev.paxoskv.node.api.rest;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.paxoskv.node.api.audit.AuditLog;
 import dev.paxoskv.node.api.rest.request.Exchange;
 import dev.paxoskv.node.service.Services;
+import dev.paxoskv.node.service.audit.AuditLog;
 import dev.paxoskv.node.tls.NodeTls;
 import dev.paxoskv.node.tls.TestCertificates;
 import dev.paxoskv.node.tls.TlsIdentity;

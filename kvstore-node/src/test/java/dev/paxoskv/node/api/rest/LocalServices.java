@@ -2,14 +2,14 @@ package dev.paxoskv.node.api.rest;
 
 import dev.paxoskv.node.api.LocalClusterAdmin;
 import dev.paxoskv.node.api.LocalKeyValueService;
-import dev.paxoskv.node.api.audit.AuditLog;
-import dev.paxoskv.node.api.auth.Authenticator;
-import dev.paxoskv.node.api.metrics.RequestMetrics;
 import dev.paxoskv.node.api.rest.request.BodyBudget;
 import dev.paxoskv.node.api.rest.request.Exchanges;
 import dev.paxoskv.node.replica.lease.LeaseKeeper;
 import dev.paxoskv.node.replica.peers.RenewalBackup;
 import dev.paxoskv.node.service.Services;
+import dev.paxoskv.node.service.audit.AuditLog;
+import dev.paxoskv.node.service.auth.Authenticator;
+import dev.paxoskv.node.service.metrics.RequestMetrics;
 import dev.paxoskv.node.tls.NodeTls;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.util.List;

@@ -45,7 +45,7 @@ public class PatchedCore extends ClassLoader {
             ROOT + "storage.",
             ROOT + "replica.",
             ROOT + "watch.",
-            ROOT + "api.lock.",
+            ROOT + "service.lock.",
             ROOT + "simulation.",
             ROOT + "scenario.");
 

@@ -55,7 +55,7 @@ final class ServiceDefects {
                         "the newest contender owns the lock",
                         "leases.md, locks and elections",
                         List.of(new Patch(
-                                "api/lock/Queues.java",
+                                "service/lock/Queues.java",
                                 ".withSort(SortOrder.ASCEND, SortTarget.CREATE_REVISION)",
                                 ".withSort(SortOrder.DESCEND, SortTarget.CREATE_REVISION)"))));
     }

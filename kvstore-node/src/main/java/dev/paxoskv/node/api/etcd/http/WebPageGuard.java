@@ -1,8 +1,8 @@
 package dev.paxoskv.node.api.etcd.http;
 
-import dev.paxoskv.node.api.audit.AuditLog;
-import dev.paxoskv.node.api.audit.AuditedRequest;
 import dev.paxoskv.node.api.sites.KnownHosts;
+import dev.paxoskv.node.service.audit.AuditLog;
+import dev.paxoskv.node.service.audit.AuditedRequest;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpRequest;
 import java.net.SocketAddress;

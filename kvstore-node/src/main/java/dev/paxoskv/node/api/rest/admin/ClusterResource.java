@@ -4,8 +4,6 @@ import static dev.paxoskv.node.api.rest.request.Exchange.context;
 
 import com.fasterxml.jackson.annotation.JsonAlias;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
-import dev.paxoskv.node.api.admin.Candidate;
-import dev.paxoskv.node.api.admin.Membership;
 import dev.paxoskv.node.api.rest.admin.ClusterJson.Changed;
 import dev.paxoskv.node.api.rest.admin.ClusterJson.Configured;
 import dev.paxoskv.node.api.rest.admin.ClusterJson.Described;
@@ -22,6 +20,8 @@ import dev.paxoskv.node.replica.ClusterView;
 import dev.paxoskv.node.replica.NodeStatus;
 import dev.paxoskv.node.service.Members;
 import dev.paxoskv.node.service.Services;
+import dev.paxoskv.node.service.members.Candidate;
+import dev.paxoskv.node.service.members.Membership;
 import io.vertx.ext.web.RoutingContext;
 import jakarta.inject.Singleton;
 import jakarta.ws.rs.Consumes;

@@ -1,7 +1,7 @@
 package dev.paxoskv.node.api.rest.request;
 
-import dev.paxoskv.node.api.metrics.RequestMetrics.Outcome;
 import dev.paxoskv.node.service.Parts;
+import dev.paxoskv.node.service.metrics.RequestMetrics.Outcome;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;

@@ -1,10 +1,10 @@
 package dev.paxoskv.node.api.rest.request;
 
-import dev.paxoskv.node.api.metrics.RequestMetrics.Outcome;
-import dev.paxoskv.node.api.metrics.RequestMetrics.Recorder;
 import dev.paxoskv.node.service.Logins;
 import dev.paxoskv.node.service.RequestContext;
 import dev.paxoskv.node.service.Services;
+import dev.paxoskv.node.service.metrics.RequestMetrics.Outcome;
+import dev.paxoskv.node.service.metrics.RequestMetrics.Recorder;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.vertx.core.Context;
 import io.vertx.core.Vertx;

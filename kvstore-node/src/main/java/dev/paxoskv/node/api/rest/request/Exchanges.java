@@ -1,8 +1,8 @@
 package dev.paxoskv.node.api.rest.request;
 
-import dev.paxoskv.node.api.metrics.RequestMetrics;
-import dev.paxoskv.node.api.metrics.RequestMetrics.Recorder;
 import dev.paxoskv.node.service.Services;
+import dev.paxoskv.node.service.metrics.RequestMetrics;
+import dev.paxoskv.node.service.metrics.RequestMetrics.Recorder;
 import io.vertx.ext.web.RoutingContext;
 import jakarta.inject.Singleton;
 import java.util.Map;

@@ -2,8 +2,8 @@ package dev.paxoskv.node.api.rest.request;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.paxoskv.node.api.metrics.RequestMetrics.Outcome;
-import dev.paxoskv.node.api.metrics.RequestMetrics.Recorder;
+import dev.paxoskv.node.service.metrics.RequestMetrics.Outcome;
+import dev.paxoskv.node.service.metrics.RequestMetrics.Recorder;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpUtil;
 import io.smallrye.mutiny.Uni;

@@ -1,10 +1,10 @@
 package dev.paxoskv.node.api.rest.v1;
 
-import dev.paxoskv.node.api.metrics.RequestMetrics.Outcome;
 import dev.paxoskv.node.api.rest.request.Exchange;
 import dev.paxoskv.node.api.rest.request.Problem;
 import dev.paxoskv.node.service.Services;
 import dev.paxoskv.node.service.Subscription;
+import dev.paxoskv.node.service.metrics.RequestMetrics.Outcome;
 import dev.paxoskv.node.statemachine.command.ErrorCode;
 import dev.paxoskv.node.statemachine.command.Reply;
 import dev.paxoskv.node.watch.Change;

@@ -4,9 +4,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.paxoskv.node.api.LocalKeyValueService;
-import dev.paxoskv.node.api.audit.AuditLog;
 import dev.paxoskv.node.api.limits.MemoryLimits;
 import dev.paxoskv.node.api.sites.KnownHosts;
+import dev.paxoskv.node.service.audit.AuditLog;
 import io.etcd.jetcd.api.MaintenanceGrpc;
 import io.etcd.jetcd.api.StatusRequest;
 import io.etcd.jetcd.api.StatusResponse;

@@ -2,9 +2,9 @@ package dev.paxoskv.node.api.rest.request;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.paxoskv.node.api.admin.AdminException;
 import dev.paxoskv.node.paxos.model.ChangeOutcome;
 import dev.paxoskv.node.replica.request.RequestException;
+import dev.paxoskv.node.service.members.AdminException;
 import dev.paxoskv.node.statemachine.command.ErrorCode;
 import dev.paxoskv.node.statemachine.command.Reply;
 import java.io.IOException;

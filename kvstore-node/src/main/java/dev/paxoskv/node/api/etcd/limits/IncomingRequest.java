@@ -1,0 +1,97 @@
+package dev.paxoskv.node.api.etcd.limits;
+
+import dev.paxoskv.node.api.limits.MemoryLimits;
+import io.grpc.Context;
+import io.grpc.ServerStreamTracer;
+import io.grpc.Status;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Counts the bytes of a request that has not arrived completely, and limits its time. Everything runs on the event loop of the
+ * connection.
+ *
+ * <p>gRPC keeps what has arrived of a message until it is complete, and lets the client send more. The flow control of HTTP/2
+ * does not limit that.
+ */
+final class IncomingRequest extends ServerStreamTracer {
+    static final Context.Key<IncomingRequest> KEY = Context.key("incoming-request");
+
+    /** Less than this is not counted: the number of calls limits its memory. */
+    private static final int SMALL = 16 << 10;
+
+    private final MemoryLimits limits;
+    private long arrived;
+    private long taken;
+    private @Nullable LimitedCall<?, ?> call;
+    private @Nullable ArrivalDeadlines deadlines;
+
+    IncomingRequest(MemoryLimits limits) {
+        this.limits = limits;
+    }
+
+    @Override
+    public Context filterContext(Context context) {
+        return context.withValue(KEY, this);
+    }
+
+    /**
+     * Tells the call of the request, which is rejected if the request is too slow or if too much arrives at once. A stream may
+     * have no request for a long time.
+     */
+    void belongsTo(LimitedCall<?, ?> its, ArrivalDeadlines ofLoop) {
+        call = its;
+        deadlines = ofLoop;
+        if (its.getMethodDescriptor().getType().clientSendsOneMessage()) {
+            ofLoop.begin(this);
+        }
+    }
+
+    @Override
+    public void inboundWireSize(long bytes) {
+        arrived += bytes;
+        LimitedCall<?, ?> its = call;
+        ArrivalDeadlines ofLoop = deadlines;
+        if (arrived <= SMALL || its == null || ofLoop == null) {
+            return;
+        }
+        long more = arrived - taken;
+        if (!limits.requests().take(more)) {
+            its.reject(Status.RESOURCE_EXHAUSTED.withDescription("etcdserver: too many requests"));
+            release();
+            return;
+        }
+        taken += more;
+        ofLoop.begin(this);
+    }
+
+    /** The time is over. */
+    void late() {
+        LimitedCall<?, ?> its = call;
+        if (its != null) {
+            its.reject(Status.DEADLINE_EXCEEDED.withDescription("the request did not arrive completely within "
+                    + limits.arrival().toSeconds() + " seconds"));
+        }
+        release();
+    }
+
+    @Override
+    public void inboundMessageRead(int number, long wireSize, long size) {
+        release();
+    }
+
+    @Override
+    public void streamClosed(Status status) {
+        release();
+    }
+
+    private void release() {
+        arrived = 0;
+        if (taken > 0) {
+            limits.requests().giveBack(taken);
+            taken = 0;
+        }
+        if (deadlines != null) {
+            deadlines.end(this);
+        }
+    }
+}

@@ -1,0 +1,283 @@
+package dev.paxoskv.node.service.auth;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.paxoskv.node.replica.KeyValueService;
+import dev.paxoskv.node.replica.KeyValueService.Consistency;
+import dev.paxoskv.node.statemachine.AuthState;
+import dev.paxoskv.node.statemachine.DeniedException;
+import dev.paxoskv.node.statemachine.User;
+import dev.paxoskv.node.statemachine.command.ErrorCode;
+import dev.paxoskv.node.statemachine.command.Operation.AddTokenKey;
+import dev.paxoskv.node.statemachine.command.Principal;
+import dev.paxoskv.node.statemachine.command.Reply;
+import java.security.GeneralSecurityException;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongSupplier;
+import javax.crypto.Mac;
+import javax.crypto.spec.SecretKeySpec;
+
+/** Finds out who a client is, from a password or a token. Any thread may call; no call blocks. */
+public final class Authenticator implements AutoCloseable {
+    /** How long a token is valid after it was issued, or used. */
+    public static final Duration TOKEN_LIFE = Tokens.LIFE;
+
+    private static final Duration KEY_CHECKS = Duration.ofSeconds(10);
+    private static final String MAC = "HmacSHA256";
+    private static final int MAC_KEY_BYTES = 32;
+
+    /** A correct password is hashed again only if it was not used for this time. A change of the password ends that at once. */
+    private static final Duration REMEMBERED = Duration.ofHours(1);
+
+    /** The number of colons in a user name up to which {@link #authenticate(String)} finds the user. */
+    private static final int MAX_COLONS = 8;
+
+    private static final int MAX_REMEMBERED = 10_000;
+
+    private final KeyValueService node;
+    private final LongSupplier millis;
+    private final Passwords passwords;
+    private final Tokens tokens;
+    private final AtomicLong nextKeyCheck = new AtomicLong();
+
+    /** Passwords have another thread, so that wrong ones do not delay clients whose password is remembered. */
+    private final LoginThread signer = new LoginThread("login-tokens");
+
+    private final IssuedTokens issued;
+    private final SecretKeySpec macKey = newMacKey();
+
+    /** Logins that succeeded, by a digest of user, credential and password, and when they are forgotten. */
+    private final Map<String, Long> remembered = new ConcurrentHashMap<>();
+
+    /** Checks in progress, by the same digest: equal logins share one. The queue of {@link Passwords} limits their number. */
+    private final Map<String, CompletableFuture<Boolean>> checking = new ConcurrentHashMap<>();
+
+    /**
+     * An authenticator for the users of a store.
+     *
+     * @param issuers others whose tokens clients can log in with
+     */
+    public Authenticator(KeyValueService node, List<IssuerOptions> issuers) {
+        this(node, Passwords.ITERATIONS, System::currentTimeMillis, issuers);
+    }
+
+    /**
+     * The same with other costs and another time, for tests.
+     *
+     * @param iterations of PBKDF2, for new passwords
+     * @param millis the time, by which tokens expire
+     */
+    public Authenticator(KeyValueService node, int iterations, LongSupplier millis, List<IssuerOptions> issuers) {
+        this.node = node;
+        this.millis = millis;
+        passwords = new Passwords(iterations);
+        tokens = new Tokens(millis);
+        issued = new IssuedTokens(issuers, millis);
+        issued.start(TokenIssuer.PAUSE);
+    }
+
+    private static SecretKeySpec newMacKey() {
+        byte[] key = new byte[MAC_KEY_BYTES];
+        new SecureRandom().nextBytes(key);
+        return new SecretKeySpec(key, MAC);
+    }
+
+    /** The hash of a new password, for the log. */
+    public CompletableFuture<byte[]> hash(String password) {
+        return passwords.hash(password);
+    }
+
+    /** Whether this is a bcrypt hash that logins can be checked against. */
+    public static boolean isHashOfEtcd(byte[] hash) {
+        return EtcdPassword.isHash(hash);
+    }
+
+    /** Returns the principal of a token, or {@link Principal#INVALID} if the token is not valid. */
+    public Principal ofToken(String token) {
+        if (IssuedTokens.isOne(token)) {
+            return issued.verify(token, node.auth());
+        }
+        Principal principal = tokens.verify(token, node.auth());
+        keepKeysInUse();
+        return principal;
+    }
+
+    /** The state keeps only the newest keys, so a key is added again while its tokens are in use. */
+    private void keepKeysInUse() {
+        long now = millis.getAsLong();
+        long due = nextKeyCheck.get();
+        if (now >= due && nextKeyCheck.compareAndSet(due, now + KEY_CHECKS.toMillis())) {
+            tokens.agingKey(node.auth()).ifPresent(key -> {
+                var _ = node.write(new AddTokenKey(key)); // the next check repeats a failed write
+            });
+        }
+    }
+
+    /** The digests of the tokens that clients used at this node in the last minute, for the other members. */
+    public List<Long> recentTokens() {
+        return tokens.recentlyUsed();
+    }
+
+    /** Extends the tokens that another member reports. */
+    public void tokensUsedElsewhere(List<Long> digests) {
+        tokens.usedElsewhere(digests);
+    }
+
+    /**
+     * Issues a token for a user. Fails with a {@link DeniedException} if the password is wrong, or if authentication is disabled.
+     */
+    public CompletableFuture<String> login(String user, String password) {
+        return node.read(Consistency.LINEARIZABLE).thenCompose(view -> {
+            AuthState auth = view.auth();
+            if (!auth.isEnabled()) {
+                throw new DeniedException(ErrorCode.AUTH_NOT_ENABLED);
+            }
+            return check(auth, user, password).thenCompose(this::issue);
+        });
+    }
+
+    /** The first login creates the keys. This takes long, so the thread that signs does it. */
+    private CompletableFuture<String> issue(Principal principal) {
+        if (tokens.isKnown(node.auth())) {
+            return sign(principal);
+        }
+        return signer.run(tokens::publicKey)
+                .thenCompose(key -> node.write(new AddTokenKey(key)))
+                .thenCompose(reply -> {
+                    if (reply instanceof Reply.Failure failure) {
+                        throw new DeniedException(failure.code());
+                    }
+                    return sign(principal);
+                });
+    }
+
+    /** Not on the thread of the caller, which may be the one that runs the protocol. */
+    private CompletableFuture<String> sign(Principal principal) {
+        return signer.run(() -> tokens.issue(principal));
+    }
+
+    /**
+     * Returns the principal for a user name and a password. Fails with a {@link DeniedException} if either is wrong.
+     */
+    public CompletableFuture<Principal> authenticate(String user, String password) {
+        User known = node.auth().user(user);
+        return known != null && isRemembered(known, password)
+                ? CompletableFuture.completedFuture(new Principal(user, known.credential()))
+                : node.read(Consistency.LINEARIZABLE).thenCompose(view -> check(view.auth(), user, password));
+    }
+
+    /**
+     * Returns the principal for {@code USER:PASSWORD}, which must contain a colon. Both parts may contain more, so each existing
+     * user that the text starts with is tried, the shortest name first.
+     */
+    public CompletableFuture<Principal> authenticate(String credentials) {
+        for (User user : usersIn(node.auth(), credentials)) {
+            if (isRemembered(user, passwordIn(credentials, user.name()))) {
+                return CompletableFuture.completedFuture(new Principal(user.name(), user.credential()));
+            }
+        }
+        return node.read(Consistency.LINEARIZABLE).thenCompose(view -> {
+            List<String> names =
+                    usersIn(view.auth(), credentials).stream().map(User::name).toList();
+            return checkEach(
+                    view.auth(),
+                    names.isEmpty() ? List.of(credentials.substring(0, credentials.indexOf(':'))) : names,
+                    credentials);
+        });
+    }
+
+    private static List<User> usersIn(AuthState auth, String credentials) {
+        List<User> users = new ArrayList<>();
+        int colon = credentials.indexOf(':');
+        for (int i = 0; i <= MAX_COLONS && colon >= 0; i++) {
+            User user = auth.user(credentials.substring(0, colon));
+            if (user != null) {
+                users.add(user);
+            }
+            colon = credentials.indexOf(':', colon + 1);
+        }
+        return users;
+    }
+
+    private static String passwordIn(String credentials, String user) {
+        return credentials.substring(user.length() + 1);
+    }
+
+    private CompletableFuture<Principal> checkEach(AuthState auth, List<String> names, String credentials) {
+        CompletableFuture<Principal> first = check(auth, names.getFirst(), passwordIn(credentials, names.getFirst()));
+        return first.exceptionallyCompose(failure -> names.size() > 1 && failure.getCause() instanceof DeniedException
+                ? checkEach(auth, names.subList(1, names.size()), credentials)
+                : first);
+    }
+
+    private CompletableFuture<Principal> check(AuthState auth, String name, String password) {
+        User user = auth.user(name);
+        if (user != null && isRemembered(user, password)) {
+            return CompletableFuture.completedFuture(new Principal(name, user.credential()));
+        }
+        if (user != null && user.password().length == 0) {
+            return CompletableFuture.failedFuture(
+                    new CompletionException(new DeniedException(ErrorCode.USER_WITHOUT_PASSWORD)));
+        }
+        // an unknown user takes as long as a wrong password, so the time does not tell who is there
+        String digest = digest(name, user == null ? 0 : user.credential(), password);
+        CompletableFuture<Boolean> check = checking.computeIfAbsent(
+                digest, _ -> passwords.matches(password, user == null ? new byte[0] : user.password()));
+        return check.whenComplete((matches, failure) -> {
+                    if (failure == null && matches) {
+                        remember(digest);
+                    }
+                    checking.remove(digest, check);
+                })
+                .thenApply(matches -> {
+                    if (user == null || !matches) {
+                        throw new DeniedException(ErrorCode.LOGIN_FAILED);
+                    }
+                    return new Principal(name, user.credential());
+                });
+    }
+
+    /** Also extends the time for which the password is remembered. */
+    private boolean isRemembered(User user, String password) {
+        long now = millis.getAsLong();
+        return !remembered.isEmpty()
+                && remembered.computeIfPresent(
+                                digest(user.name(), user.credential(), password),
+                                (_, end) -> now < end ? now + REMEMBERED.toMillis() : null)
+                        != null;
+    }
+
+    private void remember(String digest) {
+        if (remembered.size() >= MAX_REMEMBERED) {
+            remembered.clear();
+        }
+        remembered.put(digest, millis.getAsLong() + REMEMBERED.toMillis());
+    }
+
+    private String digest(String user, long credential, String password) {
+        try {
+            Mac mac = Mac.getInstance(MAC);
+            mac.init(macKey);
+            mac.update((user.length() + ":" + user + ':' + credential + ':').getBytes(UTF_8));
+            return Base64.getEncoder().encodeToString(mac.doFinal(password.getBytes(UTF_8)));
+        } catch (GeneralSecurityException e) {
+            throw new IllegalStateException("this Java does not support " + MAC, e);
+        }
+    }
+
+    @Override
+    public void close() {
+        passwords.close();
+        signer.close();
+        issued.close();
+    }
+}

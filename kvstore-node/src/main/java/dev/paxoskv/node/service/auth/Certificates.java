@@ -1,0 +1,54 @@
+package dev.paxoskv.node.service.auth;
+
+import dev.paxoskv.node.tls.NodeTls;
+import java.security.cert.X509Certificate;
+import javax.naming.NamingException;
+import javax.naming.directory.Attribute;
+import javax.naming.ldap.LdapName;
+import javax.naming.ldap.Rdn;
+import javax.net.ssl.SSLSession;
+import org.jspecify.annotations.Nullable;
+
+/** The users that client certificates name. */
+public final class Certificates {
+    private static final String USER = "paxoskv.user";
+
+    private Certificates() {}
+
+    /**
+     * The common name of a client's certificate; empty if the client has none that is valid.
+     *
+     * @param session of the connection; null for plain text
+     */
+    public static String userOf(NodeTls tls, @Nullable SSLSession session) {
+        if (session == null) {
+            return "";
+        }
+        if (session.getValue(USER) instanceof String known) {
+            return known;
+        }
+        X509Certificate certificate = tls.clientOf(session);
+        String user = certificate == null
+                ? ""
+                : commonName(certificate.getSubjectX500Principal().getName());
+        session.putValue(USER, user);
+        return user;
+    }
+
+    /** The most specific common name, like etcd: the last one, because {@link LdapName} begins at the end of the text. */
+    static String commonName(String subject) {
+        try {
+            String found = "";
+            for (Rdn part : new LdapName(subject).getRdns()) {
+                if (part.size() == 0) {
+                    return ""; // a comma at the end
+                }
+                Attribute name = part.toAttributes().get("CN");
+                found = name == null ? found : String.valueOf(name.get());
+            }
+            return found;
+        } catch (NamingException | RuntimeException unreadable) { // the latter for a lone #
+            return "";
+        }
+    }
+}

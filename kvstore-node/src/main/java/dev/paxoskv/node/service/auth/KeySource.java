@@ -1,0 +1,171 @@
+package dev.paxoskv.node.service.auth;
+
+import dev.paxoskv.node.input.TextReader;
+import dev.paxoskv.node.tls.ClientTls;
+import io.vertx.core.json.DecodeException;
+import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.net.ConnectException;
+import java.net.InetSocketAddress;
+import java.net.ProxySelector;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/** Reads the public keys of an issuer (JWKS) from a file or over HTTPS. Each request has a timeout. */
+final class KeySource {
+    private static final String DISCOVERY = "/.well-known/openid-configuration";
+    private static final Duration TIMEOUT = Duration.ofSeconds(10);
+    private static final int MAX_BYTES = 1 << 20;
+    private static final int MAX_REDIRECTS = 5;
+    private static final Set<Integer> REDIRECTS = Set.of(301, 302, 303, 307, 308);
+
+    private final IssuerOptions options;
+    private final Map<String, String> environment;
+
+    KeySource(IssuerOptions options, Map<String, String> environment) {
+        this.options = options;
+        this.environment = environment;
+    }
+
+    /**
+     * Reads the key set.
+     *
+     * @throws IOException if it cannot be read, or is no JSON
+     */
+    JsonObject read() throws IOException, InterruptedException {
+        String location = options.keys();
+        if (location != null && !isUrl(location)) {
+            try {
+                return json(
+                        TextReader.readString(Path.of(location), MAX_BYTES).getBytes(StandardCharsets.UTF_8), location);
+            } catch (NoSuchFileException missing) {
+                throw new IOException(location + " does not exist", missing);
+            }
+        }
+        return get(location == null ? discover() : location);
+    }
+
+    static boolean isUrl(String location) {
+        return location.startsWith("https://") || location.startsWith("http://");
+    }
+
+    /** The issuer says where its keys are. */
+    private String discover() throws IOException, InterruptedException {
+        String url = options.issuer().replaceFirst("/$", "") + DISCOVERY;
+        JsonObject configuration = get(url);
+        Object issuer = configuration.getValue("issuer");
+        if (!options.issuer().equals(issuer)) {
+            throw new IOException(url + " is for the issuer " + issuer);
+        }
+        if (configuration.getValue("jwks_uri") instanceof String keys && isUrl(keys)) {
+            return keys;
+        }
+        throw new IOException(url + " has no jwks_uri");
+    }
+
+    /** Follows redirects itself, so that each target is checked, and only the first server gets the credentials. */
+    private JsonObject get(String url) throws IOException, InterruptedException {
+        URI first = uri(url);
+        URI target = first;
+        for (int redirects = 0; redirects <= MAX_REDIRECTS; redirects++) {
+            HttpResponse<byte[]> response = send(request(target, isSameServer(first, target)));
+            if (response.statusCode() == 200) {
+                return json(response.body(), url);
+            }
+            Optional<String> next = response.headers().firstValue("Location");
+            if (!REDIRECTS.contains(response.statusCode()) || next.isEmpty()) {
+                throw new IOException(target + " answered with status " + response.statusCode());
+            }
+            target = redirected(target, next.get());
+        }
+        throw new IOException(url + " redirects more than " + MAX_REDIRECTS + " times");
+    }
+
+    private static boolean isSameServer(URI one, URI other) {
+        return one.resolve("/").equals(other.resolve("/"));
+    }
+
+    private static URI redirected(URI from, String location) throws IOException {
+        URI to = from.resolve(location);
+        if ("https".equals(from.getScheme()) && !"https".equals(to.getScheme())) {
+            throw new IOException(from + " redirects to " + to + ", which is not an https URL");
+        }
+        return uri(to.toString());
+    }
+
+    private HttpRequest request(URI url, boolean withCredentials) throws IOException {
+        HttpRequest.Builder request = HttpRequest.newBuilder(url).timeout(TIMEOUT);
+        Path credentials = options.credentials();
+        if (withCredentials && credentials != null && Files.exists(credentials)) {
+            String token = TextReader.readString(credentials, MAX_BYTES).strip();
+            request.header("Authorization", "Bearer " + token);
+        }
+        return request.build();
+    }
+
+    /** A proxy often cannot reach an issuer in the local network, so a direct connection is the second choice. */
+    private HttpResponse<byte[]> send(HttpRequest request) throws IOException, InterruptedException {
+        Optional<InetSocketAddress> proxy = HttpsProxy.of(request.uri(), environment);
+        if (proxy.isEmpty()) {
+            return send(request, client());
+        }
+        try {
+            return send(request, client().proxy(ProxySelector.of(proxy.get())));
+        } catch (IOException throughProxy) {
+            try {
+                return send(request, client());
+            } catch (IOException direct) {
+                throw new IOException(
+                        direct.getMessage() + "; through HTTPS_PROXY: " + throughProxy.getMessage(), direct);
+            }
+        }
+    }
+
+    private static HttpResponse<byte[]> send(HttpRequest request, HttpClient.Builder client)
+            throws IOException, InterruptedException {
+        try (HttpClient http = client.build()) {
+            return http.send(request, BodyHandlers.limiting(BodyHandlers.ofByteArray(), MAX_BYTES));
+        } catch (ConnectException refused) {
+            throw new IOException("cannot connect to " + request.uri(), refused);
+        }
+    }
+
+    private HttpClient.Builder client() throws IOException {
+        HttpClient.Builder http =
+                HttpClient.newBuilder().connectTimeout(TIMEOUT).followRedirects(HttpClient.Redirect.NEVER);
+        Path authorities = options.authorities();
+        return authorities == null
+                ? http
+                : http.sslContext(ClientTls.read(authorities, null, null).context());
+    }
+
+    /** Without TLS, an attacker in the network could replace the keys. */
+    private static URI uri(String url) throws IOException {
+        URI uri = URI.create(url);
+        String host = String.valueOf(uri.getHost());
+        boolean local = host.equals("localhost") || host.equals("127.0.0.1") || host.equals("[::1]");
+        if (!url.startsWith("https://") && !local) {
+            throw new IOException(url + " must be an https URL");
+        }
+        return uri;
+    }
+
+    static JsonObject json(byte[] text, String location) throws IOException {
+        try {
+            return new JsonObject(new String(text, StandardCharsets.UTF_8));
+        } catch (DecodeException malformed) {
+            throw new IOException(location + " has no JSON object", malformed);
+        }
+    }
+}

@@ -1,0 +1,173 @@
+package dev.paxoskv.node.service.auth;
+
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.Semaphore;
+import java.util.function.LongSupplier;
+import java.util.stream.Stream;
+import org.jboss.logging.Logger;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Verifies the JSON Web Tokens of one issuer. Any thread may call; no call blocks. The public keys are read in the background:
+ * regularly, and when a token has an unknown key.
+ */
+final class TokenIssuer {
+    /** The refresh interval of the keys. */
+    static final Duration REFRESH = Duration.ofMinutes(5);
+
+    /** The least time between two reads, regardless of the keys that tokens name. */
+    static final Duration PAUSE = Duration.ofSeconds(10);
+
+    /** The maximum clock skew between the issuer and this node. */
+    private static final long LEEWAY_SECONDS = 30;
+
+    private static final Logger LOG = Logger.getLogger(TokenIssuer.class);
+
+    private final IssuerOptions options;
+    private final KeySource source;
+    private final LongSupplier millis;
+    private final Semaphore reading = new Semaphore(1);
+    private volatile KeySet keys = KeySet.EMPTY;
+    private volatile long lastRead = Long.MIN_VALUE / 2;
+    private String lastProblem = "";
+
+    /** An issuer with a clock, by which tokens expire. */
+    TokenIssuer(IssuerOptions options, LongSupplier millis) {
+        this.options = options;
+        this.millis = millis;
+        source = new KeySource(options, System.getenv());
+        if (options.groupsClaim() != null && options.userPrefix().equals(options.groupsPrefix())) {
+            LOG.warnf(
+                    "users and groups of the token issuer %s have the same prefix, so a group can log in as the user of its"
+                            + " name, and the reverse; set --oidc-groups-prefix to another prefix, such as oidc-group:",
+                    options.issuer());
+        }
+    }
+
+    /**
+     * A valid token.
+     *
+     * @param users the names that the token stands for: first the user, then the groups in alphabetical order
+     * @param expiry when it expires, in milliseconds
+     */
+    record Login(List<String> users, long expiry) {}
+
+    boolean hasIssued(JsonObject claims) {
+        return options.issuer().equals(claims.getValue("iss"));
+    }
+
+    /** Verifies a token. Returns null if it is not valid, or not for this cluster. */
+    @Nullable Login verify(JsonObject header, JsonObject claims, String token) {
+        long now = millis.getAsLong();
+        String key = header.getValue("kid") instanceof String id ? id : "";
+        boolean signed = keys.verifies(key, token);
+        if (!signed && !keys.has(key)) {
+            refresh();
+        }
+        refreshIfOld();
+        return (signed && isForUs(claims.getValue("aud"))) ? login(claims, now) : null;
+    }
+
+    void refreshIfOld() {
+        if (millis.getAsLong() - lastRead > REFRESH.toMillis()) {
+            refresh();
+        }
+    }
+
+    private boolean isForUs(@Nullable Object audience) {
+        return audience instanceof JsonArray several
+                ? several.contains(options.audience())
+                : options.audience().equals(audience);
+    }
+
+    private @Nullable Login login(JsonObject claims, long now) {
+        if (!(claims.getValue("exp") instanceof Number end)
+                || !(claims.getValue("nbf", 0) instanceof Number start)
+                || !(claims.getValue(options.userClaim()) instanceof String user)
+                || user.isEmpty()
+                || (options.userClaim().equals("email") && !isEmailVerified(claims))
+                || posesAs(options.groupsPrefix(), options.userPrefix(), user)) {
+            return null;
+        }
+        long expiry = Math.clamp(end.longValue(), 0, Long.MAX_VALUE / 2000) * 1000 + LEEWAY_SECONDS * 1000;
+        boolean started = start.longValue() - LEEWAY_SECONDS <= now / 1000;
+        if (now >= expiry || !started) {
+            return null;
+        }
+        List<String> users = new ArrayList<>();
+        users.add(options.userPrefix() + user);
+        groups(claims)
+                .filter(group -> !posesAs(options.userPrefix(), options.groupsPrefix(), group))
+                .map(group -> options.groupsPrefix() + group)
+                .sorted()
+                .forEach(users::add);
+        return new Login(List.copyOf(users), expiry);
+    }
+
+    /** Some providers send the claim as a string. Those that verify every address may omit it. */
+    private static boolean isEmailVerified(JsonObject claims) {
+        return !claims.containsKey("email_verified")
+                || String.valueOf(claims.getValue("email_verified")).equalsIgnoreCase("true");
+    }
+
+    /**
+     * Whether the name of a user would get the prefix of groups, or the reverse. If one prefix starts with the other, the names
+     * with the longer prefix belong to its kind.
+     */
+    private boolean posesAs(String otherPrefix, String prefix, String name) {
+        return options.groupsClaim() != null
+                && otherPrefix.length() > prefix.length()
+                && (prefix + name).startsWith(otherPrefix);
+    }
+
+    private Stream<String> groups(JsonObject claims) {
+        Object groups = options.groupsClaim() == null ? null : claims.getValue(options.groupsClaim());
+        Stream<?> all = groups instanceof JsonArray several ? several.stream() : Stream.ofNullable(groups);
+        return all.filter(String.class::isInstance).map(String.class::cast);
+    }
+
+    /** Reads the keys in the background, unless that happens already or just happened. */
+    void refresh() {
+        if (isDue() && reading.tryAcquire()) {
+            Thread.ofVirtual().name("issuer-keys").start(() -> {
+                try {
+                    if (isDue()) { // another thread may have read them before this one began
+                        read();
+                    }
+                } finally {
+                    reading.release();
+                }
+            });
+        }
+    }
+
+    private boolean isDue() {
+        return millis.getAsLong() - lastRead > PAUSE.toMillis();
+    }
+
+    /** If the keys cannot be read, the previous ones stay in use. */
+    private void read() {
+        String problem = "";
+        try {
+            keys = KeySet.of(source.read());
+        } catch (IOException | RuntimeException failure) {
+            problem = String.valueOf(Objects.requireNonNullElse(failure.getMessage(), failure.toString()));
+        } catch (InterruptedException stopping) {
+            Thread.currentThread().interrupt();
+        } finally {
+            lastRead = millis.getAsLong();
+        }
+        if (!problem.isEmpty() && !problem.equals(lastProblem)) {
+            LOG.warnf("cannot read the public keys of the token issuer %s: %s", options.issuer(), problem);
+        } else if (problem.isEmpty() && !lastProblem.isEmpty()) {
+            LOG.infof("read the public keys of the token issuer %s", options.issuer());
+        }
+        lastProblem = problem;
+    }
+}

@@ -1,0 +1,187 @@
+package dev.paxoskv.node.service.members;
+
+import dev.paxoskv.node.paxos.model.ChangeOutcome;
+import dev.paxoskv.node.paxos.model.ChangeOutcome.Reason;
+import dev.paxoskv.node.paxos.model.Member;
+import dev.paxoskv.node.paxos.model.MemberId;
+import dev.paxoskv.node.replica.ClusterView;
+import dev.paxoskv.node.replica.request.RequestException;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+
+/**
+ * Changes the members for clients that do not know epochs. Each change is made for the configuration in force, and retried
+ * if that has changed or is not settled. After an unknown outcome, the configuration shows whether the change was made. A
+ * future completes with a configuration that has the change, or fails with a {@link Rejection}.
+ */
+public final class MemberChanges {
+    private static final Executor LATER = CompletableFuture.delayedExecutor(100, TimeUnit.MILLISECONDS);
+
+    private final Membership membership;
+    private final long endNanos;
+
+    public MemberChanges(Membership membership, long endNanos) {
+        this.membership = membership;
+        this.endNanos = endNanos;
+    }
+
+    /**
+     * A change, and how to check for it.
+     *
+     * @param attempt makes the change for a given configuration
+     * @param done whether a configuration contains the change
+     * @param awaitsCatchUp whether to retry while a learner lags
+     */
+    private record Wanted(
+            Function<ClusterView, CompletableFuture<ChangeOutcome>> attempt,
+            Predicate<ClusterView> done,
+            boolean awaitsCatchUp) {}
+
+    /**
+     * Adds the running node with this address. A voter starts as a learner too, and is promoted when it has caught up.
+     *
+     * @param taken creates the error for an address that a member has
+     */
+    public CompletableFuture<ClusterView> add(String address, boolean asLearner, Supplier<RuntimeException> taken) {
+        Candidate candidate = new Candidate(MemberId.NONE, "", address, "", "");
+        Predicate<ClusterView> added = view -> at(view, address).isPresent();
+        CompletableFuture<ClusterView> learner = make(new Wanted(
+                view -> added.test(view)
+                        ? CompletableFuture.failedFuture(taken.get())
+                        : membership.add(view.epoch(), candidate).thenApply(Membership.Added::outcome),
+                added,
+                false));
+        return asLearner
+                ? learner
+                : learner.thenCompose(
+                        view -> promote(at(view, address).orElseThrow().id(), true));
+    }
+
+    /** Promotes a learner that has caught up. */
+    public CompletableFuture<ClusterView> promote(MemberId member) {
+        return promote(member, false);
+    }
+
+    private CompletableFuture<ClusterView> promote(MemberId member, boolean awaitsCatchUp) {
+        return make(new Wanted(
+                view -> membership.promote(view.epoch(), member),
+                view -> view.configuration()
+                        .filter(each -> each.isVoter(member))
+                        .isPresent(),
+                awaitsCatchUp));
+    }
+
+    /** Removes a member. */
+    public CompletableFuture<ClusterView> remove(MemberId member) {
+        return make(new Wanted(view -> membership.remove(view.epoch(), member), view -> !has(view, member), false));
+    }
+
+    /**
+     * Changes the address of a member for its peers.
+     *
+     * @param newAddress is not asked for an unknown member, so that this error comes before one of the address
+     */
+    public CompletableFuture<ClusterView> update(MemberId member, Supplier<String> newAddress) {
+        if (!has(membership.view(), member)) {
+            throw new Rejection(Reason.NO_SUCH_MEMBER);
+        }
+        String address = newAddress.get();
+        Candidate changed = new Candidate(member, "", address, "", "");
+        return make(new Wanted(
+                view -> membership.update(view.epoch(), changed),
+                view -> at(view, address)
+                        .filter(each -> each.id().equals(member))
+                        .isPresent(),
+                false));
+    }
+
+    private static boolean has(ClusterView view, MemberId id) {
+        return view.configuration().flatMap(each -> each.member(id)).isPresent();
+    }
+
+    /** The member with this address for peers. */
+    public static Optional<Member> at(ClusterView view, String peerAddress) {
+        return view.configuration().stream()
+                .flatMap(configuration -> configuration.members().stream())
+                .filter(member -> member.peerAddress().equals(peerAddress))
+                .findFirst();
+    }
+
+    /** Retries until the change is made or rejected permanently, or the time is over. */
+    private CompletableFuture<ClusterView> make(Wanted wanted) {
+        return attempt(wanted, false);
+    }
+
+    private CompletableFuture<ClusterView> attempt(Wanted wanted, boolean mayBeDone) {
+        return membership
+                .confirmed()
+                .thenCompose(view -> mayBeDone && wanted.done().test(view)
+                        ? CompletableFuture.completedFuture(view)
+                        : wanted.attempt().apply(view).thenCompose(outcome -> next(wanted, mayBeDone, outcome)));
+    }
+
+    private CompletableFuture<ClusterView> next(Wanted wanted, boolean mayBeDone, ChangeOutcome outcome) {
+        boolean isOver = System.nanoTime() - endNanos > 0;
+        return switch (outcome) {
+            case ChangeOutcome.Done _ -> membership.confirmed();
+            case ChangeOutcome.Unknown _ ->
+                isOver
+                        ? CompletableFuture.failedFuture(
+                                new RequestException(RequestException.Kind.UNKNOWN, "the change timed out"))
+                        : again(wanted, true);
+            case ChangeOutcome.Rejected rejected ->
+                isPassing(wanted, rejected.reason()) && !isOver
+                        ? again(wanted, mayBeDone)
+                        : rejectedUnlessDone(wanted, mayBeDone, new Rejection(rejected.reason()));
+        };
+    }
+
+    /** The change may have been rejected because an earlier attempt succeeded. */
+    private CompletableFuture<ClusterView> rejectedUnlessDone(Wanted wanted, boolean mayBeDone, Rejection rejection) {
+        if (!mayBeDone) {
+            return CompletableFuture.failedFuture(rejection);
+        }
+        return membership.confirmed().thenApply(view -> {
+            if (!wanted.done().test(view)) {
+                throw rejection;
+            }
+            return view;
+        });
+    }
+
+    private CompletableFuture<ClusterView> again(Wanted wanted, boolean mayBeDone) {
+        return CompletableFuture.runAsync(() -> {}, LATER).thenCompose(_ -> attempt(wanted, mayBeDone));
+    }
+
+    private static boolean isPassing(Wanted wanted, Reason reason) {
+        return switch (reason) {
+            // a new cluster raises its feature level automatically
+            case EPOCH_MOVED, BUSY, NOT_LEADER, FEATURE_LEVEL -> true;
+            case NOT_CAUGHT_UP -> wanted.awaitsCatchUp();
+            default -> false;
+        };
+    }
+
+    /** A change that was rejected permanently. Has no stack trace: it is a response, not a bug. */
+    public static final class Rejection extends RuntimeException {
+        private static final long serialVersionUID = 1L;
+
+        private final Reason reason;
+
+        /** The rejection for a reason. */
+        public Rejection(Reason reason) {
+            super(reason.name(), null, false, false);
+            this.reason = reason;
+        }
+
+        /** Why. */
+        public Reason reason() {
+            return reason;
+        }
+    }
+}

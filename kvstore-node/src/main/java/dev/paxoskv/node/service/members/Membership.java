@@ -1,0 +1,210 @@
+package dev.paxoskv.node.service.members;
+
+import dev.paxoskv.node.paxos.model.Change;
+import dev.paxoskv.node.paxos.model.ChangeOutcome;
+import dev.paxoskv.node.paxos.model.ChangeOutcome.Reason;
+import dev.paxoskv.node.paxos.model.ChangeOutcome.Rejected;
+import dev.paxoskv.node.paxos.model.Member;
+import dev.paxoskv.node.paxos.model.MemberId;
+import dev.paxoskv.node.replica.ClusterAdmin;
+import dev.paxoskv.node.replica.ClusterView;
+import dev.paxoskv.node.replica.NodeAdmin;
+import dev.paxoskv.node.replica.NodeAdmin.NodeIdentity;
+import dev.paxoskv.node.replica.request.RequestException;
+import dev.paxoskv.node.service.members.AdminException.Kind;
+import dev.paxoskv.node.statemachine.AuthState;
+import jakarta.inject.Singleton;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+
+/**
+ * Changes the members of the cluster, for all interfaces. Each change is a compare-and-set on the configuration's epoch.
+ * This class also reads the identity of a new member from the node, and transfers the leadership before the leader is
+ * removed.
+ *
+ * <p>Thread-safe; no call blocks. A future fails with an {@link AdminException} or a {@link RequestException}. Nothing was
+ * changed then, unless the latter says otherwise.
+ */
+@Singleton
+public final class Membership {
+    /** Number of attempts to transfer the leadership away from a member that is being removed. */
+    private static final int TRANSFERS = 3;
+
+    private final ClusterAdmin admin;
+    private final NodeAdmin node;
+
+    /** Creates the service for this node's cluster. */
+    public Membership(ClusterAdmin admin, NodeAdmin node) {
+        this.admin = admin;
+        this.node = node;
+    }
+
+    /** Returns the cluster as this node currently knows it. */
+    public ClusterView view() {
+        return admin.view();
+    }
+
+    /**
+     * Whether this node serves other machines without authentication. Only a ready node knows whether authentication is
+     * enabled.
+     */
+    public boolean isOpenToAnyone(AuthState auth) {
+        return node.admitsRemoteClientsWithoutCertificate()
+                && !auth.isEnabled()
+                && view().node().isReady();
+    }
+
+    /** Returns the cluster, no older than the call: see {@link ClusterAdmin#confirmed()}. */
+    public CompletableFuture<ClusterView> confirmed() {
+        return admin.confirmed();
+    }
+
+    /**
+     * Adds a member as a learner.
+     *
+     * @param expectedEpoch the epoch of the configuration to change
+     * @param candidate the new member. Only the peer address is required. Missing details are read from the node, which must
+     *     be running
+     */
+    public CompletableFuture<Added> add(long expectedEpoch, Candidate candidate) {
+        if (candidate.peerAddress().isEmpty()) {
+            return CompletableFuture.failedFuture(new AdminException(
+                    Kind.INVALID, "peer is missing: give the new node's address for peers, as host:port"));
+        }
+        return completed(candidate).thenCompose(complete -> add(expectedEpoch, complete.asLearner()));
+    }
+
+    private CompletableFuture<Candidate> completed(Candidate candidate) {
+        if (candidate.isComplete()) {
+            return CompletableFuture.completedFuture(candidate);
+        }
+        return node.identify(candidate.peerAddress()).handle((found, failure) -> {
+            if (failure != null) {
+                throw unreachable(failure);
+            }
+            checkSame(candidate, found);
+            return candidate.orElse(found);
+        });
+    }
+
+    private static RuntimeException unreachable(Throwable failure) {
+        return switch (failure) {
+            case CompletionException wrapped when wrapped.getCause() != null -> unreachable(wrapped.getCause());
+            case RequestException rejected ->
+                new AdminException(
+                        Kind.NODE_UNREACHABLE, rejected.getMessage() + "; start the new node before you add it");
+            default -> new CompletionException(failure);
+        };
+    }
+
+    private void checkSame(Candidate candidate, NodeIdentity found) {
+        if (!candidate.member().equals(MemberId.NONE) && !candidate.member().equals(found.member())) {
+            throw new AdminException(
+                    Kind.NODE_MISMATCH,
+                    "the node at " + candidate.peerAddress() + " is member " + found.member() + ", not "
+                            + candidate.member() + "; check the address");
+        }
+        boolean foreign = found.cluster()
+                .filter(cluster -> admin.view()
+                        .node()
+                        .genesis()
+                        .filter(genesis -> genesis.cluster().equals(cluster))
+                        .isEmpty())
+                .isPresent();
+        if (foreign) {
+            throw new AdminException(
+                    Kind.NODE_MISMATCH,
+                    "the node at " + candidate.peerAddress() + " belongs to another cluster, "
+                            + found.cluster().orElseThrow()
+                            + "; start it with an empty data directory to add it to this one");
+        }
+    }
+
+    private CompletableFuture<Added> add(long expectedEpoch, Member member) {
+        return admin.confirmed().thenCompose(view -> {
+            Optional<Rejected> taken = addressTaken(view, member);
+            CompletableFuture<ChangeOutcome> outcome = taken.isPresent()
+                    ? CompletableFuture.completedFuture(taken.get())
+                    : admin.change(expectedEpoch, new Change.AddLearner(member));
+            return outcome.thenApply(done -> new Added(member, done));
+        });
+    }
+
+    /** Two members with the same address would receive each other's messages. */
+    private static Optional<Rejected> addressTaken(ClusterView view, Member member) {
+        return view.configuration().stream()
+                .flatMap(configuration -> configuration.members().stream())
+                .filter(present -> !present.id().equals(member.id())
+                        && present.peerAddress().equals(member.peerAddress()))
+                .findFirst()
+                .map(present -> new Rejected(
+                        Reason.ALREADY_MEMBER,
+                        "member " + present.id() + " (" + present.name() + ") already has the address "
+                                + member.peerAddress() + "; if that node has lost its disk, remove the member first"));
+    }
+
+    /** Promotes a learner that has caught up to a voter. */
+    public CompletableFuture<ChangeOutcome> promote(long expectedEpoch, MemberId member) {
+        return admin.change(expectedEpoch, new Change.Promote(member));
+    }
+
+    /** Removes a member permanently. If it leads, transfers the leadership first. */
+    public CompletableFuture<ChangeOutcome> remove(long expectedEpoch, MemberId member) {
+        return remove(expectedEpoch, member, TRANSFERS);
+    }
+
+    private CompletableFuture<ChangeOutcome> remove(long expectedEpoch, MemberId member, int transfers) {
+        return admin.change(expectedEpoch, new Change.Remove(member)).thenCompose(outcome -> {
+            boolean leads = outcome instanceof Rejected rejected && rejected.reason() == Reason.IS_LEADER;
+            if (!leads || transfers == 0) {
+                return CompletableFuture.completedFuture(outcome);
+            }
+            return admin.transfer(MemberId.NONE)
+                    .thenCompose(moved -> moved instanceof Rejected
+                            ? CompletableFuture.completedFuture(moved)
+                            : remove(expectedEpoch, member, transfers - 1));
+        });
+    }
+
+    /**
+     * Changes the name or the addresses of a member. The member keeps its data, and must be restarted with the new settings.
+     *
+     * @param expectedEpoch the epoch of the configuration to change
+     * @param changes the member's id and the new details
+     */
+    public CompletableFuture<ChangeOutcome> update(long expectedEpoch, Candidate changes) {
+        return admin.confirmed().thenCompose(view -> {
+            Optional<Member> present =
+                    view.configuration().flatMap(configuration -> configuration.member(changes.member()));
+            if (present.isEmpty()) {
+                return CompletableFuture.completedFuture(noSuchMember(changes.member()));
+            }
+            Member changed = changes.changed(present.get());
+            Optional<Rejected> taken = addressTaken(view, changed);
+            return taken.isPresent()
+                    ? CompletableFuture.completedFuture(taken.get())
+                    : admin.change(expectedEpoch, new Change.Update(changed));
+        });
+    }
+
+    /** Transfers the leadership to this voter, or with {@link MemberId#NONE} to the most up-to-date one. */
+    public CompletableFuture<ChangeOutcome> transfer(MemberId target) {
+        return admin.transfer(target);
+    }
+
+    /** Returns the error for a request that names an unknown member. */
+    public static Rejected noSuchMember(MemberId member) {
+        return new Rejected(
+                Reason.NO_SUCH_MEMBER,
+                "there is no member " + member + "; GET /api/v1/cluster/members lists the members");
+    }
+
+    /**
+     * The result of adding a member.
+     *
+     * @param member the new member
+     * @param outcome the result of the change
+     */
+    public record Added(Member member, ChangeOutcome outcome) {}
+}

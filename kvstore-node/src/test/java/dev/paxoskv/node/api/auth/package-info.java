@@ -1,4 +1,0 @@
-@NullMarked
-package dev.paxoskv.node.api.auth;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,118 @@
+package dev.paxoskv.node.service.auth;
+
+import static java.nio.charset.StandardCharsets.US_ASCII;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.sun.net.httpserver.HttpServer;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStreamReader;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.FutureTask;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Tests how the keys of an issuer are read through redirects and proxies. All servers are on this machine. */
+@Timeout(120)
+class KeySourceTest {
+    private final List<HttpServer> servers = new ArrayList<>();
+    private final List<String> authorizations = new CopyOnWriteArrayList<>();
+
+    @AfterEach
+    void stop() {
+        servers.forEach(server -> server.stop(0));
+    }
+
+    /** Starts a server that redirects all requests, and returns its URL. */
+    private String redirectingTo(String location) throws IOException {
+        HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        server.createContext("/", exchange -> {
+            authorizations.add(String.valueOf(exchange.getRequestHeaders().getFirst("Authorization")));
+            exchange.getResponseHeaders().set("Location", location);
+            exchange.sendResponseHeaders(302, -1);
+            exchange.close();
+        });
+        server.start();
+        servers.add(server);
+        return "http://127.0.0.1:" + server.getAddress().getPort() + "/keys";
+    }
+
+    private static KeySource source(String url, @Nullable Path credentials, Map<String, String> environment) {
+        return new KeySource(new IssuerOptions(url, "kv", "sub", "", null, "", url, null, credentials), environment);
+    }
+
+    @Test
+    void followsRedirectsWithoutTheCredentials(@TempDir Path directory) throws Exception {
+        Path credentials = Files.writeString(directory.resolve("token"), "secret");
+        try (TestIssuer issuer = new TestIssuer()) {
+            String url = redirectingTo(redirectingTo(issuer.url() + "/keys"));
+            assertThat(source(url, credentials, Map.of()).read()).isEqualTo(issuer.keys());
+        }
+        assertThat(authorizations).containsExactly("Bearer secret", "null");
+    }
+
+    @Test
+    void rejectsEndlessRedirects() throws IOException {
+        KeySource source = source(redirectingTo("/again"), null, Map.of());
+        assertThatThrownBy(source::read).hasMessageContaining("redirects more than 5 times");
+    }
+
+    /** The server is both the proxy and the issuer, and ends each connection. */
+    @Test
+    void triesTheProxyAndThenADirectConnection() throws Exception {
+        FutureTask<String> firstLine;
+        String address;
+        try (ServerSocket server = new ServerSocket(0, 5, InetAddress.getLoopbackAddress())) {
+            address = "127.0.0.1:" + server.getLocalPort();
+            firstLine = new FutureTask<>(() -> rejectAll(server));
+            Thread.ofVirtual().start(firstLine);
+            KeySource source = source("https://" + address + "/keys", null, Map.of("https_proxy", address));
+            assertThatThrownBy(source::read).hasMessageContaining("; through HTTPS_PROXY: ");
+        }
+        assertThat(firstLine.get()).isEqualTo("CONNECT " + address + " HTTP/1.1");
+    }
+
+    /** Returns the first line of the first connection when the server is closed. */
+    private static String rejectAll(ServerSocket server) throws IOException {
+        String line;
+        try (Socket first = server.accept()) {
+            line = String.valueOf(
+                    new BufferedReader(new InputStreamReader(first.getInputStream(), US_ASCII)).readLine());
+        }
+        try {
+            while (true) {
+                server.accept().close();
+            }
+        } catch (IOException _) {
+            return line;
+        }
+    }
+
+    @Test
+    void noProxyExemptsHostsAndTheirSubdomains() {
+        Map<String, String> environment =
+                Map.of("HTTPS_PROXY", "http://127.0.0.1:3128", "NO_PROXY", "example.org, .svc");
+        for (String direct : List.of("https://example.org", "https://a.example.org", "https://a.svc", "http://b")) {
+            assertThat(HttpsProxy.of(URI.create(direct), environment))
+                    .as(direct)
+                    .isEmpty();
+        }
+        assertThat(HttpsProxy.of(URI.create("https://otherexample.org"), environment))
+                .map(InetSocketAddress::getPort)
+                .hasValue(3128);
+    }
+}

@@ -1,0 +1,4 @@
+@NullMarked
+package dev.paxoskv.node.service.auth;
+
+import org.jspecify.annotations.NullMarked;

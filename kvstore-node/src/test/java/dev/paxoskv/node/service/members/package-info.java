@@ -1,0 +1,4 @@
+@NullMarked
+package dev.paxoskv.node.service.members;
+
+import org.jspecify.annotations.NullMarked;
