@@ -2,6 +2,7 @@ package dev.paxoskv.node.cluster;
 
 import com.google.protobuf.ByteString;
 import dev.paxoskv.node.cluster.Answer.Done;
+import dev.paxoskv.node.cluster.ledger.Stored;
 import io.etcd.jetcd.api.KVGrpc;
 import io.etcd.jetcd.api.KeyValue;
 import io.etcd.jetcd.api.PutRequest;
@@ -97,13 +98,13 @@ public final class GrpcClient implements AutoCloseable {
     }
 
     /** Writes a key. Returns the revision of the write. */
-    Answer<Long> put(String key, long number) {
+    public Answer<Long> put(String key, long number) {
         PutRequest request = putRequest(key, ByteString.copyFromUtf8(Long.toString(number)));
         return call(() -> stub().put(request).getHeader().getRevision());
     }
 
     /** Reads one key, linearizably. */
-    Answer<Optional<Stored>> get(String key) {
+    public Answer<Optional<Stored>> get(String key) {
         RangeRequest request =
                 RangeRequest.newBuilder().setKey(ByteString.copyFromUtf8(key)).build();
         return call(
@@ -111,7 +112,7 @@ public final class GrpcClient implements AutoCloseable {
     }
 
     /** Reads a key at this revision from the state of this node. */
-    Optional<Stored> getHere(String key, long revision) {
+    public Optional<Stored> getHere(String key, long revision) {
         RangeRequest request = RangeRequest.newBuilder()
                 .setKey(ByteString.copyFromUtf8(key))
                 .setSerializable(true)
@@ -121,7 +122,7 @@ public final class GrpcClient implements AutoCloseable {
     }
 
     /** Reads all keys at this revision from the state of this node, in key order. */
-    List<Stored> allHere(long revision) {
+    public List<Stored> allHere(long revision) {
         List<Stored> all = new ArrayList<>();
         ByteString from = FIRST_KEY;
         while (true) {

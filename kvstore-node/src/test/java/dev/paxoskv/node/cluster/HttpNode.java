@@ -52,7 +52,7 @@ public final class HttpNode {
     }
 
     /** Reads a key linearizably. Returns an empty value if the key does not exist. */
-    Answer<Optional<Long>> get(String key) {
+    public Answer<Optional<Long>> get(String key) {
         return send(
                 request("/kvstore/" + key).GET(),
                 response ->

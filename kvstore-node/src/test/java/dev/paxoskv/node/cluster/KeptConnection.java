@@ -11,14 +11,14 @@ import java.net.Socket;
 import java.util.Locale;
 
 /** A persistent HTTP/1.1 connection. It uses no library, which would hide how the connection ends. Not thread-safe. */
-final class KeptConnection implements AutoCloseable {
+public final class KeptConnection implements AutoCloseable {
     private final Socket socket;
     private final InputStream in;
     private boolean ended;
     private long revision;
 
     /** Connects; fails with {@link java.net.ConnectException} if no process listens. */
-    KeptConnection(int port) throws IOException {
+    public KeptConnection(int port) throws IOException {
         socket = new Socket(InetAddress.ofLiteral(NodePorts.HOST), port);
         socket.setSoTimeout((int) TestCluster.PATIENCE.toMillis());
         socket.setTcpNoDelay(true);
@@ -26,7 +26,7 @@ final class KeptConnection implements AutoCloseable {
     }
 
     /** Writes a key. Returns the HTTP status. */
-    int put(String key, String value) throws IOException {
+    public int put(String key, String value) throws IOException {
         send(head(key, value.length()) + value);
         return answer();
     }
@@ -71,12 +71,12 @@ final class KeptConnection implements AutoCloseable {
     }
 
     /** The revision of the last successful write. */
-    long revision() {
+    public long revision() {
         return revision;
     }
 
     /** Whether the node marked a response as the last one. */
-    boolean hasEnded() {
+    public boolean hasEnded() {
         return ended;
     }
 

@@ -3,6 +3,11 @@ package dev.paxoskv.node.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.paxoskv.node.cluster.ledger.FailoverWriter;
+import dev.paxoskv.node.cluster.ledger.Ledger;
+import dev.paxoskv.node.cluster.ledger.NodeContents;
+import dev.paxoskv.node.cluster.ledger.Reader;
+import dev.paxoskv.node.cluster.ledger.Verdict;
 import dev.paxoskv.node.paxos.message.Envelope;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -1,9 +1,9 @@
 package dev.paxoskv.node.faults;
 
 import dev.paxoskv.node.faults.WatchLog.Change;
-import dev.paxoskv.node.simulation.Call;
-import dev.paxoskv.node.simulation.History;
 import dev.paxoskv.node.simulation.Violation;
+import dev.paxoskv.node.simulation.clients.Call;
+import dev.paxoskv.node.simulation.clients.History;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;

@@ -3,11 +3,11 @@ package dev.paxoskv.node.faults;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.paxoskv.node.faults.WatchLog.Change;
-import dev.paxoskv.node.simulation.Call;
-import dev.paxoskv.node.simulation.History;
-import dev.paxoskv.node.simulation.Operations.CompareAndSet;
-import dev.paxoskv.node.simulation.Operations.Delete;
-import dev.paxoskv.node.simulation.Operations.Put;
+import dev.paxoskv.node.simulation.clients.Call;
+import dev.paxoskv.node.simulation.clients.History;
+import dev.paxoskv.node.simulation.clients.Operations.CompareAndSet;
+import dev.paxoskv.node.simulation.clients.Operations.Delete;
+import dev.paxoskv.node.simulation.clients.Operations.Put;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;

@@ -2,9 +2,9 @@ package dev.paxoskv.node.faults;
 
 import dev.paxoskv.node.cluster.Answer;
 import dev.paxoskv.node.faults.StoreClient.Result;
-import dev.paxoskv.node.simulation.Call;
-import dev.paxoskv.node.simulation.History;
-import dev.paxoskv.node.simulation.Operations.ClientWrite;
+import dev.paxoskv.node.simulation.clients.Call;
+import dev.paxoskv.node.simulation.clients.History;
+import dev.paxoskv.node.simulation.clients.Operations.ClientWrite;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;

@@ -6,7 +6,7 @@ import dev.paxoskv.node.paxos.message.Message;
 import dev.paxoskv.node.paxos.model.Change;
 import dev.paxoskv.node.paxos.model.Member;
 import dev.paxoskv.node.simulation.ScriptedCluster;
-import dev.paxoskv.node.simulation.Tamper;
+import dev.paxoskv.node.simulation.faults.Tamper;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.BooleanSupplier;

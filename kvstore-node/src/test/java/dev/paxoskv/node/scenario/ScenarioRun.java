@@ -1,6 +1,6 @@
 package dev.paxoskv.node.scenario;
 
-import dev.paxoskv.node.simulation.Tamper;
+import dev.paxoskv.node.simulation.faults.Tamper;
 import java.util.function.Consumer;
 
 /** Runs the scenario of a file. Callers of {@code PatchedCore} use it as a {@link Consumer}. */

@@ -3,7 +3,7 @@ package dev.paxoskv.node.scenario;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.paxoskv.node.simulation.Tamper;
+import dev.paxoskv.node.simulation.faults.Tamper;
 import dev.paxoskv.node.simulation.mutation.MembershipDefects;
 import dev.paxoskv.node.simulation.mutation.Patch;
 import dev.paxoskv.node.simulation.mutation.PatchedCore;

@@ -10,6 +10,7 @@ import dev.paxoskv.node.archive.MemoryArchiveStore;
 import dev.paxoskv.node.codec.OperationCodec;
 import dev.paxoskv.node.paxos.model.Command;
 import dev.paxoskv.node.paxos.model.Entry;
+import dev.paxoskv.node.simulation.clients.Operations;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;

@@ -13,11 +13,12 @@ import dev.paxoskv.node.paxos.model.LogRecord;
 import dev.paxoskv.node.paxos.model.Member;
 import dev.paxoskv.node.paxos.model.MemberId;
 import dev.paxoskv.node.paxos.session.SessionInput;
+import dev.paxoskv.node.simulation.clients.Operations;
 import dev.paxoskv.node.statemachine.command.Reply;
 import java.util.List;
 
 /** Creates short texts for the trace. Equal objects have equal texts. */
-final class Describe {
+public final class Describe {
     private final Members cast;
     private final Operations operations;
 
@@ -26,11 +27,11 @@ final class Describe {
         this.operations = operations;
     }
 
-    String ballot(Ballot ballot) {
+    public String ballot(Ballot ballot) {
         return ballot.equals(Ballot.ZERO) ? "0" : ballot.round() + cast.name(ballot.member());
     }
 
-    String envelope(Envelope envelope) {
+    public String envelope(Envelope envelope) {
         String version = envelope.version() == Envelope.PROTOCOL_VERSION ? "" : " v" + envelope.version();
         return cast.name(envelope.from()) + ">" + cast.name(envelope.to()) + version + " "
                 + message(envelope.message());
@@ -134,7 +135,7 @@ final class Describe {
         return text.toString();
     }
 
-    String accepted(AcceptedEntry accepted) {
+    public String accepted(AcceptedEntry accepted) {
         return accepted.slot() + "@" + ballot(accepted.ballot()) + "=" + entry(accepted.entry());
     }
 
@@ -146,7 +147,7 @@ final class Describe {
         return text.append(']').toString();
     }
 
-    String entry(Entry entry) {
+    public String entry(Entry entry) {
         return switch (entry) {
             case Entry.NoOp noOp -> "-";
             case Entry.Batch batch -> commands(batch.commands());
@@ -155,7 +156,7 @@ final class Describe {
         };
     }
 
-    String change(Change change) {
+    public String change(Change change) {
         return switch (change) {
             case Change.AddLearner(Member member) -> "add " + cast.name(member.id());
             case Change.Promote(MemberId id) -> "promote " + cast.name(id);
@@ -165,12 +166,12 @@ final class Describe {
         };
     }
 
-    String member(MemberId member) {
+    public String member(MemberId member) {
         return cast.name(member);
     }
 
     /** Voters as letters, learners in brackets. */
-    String configuration(Configuration configuration) {
+    public String configuration(Configuration configuration) {
         StringBuilder text =
                 new StringBuilder("cfg").append(configuration.epoch()).append(':');
         configuration.members().forEach(member -> {

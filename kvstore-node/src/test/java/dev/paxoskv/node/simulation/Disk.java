@@ -12,7 +12,7 @@ import java.util.List;
  * queue, and the current batch except for a prefix. A real disk keeps or loses a batch as a whole, but the core must
  * not depend on that.
  */
-final class Disk {
+public final class Disk {
     /** A unit of virtual time in microseconds: a tick is 20 ms. */
     private static final long MICROS = 20_000 / World.TICK;
 
@@ -39,17 +39,17 @@ final class Disk {
         this.node = node;
     }
 
-    DurableImage image() {
+    public DurableImage image() {
         return image;
     }
 
     /** Makes the next batch fail: the node must stop then. */
-    void failNextSync() {
+    public void failNextSync() {
         failNextSync = true;
     }
 
     /** Fills the disk or frees space. While the disk is full, all writes fail. */
-    void full(boolean isFull) {
+    public void full(boolean isFull) {
         full = isFull;
     }
 
@@ -63,7 +63,7 @@ final class Disk {
     /**
      * Makes the disk hang or continue. While it hangs, writes neither complete nor fail, except for the current batch.
      */
-    void hang(boolean hold) {
+    public void hang(boolean hold) {
         hanging = hold;
         startBatch();
     }
@@ -81,7 +81,7 @@ final class Disk {
     }
 
     /** The size of the queued entries. */
-    long queuedBytes() {
+    public long queuedBytes() {
         return queuedBytes;
     }
 

@@ -17,7 +17,7 @@ import java.util.TreeSet;
  * The durable content of a member's disk, after all records, truncations and installed snapshots. If a record is
  * damaged, the disk knows that it exists, but not its content.
  */
-final class DurableImage {
+public final class DurableImage {
     private Ballot promised = Ballot.ZERO;
     private boolean promiseDamaged;
     private long chosenUpTo;
@@ -88,7 +88,7 @@ final class DurableImage {
         return promiseDamaged;
     }
 
-    boolean isDamaged(long slot) {
+    public boolean isDamaged(long slot) {
         return damaged.contains(slot);
     }
 
@@ -101,15 +101,15 @@ final class DurableImage {
         return promised;
     }
 
-    long chosenUpTo() {
+    public long chosenUpTo() {
         return chosenUpTo;
     }
 
-    long truncatedUpTo() {
+    public long truncatedUpTo() {
         return truncatedUpTo;
     }
 
-    NavigableMap<Long, AcceptedEntry> log() {
+    public NavigableMap<Long, AcceptedEntry> log() {
         return log;
     }
 

@@ -16,7 +16,7 @@ import java.util.TreeMap;
  */
 public final class Members {
     /** The maximum number of nodes in a run. */
-    static final int MAX_NODES = 26;
+    public static final int MAX_NODES = 26;
 
     private final Genesis genesis;
     private final List<MemberId> ids = new ArrayList<>();
@@ -60,17 +60,17 @@ public final class Members {
         return ids.size() - 1;
     }
 
-    Genesis genesis() {
+    public Genesis genesis() {
         return genesis;
     }
 
     /** The number of nodes, including those that are not members. */
-    int size() {
+    public int size() {
         return ids.size();
     }
 
     /** A member as a configuration lists it. */
-    Member member(int index, Member.Role role) {
+    public Member member(int index, Member.Role role) {
         String name = name(index);
         return new Member(ids.get(index), name, role, name + ":3000", name + ":4000", name + ":5000");
     }
@@ -79,16 +79,16 @@ public final class Members {
         return ids.get(index);
     }
 
-    int index(MemberId id) {
+    public int index(MemberId id) {
         return indexes.getOrDefault(id, -1);
     }
 
-    String name(MemberId id) {
+    public String name(MemberId id) {
         int index = index(id);
         return index < 0 ? "?" : name(index);
     }
 
-    static String name(int index) {
+    public static String name(int index) {
         return String.valueOf((char) ('A' + index));
     }
 }

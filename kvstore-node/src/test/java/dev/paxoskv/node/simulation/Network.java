@@ -3,6 +3,7 @@ package dev.paxoskv.node.simulation;
 import dev.paxoskv.node.paxos.message.Envelope;
 import dev.paxoskv.node.paxos.message.Message;
 import dev.paxoskv.node.paxos.model.Ballot;
+import dev.paxoskv.node.simulation.faults.Conditions;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -13,11 +14,11 @@ import org.jspecify.annotations.Nullable;
  * The network between the members. It drops, duplicates, reorders and delays messages, repeats old ones, and cuts each
  * direction of a link separately. Messages of a node to itself always arrive.
  */
-final class Network {
+public final class Network {
     /**
      * The first protocol version with changes of members, leadership transfers, snapshots and reports of damaged data.
      */
-    static final int WITH_SNAPSHOTS = 2;
+    public static final int WITH_SNAPSHOTS = 2;
 
     private static final int REMEMBERED = 200;
 
@@ -33,11 +34,11 @@ final class Network {
     }
 
     /** Cuts a link in this direction, until {@link #connect} was called as often as this method. */
-    void cut(int from, int to) {
+    public void cut(int from, int to) {
         cuts[from][to]++;
     }
 
-    void connect(int from, int to) {
+    public void connect(int from, int to) {
         cuts[from][to]--;
     }
 
@@ -52,7 +53,7 @@ final class Network {
     }
 
     /** Sends all messages of this node with an unknown protocol version; 0 ends this. */
-    void forceVersion(int node, int protocolVersion) {
+    public void forceVersion(int node, int protocolVersion) {
         forcedVersions[node] = protocolVersion;
     }
 
@@ -139,12 +140,12 @@ final class Network {
     }
 
     /** Sends a forged message. */
-    void forge(Envelope envelope) {
+    public void forge(Envelope envelope) {
         transmit(envelope);
     }
 
     /** A sample of the messages that were sent, to forge or replay. */
-    List<Envelope> past() {
+    public List<Envelope> past() {
         return past;
     }
 

@@ -7,13 +7,14 @@ import dev.paxoskv.node.paxos.message.Envelope;
 import dev.paxoskv.node.paxos.model.Ballot;
 import dev.paxoskv.node.paxos.model.MemberId;
 import dev.paxoskv.node.paxos.session.SessionInput;
+import dev.paxoskv.node.simulation.faults.Tamper;
 import dev.paxoskv.node.statemachine.command.Reply;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** A node with its member id, its disk, a checkpoint of its applied state and, while it runs, a process. */
-final class Node {
+public final class Node {
     private final World world;
     private final int index;
     private final Disk disk;
@@ -41,19 +42,19 @@ final class Node {
         this.disk = new Disk(world, this);
     }
 
-    int index() {
+    public int index() {
         return index;
     }
 
-    MemberId id() {
+    public MemberId id() {
         return world.cast().id(index);
     }
 
-    String name() {
+    public String name() {
         return Members.name(index);
     }
 
-    Disk disk() {
+    public Disk disk() {
         return disk;
     }
 
@@ -66,47 +67,47 @@ final class Node {
         return incarnation;
     }
 
-    boolean isRunning() {
+    public boolean isRunning() {
         return process != null;
     }
 
     /** Whether it believes that it leads. */
-    boolean leads() {
+    public boolean leads() {
         return process != null && process.role() == Effect.Role.LEADER;
     }
 
     /** The process; null if none is running. */
-    @Nullable NodeProcess process() {
+    public @Nullable NodeProcess process() {
         return process;
     }
 
     /** The process, which must be running. */
-    NodeProcess requireProcess() {
+    public NodeProcess requireProcess() {
         return Objects.requireNonNull(process);
     }
 
     /** Whether it can never start again. */
-    boolean isLost() {
+    public boolean isLost() {
         return lost;
     }
 
     /** Whether it reports wrong hashes of its state. */
-    boolean isDiverged() {
+    public boolean isDiverged() {
         return diverged;
     }
 
     /** Whether its disk and its state are intact. */
-    boolean isIntact() {
+    public boolean isIntact() {
         return !lost && !diverged && disk.image().isWhole();
     }
 
     /** Closes the node for clients, or opens it again. */
-    void close(boolean close) {
+    public void close(boolean close) {
         closed = close;
     }
 
     /** Whether it is ready for clients: it is a member, knows a leader and has an open session. */
-    boolean serves() {
+    public boolean serves() {
         if (process == null || closed || knowsRemoval) {
             return false;
         }
@@ -117,19 +118,19 @@ final class Node {
     }
 
     /** All nodes that are ready for clients. */
-    static List<Node> serving(World world) {
+    public static List<Node> serving(World world) {
         return world.nodes().stream().filter(Node::serves).toList();
     }
 
     /** A random node that is ready for clients. Without faults, there always is one. */
-    static Node oneServing(World world, SeededRandom dice) {
+    public static Node oneServing(World world, SeededRandom dice) {
         List<Node> serving = serving(world);
         Violation.require(!serving.isEmpty(), "peace", () -> "no node serves clients");
         return dice.oneOf(serving);
     }
 
     /** Whether it knows that it was removed. */
-    boolean knowsItIsRemoved() {
+    public boolean knowsItIsRemoved() {
         return knowsRemoval;
     }
 
@@ -139,7 +140,7 @@ final class Node {
     }
 
     /** The newest protocol version that it supports. */
-    int version() {
+    public int version() {
         return version;
     }
 
@@ -149,17 +150,17 @@ final class Node {
     }
 
     /** The last applied slot, with or without a process. */
-    long appliedSlot() {
+    public long appliedSlot() {
         return process == null ? checkpoint.appliedSlot() : process.state().appliedSlot();
     }
 
     /** The last applied slot that a restart would find. */
-    long durablyApplied() {
+    public long durablyApplied() {
         return checkpoint.appliedSlot();
     }
 
     /** Starts a process with the data on the disk. */
-    void start() {
+    public void start() {
         if (process != null || lost) {
             return;
         }
@@ -188,7 +189,7 @@ final class Node {
     }
 
     /** Starts or stops the clock. */
-    void ticking(boolean ticks) {
+    public void ticking(boolean ticks) {
         ticking = ticks;
     }
 
@@ -198,19 +199,19 @@ final class Node {
     }
 
     /** Sets how far the wall clock is ahead of the true time. */
-    void clockError(long millis) {
+    public void clockError(long millis) {
         clockError = millis;
     }
 
     /** Makes the clock jump ahead. */
-    void tickMany(int ticks) {
+    public void tickMany(int ticks) {
         for (int i = 0; i < ticks; i++) {
             input(new SessionInput.Tick<>());
         }
     }
 
     /** Ends the process without a warning. */
-    void crash() {
+    public void crash() {
         if (process == null) {
             return;
         }
@@ -223,13 +224,13 @@ final class Node {
     }
 
     /** Ends the process. It never restarts, because the disk is lost or damaged. */
-    void lose() {
+    public void lose() {
         crash();
         lost = true;
     }
 
     /** Saves a checkpoint of the applied state, as soon as the log is durable up to it. */
-    void checkpoint() {
+    public void checkpoint() {
         if (process != null) {
             ReplicaState captured = process.state().copy();
             disk.whenDurable(() -> {
@@ -242,7 +243,7 @@ final class Node {
     }
 
     /** Truncates the log up to some slots below the checkpoint. */
-    void truncate(int tail) {
+    public void truncate(int tail) {
         if (process == null) {
             return;
         }
@@ -275,7 +276,7 @@ final class Node {
     }
 
     /** Ends the process and damages the record of a slot. The next read finds the damage. */
-    void damage(long slot) {
+    public void damage(long slot) {
         crash();
         world.trace().event(name(), "damaged at " + slot);
         disk.image().damage(slot);
@@ -289,7 +290,7 @@ final class Node {
     }
 
     /** Makes the node report wrong hashes of its state from now on. */
-    void diverge() {
+    public void diverge() {
         diverged = true;
     }
 

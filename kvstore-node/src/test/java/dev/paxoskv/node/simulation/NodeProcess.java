@@ -16,6 +16,8 @@ import dev.paxoskv.node.paxos.session.SessionEffect;
 import dev.paxoskv.node.paxos.session.SessionInput;
 import dev.paxoskv.node.paxos.session.SessionNode;
 import dev.paxoskv.node.replica.core.WallClock;
+import dev.paxoskv.node.simulation.clients.Operations;
+import dev.paxoskv.node.simulation.faults.Tamper;
 import dev.paxoskv.node.statemachine.command.Reply;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -30,7 +32,7 @@ import java.util.function.Consumer;
  * One process of a member. It runs the real core in the same way as the real driver: it executes effects in order, and
  * may die before any of them.
  */
-final class NodeProcess {
+public final class NodeProcess {
     private static final int MAX_INBOX = 2_000;
 
     private final World world;
@@ -54,7 +56,7 @@ final class NodeProcess {
     private int leaderships;
 
     /** A caller that waits for the result of a request. */
-    interface Requester {
+    public interface Requester {
         /** The write ended. */
         void settled(SessionEffect.WriteOutcome<Reply> outcome);
 
@@ -108,7 +110,7 @@ final class NodeProcess {
                 state.appliedSlot(), state.configurations(), state.kept(core.session(), node.id())));
     }
 
-    ReplicaState state() {
+    public ReplicaState state() {
         return applier.state();
     }
 
@@ -117,20 +119,20 @@ final class NodeProcess {
         applier.hang(hang);
     }
 
-    PaxosNode.Status status() {
+    public PaxosNode.Status status() {
         return core.status();
     }
 
-    boolean isSessionOpen() {
+    public boolean isSessionOpen() {
         return core.isSessionOpen();
     }
 
-    Effect.Role role() {
+    public Effect.Role role() {
         return role;
     }
 
     /** The number of times that the core reported a new role or another leader. */
-    int leadershipChanges() {
+    public int leadershipChanges() {
         return leadershipChanges;
     }
 
@@ -139,12 +141,12 @@ final class NodeProcess {
         return leaderships;
     }
 
-    boolean isPaused() {
+    public boolean isPaused() {
         return paused;
     }
 
     /** Pauses or resumes the process. Inputs that arrive during a pause wait. */
-    void pause(boolean pause) {
+    public void pause(boolean pause) {
         paused = pause;
         world.trace().event(node.name(), pause ? "pauses" : "resumes");
         drain();
@@ -367,32 +369,33 @@ final class NodeProcess {
 
     // clients of this process
 
-    void write(List<SessionInput.Write> writes, List<? extends Requester> clients) {
+    public void write(List<SessionInput.Write> writes, List<? extends Requester> clients) {
         for (int i = 0; i < writes.size(); i++) {
             requesters.put(writes.get(i).request(), clients.get(i));
         }
         input(new SessionInput.Writes<>(writes));
     }
 
-    void read(long request, int deadlineTicks, Requester client) {
+    public void read(long request, int deadlineTicks, Requester client) {
         requesters.put(request, client);
         input(new SessionInput.Reads<>(List.of(new SessionInput.Read(request, deadlineTicks))));
     }
 
     // administrators at this process
 
-    void change(long request, long expectedEpoch, Change change, int deadlineTicks, Consumer<ChangeOutcome> answer) {
+    public void change(
+            long request, long expectedEpoch, Change change, int deadlineTicks, Consumer<ChangeOutcome> answer) {
         administrators.put(request, answer);
         input(new SessionInput.Change<>(request, expectedEpoch, change, deadlineTicks));
     }
 
-    void transfer(long request, MemberId target, int deadlineTicks, Consumer<ChangeOutcome> answer) {
+    public void transfer(long request, MemberId target, int deadlineTicks, Consumer<ChangeOutcome> answer) {
         administrators.put(request, answer);
         input(new SessionInput.Transfer<>(request, target, deadlineTicks));
     }
 
     /** The number of requests without an answer. */
-    int waiting() {
+    public int waiting() {
         return requesters.size();
     }
 }

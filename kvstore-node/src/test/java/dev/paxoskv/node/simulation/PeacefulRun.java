@@ -1,11 +1,14 @@
 package dev.paxoskv.node.simulation;
 
+import dev.paxoskv.node.simulation.clients.AdminWorkload;
+import dev.paxoskv.node.simulation.clients.Clients;
+import dev.paxoskv.node.simulation.faults.Tamper;
 import java.util.ArrayList;
 import java.util.List;
 
 /**
  * A run without faults. Members change, leaders transfer their leadership, nodes stop normally, and logs are truncated,
- * while clients send requests. All oracles and {@link NoFaultOracle} check it: no call may fail.
+ * while clients send requests. All oracles and {@code NoFaultOracle} check it: no call may fail.
  */
 public final class PeacefulRun {
     private static final int FIRST_LEADER_TICKS = 100;

@@ -23,7 +23,7 @@ import dev.paxoskv.node.paxos.message.Envelope;
  * @param featureLevel the feature level of the new cluster
  * @param oldBuilds the members that start with the oldest protocol version, as a bit mask
  */
-record Plan(
+public record Plan(
         int nodes,
         int alpha,
         Tuning tuning,

@@ -9,6 +9,7 @@ import dev.paxoskv.node.paxos.model.MemberId;
 import dev.paxoskv.node.paxos.session.SessionInput.ApplyOutcome;
 import dev.paxoskv.node.paxos.session.SessionInput.CommandResult;
 import dev.paxoskv.node.replica.OwnResults;
+import dev.paxoskv.node.simulation.clients.Operations;
 import dev.paxoskv.node.statemachine.ReadView;
 import dev.paxoskv.node.statemachine.StateMachine;
 import dev.paxoskv.node.statemachine.command.KeyValue;
@@ -26,7 +27,7 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** A member's applied state: the real state machine with an in-memory store, which a checkpoint copies. */
-final class ReplicaState {
+public final class ReplicaState {
     private static final int WHOLE_STATE_EVERY = 32;
 
     private final MemoryStateStore store;
@@ -52,7 +53,7 @@ final class ReplicaState {
     }
 
     /** A command, its outcome, and the same as the core gets it. */
-    record CommandOutcome(Command command, Outcome outcome, ApplyOutcome<Reply> forCore) {}
+    public record CommandOutcome(Command command, Outcome outcome, ApplyOutcome<Reply> forCore) {}
 
     static ReplicaState empty(Genesis genesis, Operations operations) {
         return new ReplicaState(new MemoryStateStore(), genesis, new TreeMap<>(), operations);
@@ -64,7 +65,7 @@ final class ReplicaState {
         return new ReplicaState(store.copy(), genesis, configurations(), operations);
     }
 
-    long appliedSlot() {
+    public long appliedSlot() {
         return appliedSlot;
     }
 
@@ -94,7 +95,7 @@ final class ReplicaState {
     }
 
     /** The configuration commands applied, by slot. */
-    SortedMap<Long, Configuration> configurations() {
+    public SortedMap<Long, Configuration> configurations() {
         return entries.configurations();
     }
 
@@ -108,21 +109,21 @@ final class ReplicaState {
         return OwnResults.kept(machine, session, member);
     }
 
-    long revision() {
+    public long revision() {
         return machine.view().revision();
     }
 
-    ReadView view() {
+    public ReadView view() {
         return machine.view();
     }
 
     /** The value of a key; null if it does not exist. */
-    @Nullable String read(String key) {
+    public @Nullable String read(String key) {
         KeyValue found = machine.view().get(Operations.bytes(key));
         return found == null ? null : Operations.text(found.value());
     }
 
-    NavigableMap<String, String> live() {
+    public NavigableMap<String, String> live() {
         NavigableMap<String, String> live = new TreeMap<>();
         ReadView view = machine.view();
         VersionCursor cursor = view.cursor(new byte[0], null);
@@ -135,7 +136,7 @@ final class ReplicaState {
     }
 
     /** The hash of the whole state. Equal on members that applied the same slots. */
-    long stateHash() {
+    public long stateHash() {
         return machine.stateHash();
     }
 
@@ -145,7 +146,7 @@ final class ReplicaState {
     }
 
     /** The hash of all changes, or at some slots of the whole state. Equal on members that applied the same slots. */
-    long hash() {
+    public long hash() {
         return appliedSlot % WHOLE_STATE_EVERY == 0 ? machine.stateHash() : machine.chainHash();
     }
 }

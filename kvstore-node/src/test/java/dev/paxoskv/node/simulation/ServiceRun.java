@@ -2,6 +2,13 @@ package dev.paxoskv.node.simulation;
 
 import dev.paxoskv.node.paxos.message.Envelope;
 import dev.paxoskv.node.replica.peers.RenewalBackup;
+import dev.paxoskv.node.simulation.clients.ClientPort;
+import dev.paxoskv.node.simulation.clients.Clients;
+import dev.paxoskv.node.simulation.clients.HoldingClient;
+import dev.paxoskv.node.simulation.clients.Operations;
+import dev.paxoskv.node.simulation.clients.WatchingClient;
+import dev.paxoskv.node.simulation.faults.Tamper;
+import dev.paxoskv.node.simulation.oracles.LeaseOracle;
 import dev.paxoskv.node.statemachine.command.Operation.Compact;
 import dev.paxoskv.node.statemachine.command.Operation.Put;
 import dev.paxoskv.node.statemachine.command.Operation.Txn;

@@ -1,5 +1,7 @@
 package dev.paxoskv.node.simulation;
 
+import dev.paxoskv.node.simulation.faults.Fault;
+import dev.paxoskv.node.simulation.faults.Tamper;
 import java.util.ArrayList;
 import java.util.List;
 

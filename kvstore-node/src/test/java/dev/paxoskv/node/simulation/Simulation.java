@@ -3,6 +3,14 @@ package dev.paxoskv.node.simulation;
 import dev.paxoskv.node.paxos.message.Envelope;
 import dev.paxoskv.node.paxos.model.Entry;
 import dev.paxoskv.node.paxos.model.Genesis;
+import dev.paxoskv.node.simulation.clients.Administrator;
+import dev.paxoskv.node.simulation.clients.Clients;
+import dev.paxoskv.node.simulation.clients.Operations;
+import dev.paxoskv.node.simulation.faults.Fault;
+import dev.paxoskv.node.simulation.faults.FaultInjector;
+import dev.paxoskv.node.simulation.faults.Losses;
+import dev.paxoskv.node.simulation.faults.Survivors;
+import dev.paxoskv.node.simulation.faults.Tamper;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

@@ -2,6 +2,8 @@ package dev.paxoskv.node.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.paxoskv.node.simulation.faults.Fault;
+import dev.paxoskv.node.simulation.faults.Tamper;
 import java.util.List;
 import java.util.function.LongFunction;
 import org.junit.jupiter.api.Test;

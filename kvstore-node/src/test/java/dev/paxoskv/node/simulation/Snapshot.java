@@ -7,10 +7,10 @@ package dev.paxoskv.node.simulation;
  * @param state the state that the receiver gets
  * @param hash the hash of the whole state at its source
  */
-record Snapshot(Node source, ReplicaState state, long hash) {
+public record Snapshot(Node source, ReplicaState state, long hash) {
 
     /** The last slot that it covers. */
-    long slot() {
+    public long slot() {
         return state.appliedSlot();
     }
 }

@@ -25,12 +25,12 @@ public final class Trace {
     }
 
     /** Records one event. */
-    void event(String actor, String what) {
+    public void event(String actor, String what) {
         event(actor, () -> what);
     }
 
     /** Records one event. Only creates its text if it is needed. */
-    void event(String actor, Supplier<String> what) {
+    public void event(String actor, Supplier<String> what) {
         events++;
         if (keep != COUNT) {
             record(actor, what.get());

@@ -3,6 +3,10 @@ package dev.paxoskv.node.simulation;
 import dev.paxoskv.node.paxos.Tuning;
 import dev.paxoskv.node.paxos.message.Envelope;
 import dev.paxoskv.node.paxos.model.MemberId;
+import dev.paxoskv.node.simulation.clients.Operations;
+import dev.paxoskv.node.simulation.faults.Conditions;
+import dev.paxoskv.node.simulation.faults.Tamper;
+import dev.paxoskv.node.simulation.oracles.Oracles;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.PriorityQueue;
@@ -11,9 +15,9 @@ import java.util.PriorityQueue;
  * A cluster with its disks, clocks and network, in one thread and in virtual time. Events run in the order of their
  * times; for equal times, in the order in which they were scheduled.
  */
-final class World {
+public final class World {
     /** One tick of a correct clock, in units of virtual time. */
-    static final long TICK = 1000;
+    public static final long TICK = 1000;
 
     /** Members compare the hashes of their states once in this many slots. */
     private static final int AUDIT_EVERY = 8;
@@ -56,19 +60,19 @@ final class World {
     }
 
     /** Adds a node with an empty disk. It is not a member yet, but knows the first configuration of the cluster. */
-    Node join() {
+    public Node join() {
         return join(new MemberId(dice.any() | 1));
     }
 
     /** Adds such a node with a given member id. */
-    Node join(MemberId id) {
+    public Node join(MemberId id) {
         int index = cast.join(id);
         nodes.add(new Node(this, index, Envelope.PROTOCOL_VERSION, dice.split(), tampers));
         return nodes.getLast();
     }
 
     /** The node of this member. */
-    Node node(MemberId id) {
+    public Node node(MemberId id) {
         return nodes.get(cast.index(id));
     }
 
@@ -76,58 +80,58 @@ final class World {
         return AUDIT_EVERY;
     }
 
-    Members cast() {
+    public Members cast() {
         return cast;
     }
 
-    Tuning tuning() {
+    public Tuning tuning() {
         return tuning;
     }
 
-    Operations operations() {
+    public Operations operations() {
         return operations;
     }
 
-    Describe describe() {
+    public Describe describe() {
         return describe;
     }
 
-    Trace trace() {
+    public Trace trace() {
         return trace;
     }
 
-    Conditions conditions() {
+    public Conditions conditions() {
         return conditions;
     }
 
-    Oracles oracles() {
+    public Oracles oracles() {
         return oracles;
     }
 
-    Network network() {
+    public Network network() {
         return network;
     }
 
-    Node node(int index) {
+    public Node node(int index) {
         return nodes.get(index);
     }
 
-    List<Node> nodes() {
+    public List<Node> nodes() {
         return nodes;
     }
 
     /** The current virtual time. */
-    long now() {
+    public long now() {
         return now;
     }
 
     /** The true time of day, in milliseconds since 1970. A tick takes a tenth of a second. */
-    long millis() {
+    public long millis() {
         return 1_800_000_000_000L + now * 100 / TICK;
     }
 
     /** Schedules an action. */
-    void after(long delay, Runnable action) {
+    public void after(long delay, Runnable action) {
         events.add(new Event(now + delay, scheduled++, action));
     }
 

@@ -1,7 +1,7 @@
 package dev.paxoskv.node.simulation.driver;
 
-import static dev.paxoskv.node.simulation.Operations.bytes;
 import static dev.paxoskv.node.simulation.Violation.require;
+import static dev.paxoskv.node.simulation.clients.Operations.bytes;
 import static dev.paxoskv.node.simulation.driver.Timeline.SECOND;
 
 import dev.paxoskv.node.simulation.SeededRandom;

@@ -3,12 +3,12 @@ package dev.paxoskv.node.simulation.driver;
 import dev.paxoskv.node.replica.KeyValueService.Consistency;
 import dev.paxoskv.node.replica.Replica;
 import dev.paxoskv.node.replica.request.RequestException;
-import dev.paxoskv.node.simulation.Call;
-import dev.paxoskv.node.simulation.History;
-import dev.paxoskv.node.simulation.Operations;
-import dev.paxoskv.node.simulation.Operations.ClientWrite;
 import dev.paxoskv.node.simulation.SeededRandom;
-import dev.paxoskv.node.simulation.WriteResult;
+import dev.paxoskv.node.simulation.clients.Call;
+import dev.paxoskv.node.simulation.clients.History;
+import dev.paxoskv.node.simulation.clients.Operations;
+import dev.paxoskv.node.simulation.clients.Operations.ClientWrite;
+import dev.paxoskv.node.simulation.clients.WriteResult;
 import dev.paxoskv.node.statemachine.ReadView;
 import dev.paxoskv.node.statemachine.command.KeyValue;
 import dev.paxoskv.node.statemachine.command.Reply;
@@ -32,7 +32,7 @@ final class Clients {
     private long calls;
     private boolean stopped;
 
-    Clients(Cluster cluster, SeededRandom dice) {
+    public Clients(Cluster cluster, SeededRandom dice) {
         this.cluster = cluster;
         this.scheduler = cluster.scheduler();
         this.dice = dice;
@@ -46,14 +46,14 @@ final class Clients {
         return history;
     }
 
-    void start() {
+    public void start() {
         for (int i = 0; i < cluster.plan().clients(); i++) {
             next();
         }
     }
 
     /** Starts no more requests. */
-    void stop() {
+    public void stop() {
         stopped = true;
     }
 

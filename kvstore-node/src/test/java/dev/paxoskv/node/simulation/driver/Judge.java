@@ -4,10 +4,10 @@ import static dev.paxoskv.node.simulation.Violation.require;
 
 import dev.paxoskv.node.replica.KeyValueService.Consistency;
 import dev.paxoskv.node.replica.Replica;
-import dev.paxoskv.node.simulation.Call;
-import dev.paxoskv.node.simulation.Operations;
-import dev.paxoskv.node.simulation.Operations.ClientWrite;
-import dev.paxoskv.node.simulation.ReferenceStore;
+import dev.paxoskv.node.simulation.clients.Call;
+import dev.paxoskv.node.simulation.clients.Operations;
+import dev.paxoskv.node.simulation.clients.Operations.ClientWrite;
+import dev.paxoskv.node.simulation.oracles.ReferenceStore;
 import dev.paxoskv.node.statemachine.ReadView;
 import dev.paxoskv.node.statemachine.ReadView.Hold;
 import dev.paxoskv.node.statemachine.store.VersionCursor;

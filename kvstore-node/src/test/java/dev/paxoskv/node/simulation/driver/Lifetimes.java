@@ -2,7 +2,7 @@ package dev.paxoskv.node.simulation.driver;
 
 import static dev.paxoskv.node.simulation.Violation.require;
 
-import dev.paxoskv.node.simulation.Operations;
+import dev.paxoskv.node.simulation.clients.Operations;
 import dev.paxoskv.node.statemachine.command.KeyValue;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,6 +1,6 @@
 package dev.paxoskv.node.simulation.mutation;
 
-import dev.paxoskv.node.simulation.Tamper;
+import dev.paxoskv.node.simulation.faults.Tamper;
 
 /**
  * A defect that wraps the core.

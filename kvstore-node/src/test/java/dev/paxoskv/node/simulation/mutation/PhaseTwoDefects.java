@@ -12,7 +12,7 @@ import dev.paxoskv.node.paxos.model.LogRecord;
 import dev.paxoskv.node.paxos.model.MemberId;
 import dev.paxoskv.node.paxos.session.SessionEffect;
 import dev.paxoskv.node.paxos.session.SessionInput;
-import dev.paxoskv.node.simulation.Tamper;
+import dev.paxoskv.node.simulation.faults.Tamper;
 import dev.paxoskv.node.statemachine.command.Reply;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,8 +1,0 @@
-package dev.paxoskv.node.cluster;
-
-/**
- * A key and its value on one node.
- *
- * @param version the number of writes to the key
- */
-record Stored(String key, long number, long modRevision, long version) {}

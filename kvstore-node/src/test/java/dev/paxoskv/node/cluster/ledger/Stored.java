@@ -1,0 +1,8 @@
+package dev.paxoskv.node.cluster.ledger;
+
+/**
+ * A key and its value on one node.
+ *
+ * @param version the number of writes to the key
+ */
+public record Stored(String key, long number, long modRevision, long version) {}
