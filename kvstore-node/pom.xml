@@ -255,6 +255,8 @@
         <executions>
           <execution>
             <id>generate-code</id>
+            <!-- Before compile-generated. -->
+            <phase>generate-sources</phase>
             <goals>
               <goal>generate-code</goal>
             </goals>
