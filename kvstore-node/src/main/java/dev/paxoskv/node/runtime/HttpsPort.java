@@ -1,5 +1,6 @@
 package dev.paxoskv.node.runtime;
 
+import dev.paxoskv.node.api.etcd.http.HttpPort;
 import dev.paxoskv.node.tls.NodeTls;
 import dev.paxoskv.node.tls.TlsIdentity;
 import io.netty.channel.socket.SocketChannel;
@@ -37,7 +38,7 @@ final class HttpsPort implements HttpServerOptionsCustomizer {
 
     HttpsPort(NodeTls tls) {
         this.tls = tls;
-        optional = tls.optionalHttps().orElse(null);
+        optional = tls.optionalHttps(HttpPort.PROTOCOLS).orElse(null);
     }
 
     /**

@@ -100,10 +100,8 @@ public final class NodeTls implements AutoCloseable {
     }
 
     /** Returns the decryption for an HTTP port that accepts HTTPS too; empty if it does not. */
-    public Optional<SslContext> optionalHttps() {
-        return optional && identity != null
-                ? Optional.of(forClients(identity, ApplicationProtocolConfig.DISABLED))
-                : Optional.empty();
+    public Optional<SslContext> optionalHttps(ApplicationProtocolConfig choices) {
+        return optional && identity != null ? Optional.of(forClients(identity, choices)) : Optional.empty();
     }
 
     /** Returns the URL scheme of this node, which should be the same for all members. */

@@ -54,6 +54,11 @@ public record NodePorts(String host, int peer, int http, int grpc) {
         return new ServerSocket(port, 1, InetAddress.ofLiteral(HOST));
     }
 
+    /** For a gRPC client that uses the HTTP port. */
+    NodePorts withGrpcOnHttp() {
+        return new NodePorts(host, peer, http, http);
+    }
+
     /** This node's line in a cluster file. */
     public String clusterLine(String data) {
         return "{\"data\": \"" + data + "\", \"rpc\": \"" + host + ":" + peer + "\", \"store\": \"" + host + ":" + http

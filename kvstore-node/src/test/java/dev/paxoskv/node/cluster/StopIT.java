@@ -88,7 +88,8 @@ class StopIT {
         List<Client> clients = new ArrayList<>();
         for (int i = 0; i < CLIENTS; i++) {
             clients.add(new HttpWriter(node, what + "/http/" + i));
-            clients.add(new GrpcWriter(node, what + "/grpc/" + i));
+            clients.add(new GrpcWriter(node.ports(), what + "/grpc/" + i));
+            clients.add(new GrpcWriter(node.ports().withGrpcOnHttp(), what + "/grpc-on-http/" + i));
         }
         return clients;
     }
@@ -176,16 +177,16 @@ class StopIT {
     }
 
     private static final class GrpcWriter extends Client {
-        private final Member node;
+        private final NodePorts ports;
 
-        GrpcWriter(Member node, String key) {
+        GrpcWriter(NodePorts ports, String key) {
             super(key);
-            this.node = node;
+            this.ports = ports;
         }
 
         @Override
         void run() {
-            try (GrpcClient grpc = new GrpcClient(node.ports(), Duration.ofMinutes(1))) {
+            try (GrpcClient grpc = new GrpcClient(ports, Duration.ofMinutes(1))) {
                 while (true) {
                     Answer<Long> answer = grpc.put(key, done.get() + 1);
                     switch (answer) {

@@ -1,0 +1,117 @@
+package dev.paxoskv.node.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.protobuf.ByteString;
+import dev.paxoskv.etcd.AuthGrpc;
+import dev.paxoskv.etcd.AuthRoleAddRequest;
+import dev.paxoskv.etcd.KVGrpc;
+import dev.paxoskv.etcd.PutRequest;
+import dev.paxoskv.node.tls.ClientTls;
+import dev.paxoskv.node.tls.TestCertificates;
+import io.grpc.Channel;
+import io.grpc.ManagedChannel;
+import io.grpc.Status.Code;
+import io.grpc.StatusRuntimeException;
+import io.grpc.netty.NettyChannelBuilder;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.function.Consumer;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The HTTP port and the client gRPC port of a node with TLS make the same decisions about gRPC calls. */
+@Tag("full")
+class GrpcOverHttpsIT {
+    private static final ClientTls ANONYMOUS =
+            new ClientTls(TestCertificates.USER.client().trust(), null);
+
+    private final NodePorts ports = NodePorts.free(1).getFirst();
+
+    @TempDir
+    Path directory;
+
+    @Test
+    void theCertificateOfAClientDecides() {
+        try (NodeProcess node = node().with("PAXOSKV_TLS_CLIENT_CERT_AUTH", "true")) {
+            start(node);
+            for (int port : List.of(ports.grpc(), ports.http())) {
+                assertThat(call(ANONYMOUS.secure(to(port)), GrpcOverHttpsIT::put))
+                        .isEqualTo(Code.UNAUTHENTICATED);
+                assertThat(call(TestCertificates.USER.client().secure(to(port)), GrpcOverHttpsIT::put))
+                        .isEqualTo(Code.OK);
+                assertThat(call(TestCertificates.USER.client().secure(to(port)), addRole(port)))
+                        .isEqualTo(Code.PERMISSION_DENIED);
+                assertThat(call(TestCertificates.ROOT.client().secure(to(port)), addRole(port)))
+                        .isEqualTo(Code.OK);
+            }
+        }
+    }
+
+    @Test
+    void clientsMayUseTlsOrNotWhileAClusterSwitches() {
+        try (NodeProcess node =
+                node().with("PAXOSKV_TLS_MODE", "optional").with("PAXOSKV_TLS_PROTECT_ADMINISTRATION", "true")) {
+            start(node);
+            for (int port : List.of(ports.grpc(), ports.http())) {
+                assertThat(call(to(port).usePlaintext(), GrpcOverHttpsIT::put)).isEqualTo(Code.OK);
+                assertThat(call(ANONYMOUS.secure(to(port)), GrpcOverHttpsIT::put))
+                        .isEqualTo(Code.OK);
+                assertThat(call(ANONYMOUS.secure(to(port)), addRole(port))).isEqualTo(Code.PERMISSION_DENIED);
+                assertThat(call(TestCertificates.ROOT.client().secure(to(port)), addRole(port)))
+                        .isEqualTo(Code.OK);
+            }
+        }
+    }
+
+    private NodeProcess node() {
+        return new NodeProcess(
+                        List.of("node", "--data", directory.resolve("data").toString()), directory.resolve("log"))
+                .with("PAXOSKV_PEER_ADDR", ports.host() + ":" + ports.peer())
+                .with("PAXOSKV_HTTP_ADDR", ports.host() + ":" + ports.http())
+                .with("PAXOSKV_GRPC_ADDR", ports.host() + ":" + ports.grpc())
+                .with(
+                        "PAXOSKV_TLS_CERT_FILE",
+                        TestCertificates.NODE.certificate().toString())
+                .with("PAXOSKV_TLS_KEY_FILE", TestCertificates.NODE.key().toString())
+                .with("PAXOSKV_TLS_CA_FILE", TestCertificates.NODE.authority().toString());
+    }
+
+    private void start(NodeProcess node) {
+        node.start();
+        Await.until(() -> "the HTTP port accepts a write: " + node.output(), TestCluster.PATIENCE, () -> {
+            assertThat(node.isAlive()).as(node::output).isTrue();
+            return call(TestCertificates.ROOT.client().secure(to(ports.http())), GrpcOverHttpsIT::put)
+                    != Code.UNAVAILABLE;
+        });
+    }
+
+    private NettyChannelBuilder to(int port) {
+        return NettyChannelBuilder.forAddress(ports.host(), port);
+    }
+
+    private static void put(Channel channel) {
+        KVGrpc.newBlockingStub(channel)
+                .put(PutRequest.newBuilder()
+                        .setKey(ByteString.copyFromUtf8("a"))
+                        .build());
+    }
+
+    private static Consumer<Channel> addRole(int number) {
+        return channel -> AuthGrpc.newBlockingStub(channel)
+                .roleAdd(AuthRoleAddRequest.newBuilder().setName("r" + number).build());
+    }
+
+    private static Code call(NettyChannelBuilder builder, Consumer<Channel> call) {
+        ManagedChannel channel = builder.build();
+        try {
+            call.accept(channel);
+            return Code.OK;
+        } catch (StatusRuntimeException failure) {
+            return failure.getStatus().getCode();
+        } finally {
+            channel.shutdownNow();
+        }
+    }
+}
