@@ -33,7 +33,7 @@ final class PackageRules {
 
     /** What a service returns after it has checked the permission, and classes with only functions on data. */
     private static final Set<String> HANDED_TO_ADAPTERS =
-            Set.of("Membership", "Watcher", "Change", "Quota", "VersionCursor", "Keys", "EtcdProbe");
+            Set.of("Membership", "MemberChanges", "Watcher", "Change", "Quota", "VersionCursor", "Keys", "EtcdProbe");
 
     private final PackageTable table;
 

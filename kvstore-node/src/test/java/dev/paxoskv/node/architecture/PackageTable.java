@@ -45,21 +45,11 @@ final class PackageTable {
                             "snapshot.etcd",
                             "codec")),
             // a client of a cluster: writes the continuous archive, and replays it
-            entry(
-                    "archive",
-                    Set.of(
-                            "apply",
-                            "input",
-                            "paxos.model",
-                            "paxos.message",
-                            "statemachine",
-                            "storage",
-                            "snapshot",
-                            "codec")),
+            entry("archive", Set.of("apply", "input", "paxos.model", "statemachine", "storage", "snapshot", "codec")),
             entry("apply", Set.of("paxos.model", "statemachine")),
             entry("watch", Set.of("statemachine", "memory")),
             entry("codec", Set.of("paxos.model", "paxos.message", "paxos.formation", "statemachine")),
-            entry("insight", Set.of("service.metrics", "browse", "paxos.model", "paxos", "replica", "statemachine")),
+            entry("insight", Set.of("service.metrics", "browse", "paxos.model", "replica", "statemachine")),
             entry("browse", Set.of("statemachine")),
             entry("revert", Set.of("statemachine")),
             entry("input", Set.of()),
@@ -230,8 +220,10 @@ final class PackageTable {
             entry("com.google.protobuf.", Set.of("codec", "transport", "api.etcd", "cli", "snapshot.etcd")),
             entry("io.grpc.", Set.of("network", "tls", "transport", "api.etcd", "cli")),
             entry("dev.paxoskv.etcd.", Set.of("api.etcd", "cli", "snapshot.etcd")),
-            entry("io.quarkus.", Set.of("runtime", "network", "api.limits", "api.rest", "cli")),
-            entry("jakarta.", Set.of("runtime", "network", "service.metrics", "api.rest", "service.members")),
+            entry("io.quarkus.", Set.of("runtime", "network", "api.limits", "api.rest", "cli", "api.etcd")),
+            entry(
+                    "jakarta.",
+                    Set.of("runtime", "network", "service.metrics", "api.rest", "service.members", "api.etcd")),
             entry("org.h2.", Set.of("storage.mvstore")),
             entry("org.jline.", Set.of("cli")),
             entry("picocli.", Set.of("cli")));
