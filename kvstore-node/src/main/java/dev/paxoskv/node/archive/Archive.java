@@ -31,7 +31,7 @@ public final class Archive {
      * Opens an archive that has a restorable point.
      *
      * @param cluster empty for the only one in the store
-     * @param warnings receives damage that does not change a result
+     * @param warnings receives what users should know about a result, such as a damaged snapshot that was passed over
      */
     public static Archive open(ArchiveStore store, Optional<ClusterId> cluster, Consumer<String> warnings)
             throws IOException {
@@ -151,7 +151,9 @@ public final class Archive {
             throws IOException {
         Points points = new Points(files, catalog, clock);
         Window oldest = catalog.windows().getFirst();
-        Target start = from.isPresent() ? points.near(from.get()) : new Target(oldest, oldest.firstSlot(), Target.ANY);
+        Target start = from.isPresent()
+                ? points.start(from.get(), warnings)
+                : new Target(oldest, oldest.firstSlot(), Target.ANY);
         Target end = to.isPresent()
                 ? points.near(to.get())
                 : Target.endOf(catalog.windows().getLast());

@@ -37,6 +37,7 @@ public final class Archiver {
     private volatile @Nullable ArchiveFiles files;
     private volatile LogCopier.@Nullable Position position;
     private volatile @Nullable Catalog catalog;
+    private volatile long clusterMillis;
 
     /**
      * The settings of an archiver.
@@ -95,18 +96,23 @@ public final class Archiver {
             files = own;
             events.info("archiving cluster " + own.cluster() + " to " + store);
         }
-        return new LogCopier(own, source, clock, events::info);
+        return new LogCopier(own, source, clock, events::info, millis -> clusterMillis = millis);
     }
 
-    /** Takes a snapshot if one is needed, and tidies up once a minute. Call it several times a second. */
+    /**
+     * Takes a snapshot if one is needed, and tidies up once a minute. Call it several times a second. It also tidies up while the
+     * log cannot be stored, since that may be what frees a full store.
+     */
     public void maintain() throws IOException {
         LogCopier.Position log = position;
         ArchiveFiles own = files;
-        if (log == null || own == null) {
+        if (clusterMillis == 0 || own == null) {
             return;
         }
         Catalog known = catalog;
-        if (known != null && isBased(known, log) && Math.abs(clock.millis() - lastRound) < ROUND_MILLIS) {
+        if (known != null
+                && (log == null || isBased(known, log))
+                && Math.abs(clock.millis() - lastRound) < ROUND_MILLIS) {
             return;
         }
         if (housekeeping == null) {
@@ -115,16 +121,17 @@ public final class Archiver {
         Catalog listed = Catalog.of(own);
         catalog = listed;
         // With the earlier of two clocks, nothing expires too early if one of them is wrong.
-        long now = Math.min(clock.millis(), log.clusterMillis());
+        long now = Math.min(clock.millis(), clusterMillis);
         try {
             housekeeping.run(listed, now);
         } finally { // an archiver that may not delete must still take snapshots
-            if (!isBased(listed, log) || housekeeping.needsSnapshot(listed) || isSnapshotDue(listed, log)) {
+            if (log != null
+                    && (!isBased(listed, log) || housekeeping.needsSnapshot(listed) || isSnapshotDue(listed, log))) {
                 takeSnapshot(own);
             }
             lastRound = clock.millis();
         }
-        if (known == null && isBased(listed, log)) {
+        if (known == null && listed.reachesTheEnd()) {
             announceWindow(listed);
         }
         if (Math.abs(now - lastCleanup) >= CLEANUP_MILLIS) {

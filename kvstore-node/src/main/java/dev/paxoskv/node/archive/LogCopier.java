@@ -9,6 +9,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.LongConsumer;
 
 /**
  * Copies the log of a cluster to its archive. It keeps nothing that the archive does not tell, so after a failure a new
@@ -21,6 +22,7 @@ final class LogCopier {
     private final ArchiveSource source;
     private final Clock clock;
     private final Consumer<String> events;
+    private final LongConsumer clusterTime;
     private final ClockWatch clocks;
     private long stored;
     private String link = "";
@@ -36,16 +38,18 @@ final class LogCopier {
      * @param millis the time up to which it has all writes
      * @param behind the number of slots that the cluster has beyond it
      * @param needsSnapshotAt the log can only be replayed on a snapshot of this slot or a later one
-     * @param clusterMillis the time of the member that was read
      */
-    record Position(long slot, long millis, long behind, long needsSnapshotAt, long clusterMillis) {}
+    record Position(long slot, long millis, long behind, long needsSnapshotAt) {}
 
     /**
      * Continues an archive, or begins one after the slots that the cluster has applied.
      *
+     * @param clusterTime receives the time of each member that was read, even if its page cannot be stored
      * @throws ArchiveException if the archive has another history
      */
-    LogCopier(ArchiveFiles files, ArchiveSource source, Clock clock, Consumer<String> events) throws IOException {
+    LogCopier(ArchiveFiles files, ArchiveSource source, Clock clock, Consumer<String> events, LongConsumer clusterTime)
+            throws IOException {
+        this.clusterTime = clusterTime;
         this.files = files;
         this.source = source;
         this.clock = clock;
@@ -99,7 +103,7 @@ final class LogCopier {
             millis = Math.max(millis, head.millis());
         }
         millis = Math.min(millis, clock.millis());
-        return new Position(stored, millis, Math.max(0, page.appliedSlot() - stored), needsSnapshotAt, page.millis());
+        return new Position(stored, millis, Math.max(0, page.appliedSlot() - stored), needsSnapshotAt);
     }
 
     private LogPage read(long from) throws IOException {
@@ -107,6 +111,7 @@ final class LogCopier {
         if (page.appliedSlot() < stored) {
             throw otherHistory();
         }
+        clusterTime.accept(page.millis());
         return page;
     }
 

@@ -6,6 +6,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /** Finds points in time in an archive. A point whose state is not certain is an {@link ArchiveException}. */
@@ -20,6 +21,21 @@ record Points(ArchiveFiles files, Catalog catalog, Clock clock) {
             }
         } else {
             requireKnown(millis(point));
+        }
+        return near(point);
+    }
+
+    /** Returns where a list of changes begins. Warns if the archive begins later. */
+    Target start(PointInTime point, Consumer<String> warnings) throws IOException {
+        Window oldest = catalog.windows().getFirst();
+        if (!(point instanceof PointInTime.Revision)) {
+            requirePast(millis(point));
+        }
+        if (point instanceof PointInTime.Revision(long revision)
+                ? revision < oldest.firstRevision()
+                : millis(point) < oldest.fromMillis()) {
+            warnings.accept("the archive has no changes before " + Instant.ofEpochMilli(oldest.fromMillis())
+                    + " (revision " + oldest.firstRevision() + ")");
         }
         return near(point);
     }
@@ -48,11 +64,15 @@ record Points(ArchiveFiles files, Catalog catalog, Clock clock) {
         };
     }
 
-    private void requireKnown(long millis) {
-        Instant time = Instant.ofEpochMilli(millis);
+    private void requirePast(long millis) {
         if (millis > clock.millis()) {
-            throw new ArchiveException(time + " is in the future");
+            throw new ArchiveException(Instant.ofEpochMilli(millis) + " is in the future");
         }
+    }
+
+    private void requireKnown(long millis) {
+        requirePast(millis);
+        Instant time = Instant.ofEpochMilli(millis);
         for (Part.Doubt doubt : catalog.doubts()) {
             if (doubt.contains(millis)) {
                 throw new ArchiveException("the state at " + time + " is uncertain, because a clock jumped between "

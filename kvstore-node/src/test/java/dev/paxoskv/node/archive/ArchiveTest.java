@@ -307,6 +307,23 @@ class ArchiveTest {
     }
 
     @Test
+    void retentionFreesAFullBucketForANewArchiver() throws IOException {
+        writeForHours(2);
+        store.limitTo(store.files().size());
+        cluster.pass(HOUR.multipliedBy(3));
+        cluster.write(put("k", "waits"));
+        Archiving next = new Archiving(cluster, store);
+        assertThatThrownBy(next.archiver()::copyLog).hasMessageContaining("full");
+        for (int round = 0; round < 2; round++) {
+            next.archiver().maintain();
+            cluster.pass(MINUTE);
+        }
+        next.step();
+        assertThat(archive().catalog().gaps()).isEmpty();
+        assertLatestIsRestorable();
+    }
+
+    @Test
     void mergesSmallSegmentsWhileAReaderUsesThem() throws IOException {
         writeValues(20);
         Archive opened = archive();

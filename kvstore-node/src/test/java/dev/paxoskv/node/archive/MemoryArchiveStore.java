@@ -15,6 +15,12 @@ import java.util.function.BooleanSupplier;
 public final class MemoryArchiveStore implements ArchiveStore {
     private final NavigableMap<String, byte[]> files = new TreeMap<>();
     private BooleanSupplier fails = () -> false;
+    private int mostFiles = Integer.MAX_VALUE;
+
+    /** Rejects new files while the store has this many, or more. */
+    void limitTo(int files) {
+        mostFiles = files;
+    }
 
     public void failWhen(BooleanSupplier condition) {
         fails = condition;
@@ -57,6 +63,9 @@ public final class MemoryArchiveStore implements ArchiveStore {
     @Override
     public void put(String name, byte[] content) throws IOException {
         mayFail();
+        if (files.size() >= mostFiles) {
+            throw new IOException("the bucket is full");
+        }
         files.put(name, content);
         mayFail();
     }

@@ -167,6 +167,10 @@ final class RestSource implements ArchiveSource, AutoCloseable {
                 return reply;
             }
             try (InputStream body = reply.body()) {
+                if (reply.status() == HttpURLConnection.HTTP_NOT_FOUND) {
+                    throw new IOException(
+                            "it has no route " + URI.create(path).getPath() + "; is its upgrade still to come?");
+                }
                 Answer answer =
                         new Answer(endpoint, reply.status(), reply.headers(), body.readNBytes(MOST_ANSWER_BYTES));
                 throw Problem.of(answer).asFailure();

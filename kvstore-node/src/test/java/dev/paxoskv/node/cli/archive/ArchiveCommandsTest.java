@@ -98,7 +98,10 @@ class ArchiveCommandsTest {
                         .text()
                         .lines())
                 .containsExactly("2026-03-01T10:00:02.000Z\t5\t-\tput\tput\ta/leased\tx");
-        assertThat(run("log", "--from", "-36500d").text().lines()).hasSize(7);
+        CommandLineRun early = run("log", "--from", "-36500d");
+        assertThat(early.text().lines()).hasSize(7);
+        assertThat(early.errors()).contains("warning: the archive has no changes before 2026-03-01T10:00:00Z");
+        assertFails(run("log", "--from", "2999-01-01T00:00:00Z"), ExitCode.ERROR, "is in the future");
         assertThat(run("log", "--to", "3").text().lines()).hasSize(2);
     }
 

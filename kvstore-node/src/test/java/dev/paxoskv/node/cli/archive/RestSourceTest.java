@@ -113,4 +113,15 @@ class RestSourceTest {
                 .isInstanceOf(ArchiveException.class)
                 .hasMessageContaining("now belong to cluster 0000000000000002");
     }
+
+    @Test
+    void passesOverAMemberOfAnOlderVersionAtItsStart() throws IOException {
+        first.answeringProblem(404, "{}");
+        answer(second, 1, 1);
+        EndpointOptions both =
+                CommandLine.populateCommand(new EndpointOptions(), "--endpoints", first.url() + "," + second.url());
+        try (RestSource starting = new RestSource(both, () -> 0)) {
+            assertThat(starting.status().cluster()).isEqualTo(1);
+        }
+    }
 }
