@@ -186,6 +186,7 @@ class RevertCommandTest extends HttpTestBase {
     @Test
     void readsTheArchiveOnlyForCompactedPoints() throws IOException {
         String archive = archiveOf(LocalKeyValueService.CLUSTER.value());
+        store.dateWrites(Instant.parse("2026-03-01T11:00:00Z").toEpochMilli());
         makeMistakes();
         assertThat(done("diff --prefix app/ --from 3" + archive).lines()).isEqualTo(DIFFERENCES);
         for (int i = 0; i < 40; i++) {
