@@ -9,6 +9,7 @@ import dev.paxoskv.node.paxos.model.Stamp;
 import dev.paxoskv.node.statemachine.command.OperationText;
 import java.time.Instant;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** Formats a log entry as one line of text. */
 final class EntryText {
@@ -18,11 +19,14 @@ final class EntryText {
         return switch (entry) {
             case Entry.NoOp noOp -> "no-op";
             case Entry.Batch batch ->
-                batch.commands().stream().map(EntryText::of).collect(Collectors.joining("; "))
-                        + (batch.stamp() instanceof Stamp stamp ? "; at " + Instant.ofEpochMilli(stamp.millis()) : "");
+                batch.commands().stream().map(EntryText::of).collect(Collectors.joining("; ")) + timeOf(batch.stamp());
             case Entry.Reconfiguration change -> "members " + change.configuration();
             case Entry.Unknown unknown -> "kind " + unknown.kind() + ", unknown to this version";
         };
+    }
+
+    private static String timeOf(@Nullable Stamp stamp) {
+        return stamp == null ? "" : "; at " + Instant.ofEpochMilli(stamp.millis());
     }
 
     private static String of(Command command) {
