@@ -156,7 +156,8 @@ class DevModeIT {
                                     answer.complete(text);
                                 }
                             })
-                            .writeTextMessage(JsonObject.of("jsonrpc", "2.0", "id", 7, "method", method)
+                            .writeTextMessage(JsonObject.of(
+                                            "jsonrpc", "2.0", "id", 7, "method", method, "params", JsonObject.of())
                                     .encode()))
                     .onFailure(answer::completeExceptionally);
             return answer.get(1, TimeUnit.MINUTES);
