@@ -1,7 +1,7 @@
 package dev.paxoskv.node.cli.insight;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.paxoskv.node.cli.client.EndpointOptions;
+import dev.paxoskv.node.cli.client.ClientCommand;
 import dev.paxoskv.node.cli.client.Json;
 import dev.paxoskv.node.cli.client.RestClient;
 import dev.paxoskv.node.cli.client.RestPaths;
@@ -10,7 +10,6 @@ import dev.paxoskv.node.cli.console.ExitCode;
 import dev.paxoskv.node.cli.console.Output;
 import dev.paxoskv.node.cli.console.TextTable;
 import java.util.Comparator;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
@@ -25,19 +24,14 @@ import picocli.CommandLine.Mixin;
             "Examples:",
             "  paxoskv diagnose"
         })
-public final class DiagnoseCommand implements Callable<Integer> {
+public final class DiagnoseCommand extends ClientCommand {
     static final String STATUS = RestPaths.CLUSTER + "/status";
-
-    private final Console console;
-
-    @Mixin
-    private EndpointOptions endpoints = new EndpointOptions();
 
     @Mixin
     private Output output = new Output();
 
     public DiagnoseCommand(Console console) {
-        this.console = console;
+        super(console);
     }
 
     @Override

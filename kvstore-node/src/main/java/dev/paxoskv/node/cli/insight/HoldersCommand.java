@@ -1,7 +1,7 @@
 package dev.paxoskv.node.cli.insight;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.paxoskv.node.cli.client.EndpointOptions;
+import dev.paxoskv.node.cli.client.ClientCommand;
 import dev.paxoskv.node.cli.client.Json;
 import dev.paxoskv.node.cli.client.RestClient;
 import dev.paxoskv.node.cli.client.RestPaths;
@@ -11,7 +11,6 @@ import dev.paxoskv.node.cli.console.ExitCode;
 import dev.paxoskv.node.cli.console.Output;
 import dev.paxoskv.node.cli.console.TextTable;
 import java.util.Locale;
-import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -30,13 +29,8 @@ import picocli.CommandLine.Parameters;
             "  paxoskv holders backup                  # the owner first",
             "  paxoskv holders --leases"
         })
-public final class HoldersCommand implements Callable<Integer> {
+public final class HoldersCommand extends ClientCommand {
     private static final String MOST = "?limit=1000";
-
-    private final Console console;
-
-    @Mixin
-    private EndpointOptions endpoints = new EndpointOptions();
 
     @Parameters(paramLabel = "NAME", arity = "0..1", description = "Show the queue of this lock or election.")
     private @Nullable String name;
@@ -48,7 +42,7 @@ public final class HoldersCommand implements Callable<Integer> {
     private Output output = new Output();
 
     public HoldersCommand(Console console) {
-        this.console = console;
+        super(console);
     }
 
     @Override

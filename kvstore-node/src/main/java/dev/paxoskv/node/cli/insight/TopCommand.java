@@ -2,7 +2,7 @@ package dev.paxoskv.node.cli.insight;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.paxoskv.node.cli.client.EndpointOptions;
+import dev.paxoskv.node.cli.client.ClientCommand;
 import dev.paxoskv.node.cli.client.Json;
 import dev.paxoskv.node.cli.client.RestClient;
 import dev.paxoskv.node.cli.client.RestPaths;
@@ -14,7 +14,6 @@ import dev.paxoskv.node.cli.usage.Quantities;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -32,7 +31,7 @@ import picocli.CommandLine.Option;
             "  paxoskv top",
             "  paxoskv top --prefix app/ --sort reads --once"
         })
-public final class TopCommand implements Callable<Integer> {
+public final class TopCommand extends ClientCommand {
     private static final int MAX_LIMIT = 100;
     private static final Duration LEAST_INTERVAL = Duration.ofMillis(500);
 
@@ -48,10 +47,6 @@ public final class TopCommand implements Callable<Integer> {
 
     private JsonNode sizes = Json.object();
     private long sizesDue = System.nanoTime();
-    private final Console console;
-
-    @Mixin
-    private EndpointOptions endpoints = new EndpointOptions();
 
     @Option(names = "--prefix", paramLabel = "TEXT", description = "Show only the keys that start with this text.")
     private @Nullable String prefix;
@@ -79,7 +74,7 @@ public final class TopCommand implements Callable<Integer> {
     private Output output = new Output();
 
     public TopCommand(Console console) {
-        this.console = console;
+        super(console);
     }
 
     @Override

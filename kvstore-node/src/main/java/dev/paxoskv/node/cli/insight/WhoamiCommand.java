@@ -1,7 +1,7 @@
 package dev.paxoskv.node.cli.insight;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.paxoskv.node.cli.client.EndpointOptions;
+import dev.paxoskv.node.cli.client.ClientCommand;
 import dev.paxoskv.node.cli.client.Json;
 import dev.paxoskv.node.cli.client.RestClient;
 import dev.paxoskv.node.cli.console.Console;
@@ -9,7 +9,6 @@ import dev.paxoskv.node.cli.console.ExitCode;
 import dev.paxoskv.node.cli.console.Output;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
@@ -18,17 +17,13 @@ import picocli.CommandLine.Mixin;
         name = "whoami",
         description = "Show your user, its roles and its permissions.",
         footer = {"", "Examples:", "  paxoskv whoami --user alice"})
-public final class WhoamiCommand implements Callable<Integer> {
-    private final Console console;
-
-    @Mixin
-    private EndpointOptions endpoints = new EndpointOptions();
+public final class WhoamiCommand extends ClientCommand {
 
     @Mixin
     private Output output = new Output();
 
     public WhoamiCommand(Console console) {
-        this.console = console;
+        super(console);
     }
 
     @Override

@@ -1,7 +1,7 @@
 package dev.paxoskv.node.cli.keys;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.paxoskv.node.cli.client.EndpointOptions;
+import dev.paxoskv.node.cli.client.ClientCommand;
 import dev.paxoskv.node.cli.client.Json;
 import dev.paxoskv.node.cli.client.OneLine;
 import dev.paxoskv.node.cli.client.RestClient;
@@ -11,7 +11,6 @@ import dev.paxoskv.node.cli.console.Console;
 import dev.paxoskv.node.cli.console.ExitCode;
 import dev.paxoskv.node.cli.console.Output;
 import java.util.Locale;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -30,17 +29,12 @@ import picocli.CommandLine.Parameters;
             "  paxoskv search color",
             "  paxoskv search -i red --in values --prefix app/"
         })
-public final class SearchCommand implements Callable<Integer> {
+public final class SearchCommand extends ClientCommand {
     enum In {
         KEYS,
         VALUES,
         BOTH
     }
-
-    private final Console console;
-
-    @Mixin
-    private EndpointOptions endpoints = new EndpointOptions();
 
     @Parameters(paramLabel = "TEXT", description = "The text to find.")
     private String text = "";
@@ -63,7 +57,7 @@ public final class SearchCommand implements Callable<Integer> {
     private Output output = new Output();
 
     public SearchCommand(Console console) {
-        this.console = console;
+        super(console);
     }
 
     @Override
