@@ -50,7 +50,13 @@ class OpenApiTest extends HttpTestBase {
             "GET /health", List.of("/health"),
             "GET /version", List.of("/version"),
             "GET /api/v1/kv/{key}", List.of("/api/v1/kv/a", "/api/v1/kv/%FF"),
-            "GET /api/v1/kv", List.of("/api/v1/kv", "/api/v1/kv?limit=1", "/api/v1/kv?count_only"),
+            "GET /api/v1/kv",
+                    List.of(
+                            "/api/v1/kv",
+                            "/api/v1/kv?limit=1",
+                            "/api/v1/kv?count_only",
+                            "/api/v1/kv?delimiter=a",
+                            "/api/v1/kv?delimiter=%FF"),
             "GET /api/v1/history",
                     List.of("/api/v1/history?key=a", "/api/v1/history?key=a&limit=1", "/api/v1/history?key=%FF"),
             "POST /api/v1/txn", List.of("/api/v1/txn"));
