@@ -54,6 +54,11 @@
     <bcrypt.version>0.10.2</bcrypt.version>
     <jline.version>4.6.0</jline.version>
     <aws-sdk.version>2.59.7</aws-sdk.version>
+    <!-- The libraries of the web console. .ci/package.json has the same versions, for their types. -->
+    <lit.version>3.3.2</lit.version>
+    <lit-element.version>4.2.2</lit-element.version>
+    <reactive-element.version>2.1.2</reactive-element.version>
+    <selenium.version>4.55.0</selenium.version>
     <jspecify.version>1.0.0</jspecify.version>
     <archunit.version>1.5.0</archunit.version>
     <assertj.version>3.27.6</assertj.version>
@@ -70,6 +75,7 @@
 
     <compiler-plugin.version>3.14.1</compiler-plugin.version>
     <cyclonedx-plugin.version>2.9.3</cyclonedx-plugin.version>
+    <dependency-plugin.version>3.7.0</dependency-plugin.version>
     <enforcer-plugin.version>3.6.2</enforcer-plugin.version>
     <spotless-plugin.version>3.11.0</spotless-plugin.version>
     <surefire-plugin.version>3.5.6</surefire-plugin.version>

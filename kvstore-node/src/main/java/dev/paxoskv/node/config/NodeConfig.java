@@ -27,6 +27,7 @@ import java.util.Set;
  * @param binds the addresses on which its servers listen
  * @param hostNames the host names that HTTP clients may use for it
  * @param hasSwaggerUi whether its HTTP port serves web pages to try the API
+ * @param hasConsole whether its HTTP port serves the web console
  * @param tls how it secures its ports; empty for plain text
  * @param isUnprotected whether it would listen beyond the loopback interface with neither TLS nor {@code --insecure}
  * @param auditFile where it writes the audit log; empty for none
@@ -46,6 +47,7 @@ public record NodeConfig(
         Binds binds,
         Set<String> hostNames,
         boolean hasSwaggerUi,
+        boolean hasConsole,
         Optional<TlsOptions> tls,
         boolean isUnprotected,
         Optional<Path> auditFile,
@@ -87,6 +89,7 @@ public record NodeConfig(
                     binds,
                     HostNames.of(topology.self(), settings),
                     settings.swaggerUi().orElse(binds.http().isLoopback()),
+                    settings.console(),
                     tls,
                     !isOpen && binds.areBeyondLoopback(),
                     settings.auditFile(),

@@ -60,6 +60,11 @@ public interface NodeSettings {
     @WithConverter(StrictBoolean.class)
     Optional<Boolean> swaggerUi();
 
+    /** Whether the HTTP port serves the web console. */
+    @WithDefault("true")
+    @WithConverter(StrictBoolean.class)
+    boolean console();
+
     /** The storage engine: {@code mvstore}, or {@code memory} for temporary data. */
     @WithDefault("mvstore")
     String engine();

@@ -110,6 +110,12 @@ class NodeConfigTest {
     }
 
     @Test
+    void servesTheConsoleUnlessItIsTurnedOff() {
+        assertThat(config(Map.of()).hasConsole()).isTrue();
+        assertThat(config(Map.of("console", "false")).hasConsole()).isFalse();
+    }
+
+    @Test
     void servesSwaggerUiOnlyToThisMachineUnlessConfigured() {
         assertThat(config(Map.of()).hasSwaggerUi()).isTrue();
         assertThat(config(Map.of("listen", "10.0.0.1", "insecure", "true")).hasSwaggerUi())

@@ -33,7 +33,7 @@ public final class LoginGuard {
 
     /** The paths that need no login: probes, the documentation, and logins. */
     private static final Set<String> PUBLIC =
-            Set.of("/", "/version", "/health", "/livez", "/readyz", "/api/v1/auth", "/api/v1/auth/login");
+            Set.of("/version", "/health", "/livez", "/readyz", "/api/v1/auth", "/api/v1/auth/login");
 
     /** Has no repeated group, which would need stack for each part of a long path. */
     private static final Pattern PUBLIC_PAGES = Pattern.compile("/q(?:/[A-Za-z0-9._/-]*)?");
@@ -122,6 +122,7 @@ public final class LoginGuard {
     private static boolean isPublic(Exchange exchange) {
         String path = RequestTarget.pathOf(exchange.request().uri());
         return PUBLIC.contains(path)
+                || ConsoleFiles.owns(path)
                 || (path.startsWith("/q")
                         && PUBLIC_PAGES.matcher(path).matches()
                         && !path.contains("//")

@@ -31,6 +31,7 @@ final class LocalHints {
                         : url(LocalNode.grpcAddress(node.index())))
                 .collect(Collectors.joining(","));
         return """
+            Console: {first}/ui/
             {count} up; data and logs in {data}
 
             Try (from the top of the repository):

@@ -236,5 +236,6 @@ public final class NodeCommand implements Callable<Integer> {
         System.setProperty(
                 "quarkus.http.port", Integer.toString(config.httpBind().port()));
         System.setProperty("quarkus.swagger-ui.enabled", Boolean.toString(config.hasSwaggerUi()));
+        System.setProperty("console.enabled", Boolean.toString(config.hasConsole()));
     }
 }

@@ -11,6 +11,11 @@ class LocalHintsTest {
             new LocalHints(List.of(new LocalNode(0, ProcessHandle.current(), null, Path.of("n1.log"))), null);
 
     @Test
+    void beginsWithTheAddressOfTheConsole() {
+        assertThat(hints.text(Path.of("data"), false)).startsWith("Console: http://localhost:4000/ui/\n");
+    }
+
+    @Test
     void theStopCommandNamesTheDirectory() {
         assertThat(hints.text(Path.of("/srv/kv"), true)).endsWith("Stop with: deploy/local/down --data /srv/kv");
         assertThat(hints.text(Path.of("/srv/ann's kv"), true)).endsWith("--data '/srv/ann'\\''s kv'");

@@ -189,7 +189,10 @@ public final class Exchange {
         if (!isOver() && problem.isPassing()) {
             response().putHeader(HttpHeaderNames.RETRY_AFTER, "1");
         } else if (!isOver() && problem.status() == 401) {
-            response().putHeader(HttpHeaderNames.WWW_AUTHENTICATE, "Basic realm=\"paxoskv\", Bearer");
+            // for Basic, a browser would open its own dialog over the page that sent the request
+            boolean isFromPage = request().headers().contains("X-Requested-With");
+            String schemes = isFromPage ? "Bearer" : "Basic realm=\"paxoskv\", Bearer";
+            response().putHeader(HttpHeaderNames.WWW_AUTHENTICATE, schemes);
         }
         return problem.document(services.status());
     }

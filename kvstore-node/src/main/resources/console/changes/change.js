@@ -1,0 +1,71 @@
+// What the feed keeps of a change, and the dialog that shows all of it.
+import { html, nothing } from 'lit';
+import { field, folderOf, fromText } from '../core/bytes.js';
+import { plural, time } from '../core/format.js';
+import { link } from '../core/route.js';
+import { may, ofKey, ofPrefix } from '../core/session.js';
+import { read } from '../core/store.js';
+import { restore } from '../keys/save.js';
+import { diff } from '../values/diff-view.js';
+import { isSecret, kubernetesObject } from '../values/kubernetes.js';
+import { ask } from '../widgets/dialog.js';
+import { keyName } from '../widgets/names.js';
+import { failure } from '../widgets/states.js';
+import { toast } from '../widgets/toast.js';
+/** @import { Bytes } from '../core/bytes.js' */
+/** @import { ChangeJson, RevisionJson } from '../core/watch.js' */
+
+/** The first 100 bytes, and the rest of their last character. */
+const PREVIEW = /^[^]{0,100}[\x80-\xbf]{0,3}/;
+
+export const STYLES = { created: 'ok', changed: 'accent', deleted: 'critical' };
+
+/**
+ * @typedef {{ number: number, time?: string, size: number, folder: Bytes }} Revision `folder` contains all its keys
+ * @typedef {{ revision: Revision, kind: keyof typeof STYLES, key: Bytes, preview: Bytes }} Change
+ */
+
+/** @param {RevisionJson} json @returns {Revision} */
+export function revisionOf({ revision, time: written, changes }) {
+  let folder = folderOf(field(changes[0] ?? {}, 'key') ?? '');
+  for (const change of changes) {
+    while (!(field(change, 'key') ?? '').startsWith(folder)) folder = folderOf(folder.slice(0, -1));
+  }
+  return { number: Number(revision), time: written, size: changes.length, folder };
+}
+
+/** @param {Revision} revision @param {ChangeJson} json @returns {Change} */
+export function changeOf(revision, json) {
+  const key = field(json, 'key') ?? '';
+  const value = field(json, 'value') ?? '';
+  const object = kubernetesObject(value);
+  const summary = object ? fromText(`${object.kind} ${object.name}`) : isSecret(key) ? '' : value;
+  // A slice would keep the whole value in memory.
+  const preview = structuredClone(PREVIEW.exec(summary)?.[0] ?? '');
+  return { revision, key, preview, kind: json.type === 'delete' ? 'deleted' : json.version === '1' ? 'created' : 'changed' };
+}
+
+/** @param {Change} change @param {Bytes} watched the prefix of the feed */
+export async function inspect({ revision, kind, key }, watched) {
+  try {
+    const [before, after] = await Promise.all([
+      kind === 'created' ? null : read(key, { revision: revision.number - 1 }),
+      kind === 'deleted' ? null : read(key, { revision: revision.number }),
+    ]);
+    const prefix = revision.folder.startsWith(watched) ? revision.folder : watched;
+    const mayRevert = revision.size > 1 && may('write', ofPrefix(prefix));
+    const isChosen = await ask({
+      title: keyName(key),
+      isWide: true,
+      body: () => html`<p><span class="badge ${STYLES[kind]}">${kind}</span> in revision ${revision.number}${revision.time ? `, at ${time(revision.time)}` : ''}.
+          <a href=${link('keys', { key, tab: 'history' })}>See its history</a></p>
+        ${diff(key, before?.value, after?.value)}
+        ${mayRevert ? html`<p>This revision has changed ${plural(revision.size, 'key')}.
+          <a href=${link('changes', { view: 'revert', prefix, to: revision.number - 1 })}>Revert ${prefix ? keyName(prefix) : 'all keys'} to before it…</a></p>` : nothing}`,
+      action: may('write', ofKey(key)) ? () => 'Undo for this key…' : undefined,
+    });
+    if (isChosen) await restore(key, before?.value);
+  } catch (error) {
+    toast(failure(error));
+  }
+}

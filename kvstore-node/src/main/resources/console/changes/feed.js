@@ -1,0 +1,140 @@
+import { html, nothing } from 'lit';
+import { cluster } from '../core/cluster.js';
+import { count, plural, time } from '../core/format.js';
+import { watch } from '../core/watch.js';
+import { Element } from '../widgets/element.js';
+import { keyName } from '../widgets/names.js';
+import { empty, failure, loading, notice } from '../widgets/states.js';
+import { Viewport } from '../widgets/viewport.js';
+import { STYLES, changeOf, inspect, revisionOf } from './change.js';
+/** @import { Bytes } from '../core/bytes.js' */
+/** @import { RevisionJson } from '../core/watch.js' */
+/** @import { Change } from './change.js' */
+
+const MAX_ROWS = 2000;
+const RENDER_MILLIS = 250;
+
+/** How many past revisions the feed begins with. The node sends their values too, so it is not the whole history. */
+const PAST_REVISIONS = 1000;
+const PAST_REVISIONS_FOR_DELETIONS = 20_000;
+
+/** The changes of a prefix as they happen, newest first. The list stands still while it is scrolled or paused. */
+class Feed extends Element {
+  static properties = { path: {}, onlyDeleted: { type: Boolean }, isPaused: { state: true } };
+
+  #viewport = new Viewport(this);
+  #left = new AbortController();
+  /** @type {Change[]} oldest first */
+  #received = [];
+  /** @type {Change[]} newest first */
+  #shown = [];
+  #total = 0;
+  #totalShown = 0;
+  #first = 0;
+  #timer = 0;
+  #hasGap = false;
+  /** @type {{ error?: unknown } | undefined} */
+  #connection;
+
+  constructor() {
+    super();
+    /** @type {Bytes} */
+    this.path = '';
+    this.onlyDeleted = false;
+    this.isPaused = false;
+  }
+
+  connectedCallback() {
+    super.connectedCallback();
+    this.#follow(this.onlyDeleted ? PAST_REVISIONS_FOR_DELETIONS : PAST_REVISIONS);
+  }
+
+  disconnectedCallback() {
+    super.disconnectedCallback();
+    this.#left.abort();
+  }
+
+  get #oldest() {
+    return Number(cluster.status?.history?.oldest_revision ?? 0) + 1;
+  }
+
+  /** @param {number} past the number of revisions */
+  #follow(past) {
+    this.#left.abort();
+    this.#left = new AbortController();
+    this.#received = [];
+    this.#total = 0;
+    this.#totalShown = -1;
+    this.#hasGap = false;
+    this.#first = Math.max(this.#oldest, Number(cluster.status?.revision) - past);
+    watch(this.path, this.#first, {
+      onRevision: (json) => this.#add(json),
+      onState: (error) => {
+        this.#connection = { error };
+        this.#renderSoon();
+      },
+      onGap: () => (this.#hasGap = true),
+    }, this.#left.signal);
+  }
+
+  /** @param {RevisionJson} json */
+  #add(json) {
+    const wanted = this.onlyDeleted ? json.changes.filter(({ type }) => type === 'delete') : json.changes;
+    if (wanted.length === 0) return;
+    const revision = revisionOf(json);
+    this.#total += wanted.length;
+    this.#received.push(...wanted.slice(-MAX_ROWS).map((change) => changeOf(revision, change)));
+    if (this.#received.length > 2 * MAX_ROWS) this.#received = this.#received.slice(-MAX_ROWS);
+    this.#renderSoon();
+  }
+
+  #renderSoon() {
+    if (this.#timer) return;
+    this.#timer = setTimeout(() => {
+      this.#timer = 0;
+      this.requestUpdate();
+    }, RENDER_MILLIS);
+  }
+
+  willUpdate() {
+    const standsStill = this.#totalShown >= 0 && (this.isPaused || this.#viewport.isScrolled);
+    if (standsStill || this.#totalShown === this.#total) return;
+    this.#shown = this.#received.slice(-MAX_ROWS).reverse();
+    this.#totalShown = this.#total;
+  }
+
+  render() {
+    if (!this.#connection) return loading();
+    const { error } = this.#connection;
+    const waiting = this.#total - this.#totalShown;
+    const state = error ? 'Reconnecting…' : waiting > 0 ? `${count(waiting)} new` : this.isPaused ? 'Paused' : 'Live';
+    return html`
+      ${failure(error)}
+      ${this.#hasGap ? notice('warning', 'Some changes are missing: they were compacted before they were read, or were too large.') : nothing}
+      <div class="change heading" aria-hidden="true"><span>Time</span><span>Revision</span><span>Change</span><span>Key</span><span>Value</span></div>
+      <div class="viewport" role="group" aria-label="Changes">
+        ${this.#shown.length ? this.#viewport.render(this.#shown, (change) => change, (change) => this.#row(change))
+          : empty(this.onlyDeleted ? 'No deleted keys' : 'No changes yet', 'They appear here as they happen.')}
+      </div>
+      <footer>
+        <span><span class="dot ${error ? 'degraded' : this.isPaused ? '' : 'ok'}"></span>${state}</span>
+        <span class="muted" id="received">${plural(this.#total, 'change')} since revision ${this.#first}${this.#total > MAX_ROWS ? `; the newest ${count(MAX_ROWS)} are shown` : ''}</span>
+        ${this.#first > this.#oldest ? html`<button class="plain" @click=${() => this.#follow(Infinity)}>Read the whole history</button>` : nothing}
+        <button class="plain" @click=${() => (this.isPaused = !this.isPaused)}>${this.isPaused ? 'Resume' : 'Pause'}</button>
+      </footer>`;
+  }
+
+  /** @param {Change} change */
+  #row(change) {
+    const { revision, kind, key, preview } = change;
+    return html`<button class="change row" @click=${() => inspect(change, this.path)}>
+      <span class="muted cut">${time(revision.time)}</span>
+      <span class="muted">${revision.number}</span>
+      <span><span class="badge ${STYLES[kind]}">${kind}</span></span>
+      <span class="cut">${keyName(key)}</span>
+      <span class="muted cut">${keyName(preview.replace(/[ \t\r\n]+/g, ' '))}</span>
+    </button>`;
+  }
+}
+
+customElements.define('kv-feed', Feed);

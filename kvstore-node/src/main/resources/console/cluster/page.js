@@ -1,0 +1,88 @@
+import { html, nothing } from 'lit';
+import { send } from '../core/api.js';
+import { cluster } from '../core/cluster.js';
+import { count, duration, size, time } from '../core/format.js';
+import { link } from '../core/route.js';
+import { session } from '../core/session.js';
+import { ask } from '../widgets/dialog.js';
+import { Page } from '../widgets/element.js';
+import { name } from '../widgets/names.js';
+import { loading, notice } from '../widgets/states.js';
+import { bar, card, table, tile } from '../widgets/table.js';
+import { conditionOf, diagram } from './diagram.js';
+import { plots } from './plots.js';
+/** @import { Member, Status } from '../core/cluster.js' */
+
+class ClusterPage extends Page {
+  render() {
+    const status = cluster.status;
+    if (!status) return loading();
+    return html`
+      <header class="title"><h1>Cluster</h1><span class="muted key">${status.cluster_id}</span></header>
+      ${status.alarms.map(({ severity, problem, action }) => notice(severity, html`<strong>${problem}</strong><p>${action}</p>`))}
+      ${summary(status)}
+      <div class="overview">${card('diagram', 'Members and round trips', diagram(status))} ${plots(cluster.past)}</div>
+      ${card('members', 'Members', members(status))}`;
+  }
+}
+
+/** @param {Status} status */
+function summary(status) {
+  const spare = status.reachable_voters - status.quorum;
+  const margin = spare > 0 ? `${spare} more may fail` : spare === 0 ? 'no more may fail' : `a quorum needs ${status.quorum}`;
+  return html`<dl class="tiles">
+    ${tile('Leader', html`<span id="leader">${status.leader ? name(status.leader.name) : 'None'}</span>`, status.ballot && `ballot ${status.ballot.round}`)}
+    ${tile('Voters reachable', `${status.reachable_voters} of ${status.voters}`, margin)}
+    ${tile('Revision', count(status.revision), html`<a href=${link('changes')}>See the changes</a>`)}
+    ${restorable(status)}
+  </dl>`;
+}
+
+/** @param {Status} status */
+function restorable({ history, members: all }) {
+  const seen = all.flatMap(({ status }) => (status?.archiver ? [Number(status.archiver.seen_millis_ago)] : []));
+  const archive = seen.length ? `archiver seen ${duration(Math.min(...seen) / 1000)} ago` : 'no archiver seen';
+  const revision = `revision ${count(history?.oldest_revision ?? 1)}`;
+  return history?.oldest_time
+    ? tile('Revert reaches back to', time(history.oldest_time), `${revision} · ${archive}`)
+    : tile('Revert reaches back to', revision, archive);
+}
+
+/** @param {Member} member */
+function space({ status }) {
+  if (!status) return '–';
+  const used = Number(status.space.used_bytes);
+  const quota = Number(status.space.quota_bytes);
+  const limit = Math.min(quota > 0 ? quota : Infinity, used + Number(status.space.free_bytes));
+  return html`<span class="gauge">${bar(used, limit, status.space.state === 'ok' ? '' : 'critical')}${size(used)} of ${size(limit)}</span>`;
+}
+
+/** @param {Status} status */
+function members(status) {
+  /** @param {Member} member */
+  const canLead = (member) => session.me?.cluster_administrator && status.health !== 'unavailable'
+    && member.role === 'voter' && member.status?.role === 'follower';
+  return table(status.members, [
+    ['Name', (member) => html`<strong>${name(member.name)}</strong>
+      ${member.member_id === status.collected_by ? html`<span class="muted">this node</span>` : nothing}`],
+    ['State', (member) => html`<span class="badge ${conditionOf(member).style}" title=${member.error ?? ''}>${conditionOf(member).text}</span>`],
+    ['Address', (member) => html`<span class="key">${name(member.http_address)}</span>`],
+    ['Lag', (member) => (member.status?.lag === undefined ? '–' : count(member.status.lag)), 'number'],
+    ['Space', space],
+    ['Up for', (member) => (member.status ? duration(Number(member.status.uptime_millis) / 1000) : '–')],
+    ['Version', (member) => member.status?.version ?? '–'],
+    ['', (member) => (canLead(member) ? html`<button class="plain" @click=${() => transfer(member)}>Make leader</button>` : nothing), 'actions'],
+  ]);
+}
+
+/** @param {Member} member */
+function transfer(member) {
+  return ask({
+    title: html`Make ${name(member.name)} the leader?`,
+    body: () => html`<p>Writes wait until it has taken over.</p>`,
+    action: () => 'Make leader',
+    run: () => send('PUT', 'cluster/leader', { json: { member_id: member.member_id } }),
+  });
+}
+
+customElements.define('kv-cluster', ClusterPage);

@@ -1,0 +1,66 @@
+import { html, nothing } from 'lit';
+import { get, send } from '../core/api.js';
+import { fromTyped, typed } from '../core/escapes.js';
+import { plural } from '../core/format.js';
+import { Poll } from '../core/poll.js';
+import { link } from '../core/route.js';
+import { may, ofPrefix } from '../core/session.js';
+import { sizeTable, sizeTiles } from '../usage/sizes.js';
+import { ask } from '../widgets/dialog.js';
+import { Element } from '../widgets/element.js';
+import { keyName } from '../widgets/names.js';
+import { failure, loaded } from '../widgets/states.js';
+import { toast } from '../widgets/toast.js';
+/** @import { Bytes } from '../core/bytes.js' */
+
+/** What is below a prefix, and what can be done with all of it. */
+class Folder extends Element {
+  static properties = { path: {} };
+
+  #poll = new Poll(this, (signal) => get('usage/sizes', { prefix: this.path, limit: 10 }, signal), 10_000);
+
+  constructor() {
+    super();
+    /** @type {Bytes} */
+    this.path = '';
+  }
+
+  render() {
+    const prefix = this.path;
+    const mayRead = may('read', ofPrefix(prefix));
+    return html`<header>
+        <h2>${keyName(prefix)}</h2>
+        <div class="buttons">
+          <a class="button" href=${link('keys', { prefix })}>Show only this</a>
+          ${mayRead ? html`<a class="button" href=${link('changes', { prefix })}>Changes</a>` : nothing}
+          ${mayRead && may('write', ofPrefix(prefix)) ? html`<button class="danger" @click=${this.#delete}>Delete prefix…</button>` : nothing}
+        </div>
+      </header>
+      ${loaded(this.#poll, (sizes) => html`<dl class="tiles">${sizeTiles(sizes)}</dl>${sizeTable(sizes, 'keys')}`)}`;
+  }
+
+  async #delete() {
+    const prefix = this.path;
+    try {
+      const { count } = await get('kv', { prefix, count_only: true });
+      await ask({
+        title: `Delete ${plural(count, 'key')}?`,
+        body: () => html`<p>This deletes every key that starts with ${keyName(prefix)}. You can revert it as long as the
+            history has them.</p>
+          <label><span>Type <code>${typed(prefix)}</code> to confirm</span><input name="prefix" class="key" autocomplete="off" spellcheck="false"></label>`,
+        action: () => `Delete ${plural(count, 'key')}`,
+        isDangerous: true,
+        isComplete: (fields) => fromTyped(fields.prefix ?? '') === prefix,
+        run: async () => {
+          const { deleted, revision } = await send('DELETE', 'kv', { query: { prefix } });
+          const undo = link('changes', { view: 'revert', prefix, to: Number(revision) - 1 });
+          toast(html`Deleted ${plural(deleted, 'key')}. ${deleted ? html`<a href=${undo}>Revert…</a>` : nothing}`);
+        },
+      });
+    } catch (error) {
+      toast(failure(error));
+    }
+  }
+}
+
+customElements.define('kv-folder', Folder);

@@ -1,0 +1,75 @@
+import { html, nothing } from 'lit';
+import { get } from '../core/api.js';
+import { field } from '../core/bytes.js';
+import { consistency } from '../core/cluster.js';
+import { count, plural } from '../core/format.js';
+import { link } from '../core/route.js';
+import { isSecret } from '../values/kubernetes.js';
+import { Page } from '../widgets/element.js';
+import { keyName } from '../widgets/names.js';
+import { empty, failure } from '../widgets/states.js';
+/** @import { Bytes } from '../core/bytes.js' */
+
+const RESULTS_PER_STEP = 100;
+
+/** The keys that match the parameter `q`. The node scans in bounded steps, and this asks for one after the other. */
+class Search extends Page {
+  /** @type {{ key: Bytes, excerpt?: Bytes }[]} */
+  #results = [];
+  #examined = 0;
+  #isSearching = false;
+  #left = new AbortController();
+  /** @type {string | undefined} */
+  #cursor;
+  /** @type {unknown} */
+  #error;
+
+  connectedCallback() {
+    super.connectedCallback();
+    this.#search();
+  }
+
+  disconnectedCallback() {
+    super.disconnectedCallback();
+    this.#left.abort();
+  }
+
+  async #search() {
+    const { q, prefix, in: where } = this.params;
+    const wanted = this.#results.length + RESULTS_PER_STEP;
+    this.#isSearching = true;
+    this.#error = undefined;
+    try {
+      do {
+        this.requestUpdate();
+        const query = { q, prefix, in: where, ignore_case: true, limit: RESULTS_PER_STEP, cursor: this.#cursor, consistency: consistency() };
+        /** @type {{ examined: number, items: object[], cursor?: string }} */
+        const page = await get('search', query, this.#left.signal);
+        this.#results.push(...page.items.map((item) => ({ key: field(item, 'key') ?? '', excerpt: field(item, 'excerpt') })));
+        this.#examined += Number(page.examined);
+        this.#cursor = page.cursor;
+      } while (this.#cursor && this.#results.length < wanted);
+    } catch (error) {
+      this.#error = error;
+    }
+    this.#isSearching = false;
+    this.requestUpdate();
+  }
+
+  render() {
+    const isComplete = !this.#isSearching && !this.#cursor && !this.#error;
+    const hint = this.params.in ? 'No key or value contains this text.' : 'No key contains this text. You can search in the values too.';
+    return html`<div class="viewport results">
+        ${this.#results.map(({ key, excerpt }) => html`<a href=${link('keys', { ...this.params, key, tab: undefined })} aria-current=${key === this.params.key}>
+          ${keyName(key)} ${excerpt ? html`<span class="muted cut">${isSecret(key) ? 'in a secret' : keyName(excerpt.replace(/[ \t\r\n]+/g, ' '))}</span>` : nothing}
+        </a>`)}
+        ${isComplete && this.#results.length === 0 ? empty('Nothing found', hint) : failure(this.#error)}
+      </div>
+      <footer class="muted" role="status">
+        ${this.#isSearching ? 'Searching…' : ''} ${count(this.#results.length)} found in ${plural(this.#examined, 'key')}
+        ${isComplete || this.#isSearching ? nothing : html`<button class="plain" @click=${this.#search}>Continue</button>`}
+      </footer>`;
+  }
+}
+
+customElements.define('kv-search', Search);

@@ -1,0 +1,55 @@
+// What fills the store: sizes by prefix, and quotas.
+import { html } from 'lit';
+import { field } from '../core/bytes.js';
+import { count, size } from '../core/format.js';
+import { link } from '../core/route.js';
+import { keyLink, keyName } from '../widgets/names.js';
+import { empty } from '../widgets/states.js';
+import { bar, table, tile } from '../widgets/table.js';
+
+/**
+ * @typedef {{ keys: string, bytes: string, estimated: boolean }} Amount
+ * @typedef {{ keys: string, bytes: string, max_keys: string, max_bytes: string, in_force: boolean }} Quota
+ * @typedef {Amount & { complete: boolean, prefixes: Amount[], quotas: Quota[] }} Sizes
+ */
+
+/** @param {Amount} amount */
+const bytesOf = ({ bytes, estimated }) => (estimated ? `about ${size(bytes)}` : size(bytes));
+
+/** Links a row with a `prefix` to this prefix on a page, and one with a `key` to the key. @param {object} row @param {string} page */
+export function placeOf(row, page) {
+  const prefix = field(row, 'prefix');
+  if (prefix === undefined) return keyLink(field(row, 'key') ?? '');
+  return html`<a href=${link(page, { prefix })}>${prefix ? keyName(prefix) : 'all keys'}</a>`;
+}
+
+/** @param {Sizes} sizes */
+export const sizeTiles = (sizes) => html`${tile('Keys', count(sizes.keys))}${tile('Size', bytesOf(sizes), 'keys and current values')}`;
+
+/** @param {Sizes} sizes @param {string} page */
+export function sizeTable({ prefixes, bytes, complete }, page) {
+  if (prefixes.length === 0) return empty('No keys', 'There is nothing here that you may read.');
+  return html`${table(prefixes, [
+    ['Prefix', (row) => placeOf(row, page), 'wide'],
+    ['Share', (row) => bar(Number(row.bytes), Number(bytes))],
+    ['Keys', (row) => count(row.keys), 'number'],
+    ['Size', bytesOf, 'number'],
+  ])}${complete ? '' : html`<p class="muted">There are too many entries to compare all. The list is from the first ones.</p>`}`;
+}
+
+/** @param {string} used @param {string} limit @param {(amount: string) => string} format */
+function gauge(used, limit, format) {
+  if (Number(limit) === 0) return html`${format(used)} <span class="muted">no limit</span>`;
+  const style = Number(used) >= 0.9 * Number(limit) ? 'critical' : '';
+  return html`<span class="gauge">${bar(Number(used), Number(limit), style)}${format(used)} of ${format(limit)}</span>`;
+}
+
+/** @param {Sizes} sizes */
+export function quotaTable({ quotas }) {
+  if (quotas.length === 0) return empty('No quotas', html`<code>paxoskv quota set</code> limits the keys and bytes of a prefix.`);
+  return table(quotas, [
+    ['Prefix', (quota) => html`${placeOf(quota, 'usage')} ${quota.in_force ? '' : html`<span class="badge">counting</span>`}`, 'wide'],
+    ['Keys', (quota) => gauge(quota.keys, quota.max_keys, count)],
+    ['Size', (quota) => gauge(quota.bytes, quota.max_bytes, size)],
+  ]);
+}

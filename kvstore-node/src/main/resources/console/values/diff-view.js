@@ -1,0 +1,86 @@
+import { html, nothing } from 'lit';
+import { plural } from '../core/format.js';
+import { Element } from '../widgets/element.js';
+import { visible } from '../widgets/names.js';
+import { formatOf, hexDump, readable } from './formats.js';
+import { isSecret } from './kubernetes.js';
+import { lineDiff } from './line-diff.js';
+import { mask } from './mask.js';
+/** @import { Bytes } from '../core/bytes.js' */
+/** @import { Line } from './line-diff.js' */
+
+const CONTEXT_LINES = 3;
+const LINES_PER_STEP = 400;
+
+/** A longer line is cut into pieces, so that a change at its end can be seen. It is not cut within a character. */
+const PIECE = /[^]{1,500}[\x80-\xbf]{0,3}/g;
+
+/** Returns both values as lines. If their layouts hide the difference, it uses the stored bytes. @param {(Bytes | undefined)[]} values */
+function comparable(values) {
+  const formats = new Set(values.flatMap((value) => (value ? [formatOf(value)] : [])));
+  const format = formats.size === 1 ? [...formats][0] : 'Text';
+  let texts = values.map((value) => value && readable(value, format));
+  if (texts[0] === texts[1]) texts = values.map((value) => value && (format === 'Kubernetes' ? hexDump(value) : value));
+  return texts.map((text) => text?.split('\n').flatMap((line) => line.match(PIECE) ?? ['']) ?? []);
+}
+
+/** Replaces each run of lines that are far from a change by its length. @param {Line[]} lines */
+function folded(lines) {
+  /** @type {(Line | number)[]} */
+  const rows = [];
+  lines.forEach((line, i) => {
+    const last = rows.at(-1);
+    if (lines.slice(Math.max(0, i - CONTEXT_LINES), i + CONTEXT_LINES + 1).some(({ sign }) => sign !== ' ')) rows.push(line);
+    else if (typeof last === 'number') rows[rows.length - 1] = last + 1;
+    else rows.push(1);
+  });
+  return rows;
+}
+
+/** The difference between two values of a key. A value is undefined where the key does not exist. */
+class DiffView extends Element {
+  static properties = { key: {}, old: {}, new: {}, isRevealed: { type: Boolean }, limit: { state: true } };
+
+  /** @type {(Line | number)[]} */
+  #rows = [];
+
+  constructor() {
+    super();
+    /** @type {Bytes} */
+    this.key = '';
+    /** @type {Bytes | undefined} */
+    this.old = undefined;
+    /** @type {Bytes | undefined} */
+    this.new = undefined;
+    this.isRevealed = false;
+    this.limit = LINES_PER_STEP;
+  }
+
+  /** @param {Map<string, unknown>} changed */
+  willUpdate(changed) {
+    if (changed.has('old') || changed.has('new')) {
+      const [a, b] = comparable([this.old, this.new]);
+      this.#rows = folded(lineDiff(a, b));
+    }
+  }
+
+  render() {
+    if (!this.isRevealed && (isSecret(this.key, this.old) || isSecret(this.key, this.new))) return mask(() => (this.isRevealed = true));
+    if (this.old === this.new) return html`<p class="muted">The value is the same.</p>`;
+    const rest = this.#rows.length - this.limit;
+    return html`<div class="code diff" tabindex="0" role="group" aria-label="Difference">
+      ${this.#rows.slice(0, this.limit).map((row) => {
+        if (typeof row === 'number') return html`<div class="fold">${plural(row, 'unchanged line')}</div>`;
+        if (row.sign === ' ') return html`<div>${visible(row.text, true)}</div>`;
+        return row.sign === '+' ? html`<ins>${visible(row.text, true)}</ins>` : html`<del>${visible(row.text, true)}</del>`;
+      })}
+    </div>
+    ${rest > 0 ? html`<button type="button" @click=${() => (this.limit += LINES_PER_STEP)}>Show more (${plural(rest, 'line')} left)</button>` : nothing}`;
+  }
+}
+
+customElements.define('kv-diff', DiffView);
+
+/** @param {Bytes} key @param {Bytes | undefined} before @param {Bytes | undefined} after @param {boolean} [isRevealed] */
+export const diff = (key, before, after, isRevealed = false) =>
+  html`<kv-diff .key=${key} .old=${before} .new=${after} .isRevealed=${isRevealed}></kv-diff>`;

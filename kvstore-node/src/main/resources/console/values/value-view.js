@@ -1,0 +1,74 @@
+import { html, nothing } from 'lit';
+import { toArray } from '../core/bytes.js';
+import { typed } from '../core/escapes.js';
+import { size } from '../core/format.js';
+import { Element } from '../widgets/element.js';
+import { name } from '../widgets/names.js';
+import { empty } from '../widgets/states.js';
+import { formatOf, hexDump, readable } from './formats.js';
+import { highlighted } from './highlight.js';
+import { isSecret, kubernetesObject } from './kubernetes.js';
+import { mask } from './mask.js';
+/** @import { Bytes } from '../core/bytes.js' */
+
+/** So much is shown at first, and each step doubles it. */
+const FIRST_BYTES = 32 * 1024;
+
+/** More than this is shown without colors, which need an element for each token. */
+const MAX_COLORED_BYTES = 128 * 1024;
+
+/** A value: formatted, as it is stored, or hexadecimal. */
+class ValueView extends Element {
+  static properties = { key: {}, value: {}, mode: { state: true }, limit: { state: true }, isRevealed: { state: true } };
+
+  constructor() {
+    super();
+    /** @type {Bytes} */
+    this.key = '';
+    /** @type {Bytes} */
+    this.value = '';
+    this.mode = '';
+    this.limit = FIRST_BYTES;
+    this.isRevealed = false;
+  }
+
+  render() {
+    if (this.value === '') return empty('The value is empty');
+    const object = kubernetesObject(this.value);
+    const isHidden = !this.isRevealed && isSecret(this.key, this.value);
+    return html`
+      ${object ? html`<p class="object"><span class="badge accent">${name(object.kind)}</span>
+        <strong>${name(object.name)}</strong> <span class="muted">${name(object.apiVersion)}</span></p>` : nothing}
+      ${isHidden ? mask(() => (this.isRevealed = true)) : this.#content()}`;
+  }
+
+  #content() {
+    const format = formatOf(this.value);
+    const modes = { Text: ['Text', 'Hex'], YAML: ['YAML', 'Hex'], JSON: ['JSON', 'Text', 'Hex'], Kubernetes: ['Kubernetes', 'Hex'], Binary: ['Hex', 'Text'] }[format];
+    const mode = modes.includes(this.mode) ? this.mode : modes[0];
+    const shownAs = mode === format ? format : 'Text';
+    const whole = readable(this.value, shownAs);
+    let end = this.limit;
+    while (mode !== 'Hex' && end < this.limit + 3 && /[\x80-\xbf]/.test(whole.charAt(end))) end++;
+    const part = whole.slice(0, end);
+    const content = mode === 'Hex' ? hexDump(part) : highlighted(part, part.length > MAX_COLORED_BYTES ? 'Text' : shownAs);
+    return html`<div class="toolbar">
+        <div class="segments" role="group" aria-label="Format">
+          ${modes.map((each) => html`<button aria-pressed=${each === mode} @click=${() => (this.mode = each)}>${each}</button>`)}
+        </div>
+        <button class="plain" @click=${this.#download}>Download</button>
+      </div>
+      <pre class="code ${mode === 'Hex' ? 'hex' : ''}" dir="ltr" tabindex="0" aria-label="Value">${content}</pre>
+      ${whole.length > end ? html`<button @click=${() => (this.limit *= 2)}>Show more (${size(whole.length - end)} left)</button>` : nothing}`;
+  }
+
+  #download() {
+    const anchor = document.createElement('a');
+    anchor.href = URL.createObjectURL(new Blob([toArray(this.value)], { type: 'application/octet-stream' }));
+    anchor.download = typed(this.key.slice(this.key.lastIndexOf('/') + 1)) || 'value';
+    anchor.click();
+    URL.revokeObjectURL(anchor.href);
+  }
+}
+
+customElements.define('kv-value', ValueView);

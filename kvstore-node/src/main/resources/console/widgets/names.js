@@ -1,0 +1,38 @@
+// Shows what clients have chosen: keys, and the names of users, roles and locks. Lit inserts them as text.
+import { html } from 'lit';
+import { fromText, prefixEnd } from '../core/bytes.js';
+import { pieces } from '../core/escapes.js';
+import { link } from '../core/route.js';
+/** @import { Bytes } from '../core/bytes.js' */
+/** @import { KeyRange } from '../core/session.js' */
+
+/** @param {Bytes} bytes @param {boolean} [hasLines] */
+export function visible(bytes, hasLines) {
+  return pieces(bytes, hasLines).map(({ text, isEscape }) => (isEscape ? html`<span class="escape">${text}</span>` : text));
+}
+
+/** A key or a prefix. Its direction cannot affect the text around it. @param {Bytes} bytes */
+export const keyName = (bytes) => html`<bdi class="key" dir="ltr">${visible(bytes)}</bdi>`;
+
+/** @param {string} text */
+export const name = (text) => html`<bdi>${visible(fromText(text))}</bdi>`;
+
+/** @param {Bytes} key */
+export const keyLink = (key) => html`<a href=${link('keys', { key })}>${keyName(key)}</a>`;
+
+/** @param {KeyRange} range */
+export function rangeName({ start, end }) {
+  if (end === `${start}\0`) return keyName(start);
+  if (start === '' && end === undefined) return 'all keys';
+  if (end === prefixEnd(start)) return html`${keyName(start)}<span class="muted">…</span>`;
+  return html`from ${keyName(start)} ${end === undefined ? 'on' : html`to before ${keyName(end)}`}`;
+}
+
+/** Links to a prefix and the folders above it. @param {string} page @param {Bytes} prefix */
+export function breadcrumbs(page, prefix) {
+  const parts = [...prefix.matchAll(/[^/]*\/|[^/]+/g)];
+  return html`<nav class="breadcrumbs" aria-label="Prefix">
+    <a href=${link(page)}>All keys</a>
+    ${parts.map((part) => html`${' › '}<a href=${link(page, { prefix: prefix.slice(0, part.index) + part[0] })}>${keyName(part[0])}</a>`)}
+  </nav>`;
+}
