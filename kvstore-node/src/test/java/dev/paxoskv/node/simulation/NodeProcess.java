@@ -176,7 +176,7 @@ public final class NodeProcess {
         }
         stepping = true;
         while (alive && !paused && !inbox.isEmpty()) {
-            Stamp now = wallClock.read();
+            Stamp now = world.isStamping() ? wallClock.read() : time;
             step(now.equals(time) ? inbox.removeFirst() : new SessionInput.Protocol<>(new Input.Clock(now)));
             time = now;
         }

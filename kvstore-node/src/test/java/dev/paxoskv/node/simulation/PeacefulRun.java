@@ -26,6 +26,7 @@ public final class PeacefulRun {
         plan = Plan.draw(seeded.split()).peaceful();
         Members cast = Members.draw(seeded.split(), plan.nodes(), plan.alpha(), plan.featureLevel());
         world = new World(cast, plan.tuning(), seeded.split(), keptLines, Tamper.Factory.NONE);
+        world.drawStamping(seed);
         world.conditions().calm();
         clients = new Clients(world, seeded.split(), plan);
         steward = new AdminWorkload(world, seeded.split());

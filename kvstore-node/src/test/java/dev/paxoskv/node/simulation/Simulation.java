@@ -75,6 +75,7 @@ public final class Simulation {
         faults = chosenFaults == null ? drawn : chosenFaults;
         Members cast = Members.draw(seeded.split(), plan.nodes(), plan.alpha(), plan.featureLevel());
         world = new World(cast, plan.tuning(), seeded.split(), keptLines, tampers);
+        world.drawStamping(seed);
         world.conditions().draw();
         clients = new Clients(world, seeded.split(), plan);
         losses = new Losses(world);

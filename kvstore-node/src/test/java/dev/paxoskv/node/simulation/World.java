@@ -36,6 +36,7 @@ public final class World {
     private final PriorityQueue<Event> events = new PriorityQueue<>();
     private long now;
     private long scheduled;
+    private boolean stamping = true;
 
     private record Event(long at, long order, Runnable action) implements Comparable<Event> {
         @Override
@@ -128,6 +129,15 @@ public final class World {
     /** The true time of day, in milliseconds since 1970. A tick takes a tenth of a second. */
     public long millis() {
         return 1_800_000_000_000L + now * 100 / TICK;
+    }
+
+    /** In every fourth seed, the cores get no time, so all batches have the form that older logs have. */
+    void drawStamping(long seed) {
+        stamping = seed % 4 != 0;
+    }
+
+    boolean isStamping() {
+        return stamping;
     }
 
     /** Schedules an action. */
