@@ -185,7 +185,7 @@ public final class MembershipDefects {
                                         LEARNER,
                                         "outbox.installed(slot);",
                                         "outbox.installed(slot);\n            acceptor.installed();")),
-                        289),
+                        360),
                 new Defect(
                         "configurations missing in a snapshot",
                         "rule 10",

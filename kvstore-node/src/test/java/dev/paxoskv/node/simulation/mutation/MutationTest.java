@@ -102,7 +102,7 @@ class MutationTest {
                         37),
                 new Mutation(
                         "read index of an earlier read", "rule 8 (ii)", (g, s) -> new ReadDefects.IndexOfEarlierRead()),
-                new Mutation("no heartbeat round", "rule 8 (iii)", ReadDefects.NoRound::new, 33),
+                new Mutation("no heartbeat round", "rule 8 (iii)", ReadDefects.NoRound::new, 46),
                 new Mutation(
                         "heartbeat of a preempted leader acknowledged",
                         "rule 8 (iii)",

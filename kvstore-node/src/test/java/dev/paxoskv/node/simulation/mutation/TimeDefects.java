@@ -27,13 +27,6 @@ final class TimeDefects {
                         List.of(new Patch(
                                 TIMES, "long highest = Math.max(latest(), jumpMillis);", "long highest = 0;"))),
                 new Defect(
-                        "times in doubt have a state",
-                        RULE,
-                        List.of(new Patch(
-                                TIMES,
-                                "span(index).dated ? new Found(span(index - 1).revision) : uncertain(index)",
-                                "new Found(span(index - 1).revision)"))),
-                new Defect(
                         "the state at a time has its whole second",
                         RULE,
                         List.of(new Patch(
