@@ -34,7 +34,7 @@ public final class TestCluster implements AutoCloseable {
     }
 
     /** Creates a cluster without starting it. */
-    TestCluster(int nodes, Path directory) {
+    public TestCluster(int nodes, Path directory) {
         this.files = new Files(directory);
         List<NodePorts> ports = NodePorts.free(nodes);
         writeClusterFile(ports);
@@ -61,16 +61,16 @@ public final class TestCluster implements AutoCloseable {
         return files;
     }
 
-    List<Member> members() {
+    public List<Member> members() {
         return members;
     }
 
-    Member member(int index) {
+    public Member member(int index) {
         return members.get(index);
     }
 
     /** Starts all stopped members, and waits until all members are ready. */
-    TestCluster start() {
+    public TestCluster start() {
         members.stream()
                 .map(Member::process)
                 .filter(process -> !process.isAlive())
@@ -108,7 +108,7 @@ public final class TestCluster implements AutoCloseable {
     }
 
     /** Waits for a leader. */
-    Member awaitLeader() {
+    public Member awaitLeader() {
         Await.until("there is a leader", PATIENCE, () -> leader().isPresent());
         return leader().orElseGet(this::awaitLeader);
     }

@@ -1,0 +1,71 @@
+package dev.paxoskv.node.console;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.paxoskv.node.cluster.Member;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.util.stream.IntStream;
+
+/** Another client of the cluster, beside the browser. Keys are percent-encoded. */
+record Api(Member node) {
+    private static final int KEYS_PER_TRANSACTION = 125;
+    private static final HttpClient HTTP =
+            HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+
+    void put(String key, String value) {
+        put(key, value.getBytes(UTF_8));
+    }
+
+    void put(String key, byte[] value) {
+        send("PUT", "kv/" + key, value);
+    }
+
+    /** Writes so many keys, with the prefix and six digits. */
+    void fill(String prefix, int keys) {
+        IntStream.range(0, keys / KEYS_PER_TRANSACTION).parallel().forEach(batch -> {
+            JsonArray puts = new JsonArray();
+            for (int i = 0; i < KEYS_PER_TRANSACTION; i++) {
+                String key = prefix + "%06d".formatted(batch * KEYS_PER_TRANSACTION + i);
+                puts.add(JsonObject.of("put", JsonObject.of("key", key, "value", "v")));
+            }
+            send("POST", "txn", JsonObject.of("success", puts).encode());
+        });
+    }
+
+    byte[] bytes(String key) {
+        return send("GET", "kv/" + key, new byte[0]);
+    }
+
+    /** Returns the body of the answer, which must be a success. */
+    String send(String method, String target, String json) {
+        return new String(send(method, target, json.getBytes(UTF_8)), UTF_8);
+    }
+
+    private byte[] send(String method, String target, byte[] body) {
+        HttpRequest request = node.http()
+                .request("/api/v1/" + target)
+                .header("Content-Type", "application/json")
+                .method(method, BodyPublishers.ofByteArray(body))
+                .build();
+        try {
+            HttpResponse<byte[]> response = HTTP.send(request, BodyHandlers.ofByteArray());
+            assertThat(response.statusCode())
+                    .as(() -> request + ": " + new String(response.body(), UTF_8))
+                    .isBetween(200, 299);
+            return response.body();
+        } catch (IOException failure) {
+            throw new UncheckedIOException(failure);
+        } catch (InterruptedException interrupted) {
+            throw new IllegalStateException("interrupted", interrupted);
+        }
+    }
+}

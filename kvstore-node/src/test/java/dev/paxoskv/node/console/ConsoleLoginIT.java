@@ -1,0 +1,134 @@
+package dev.paxoskv.node.console;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.vertx.core.json.JsonObject;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.openqa.selenium.Keys;
+
+/** The console of a cluster that requires a login. Alice may write app/, and read shared/. */
+@Tag("full")
+class ConsoleLoginIT extends ConsoleTestBase {
+    @BeforeAll
+    void requireALogin() {
+        api.put("app/color", "blue");
+        api.put("shared/motto", "read me");
+        api.put("hidden/salary", "1");
+        api.send("POST", "auth/users", "{\"name\":\"root\",\"password\":\"secret\"}");
+        api.send("PUT", "auth/users/root/roles/root", "");
+        api.send("POST", "auth/users", "{\"name\":\"alice\",\"password\":\"wonder\"}");
+        api.send("POST", "auth/roles", "{\"name\":\"app\"}");
+        api.send("PUT", "auth/roles/app/permissions?access=readwrite&prefix=app/", "");
+        api.send("PUT", "auth/roles/app/permissions?access=read&prefix=shared/", "");
+        api.send("PUT", "auth/users/alice/roles/app", "");
+        api.send("POST", "auth/enable", "");
+    }
+
+    @AfterEach
+    void forgetTheLogin() {
+        browser.evaluate("sessionStorage.clear()");
+    }
+
+    private void logIn(String user, String password) {
+        browser.type("input[name=user]", user);
+        browser.type("input[name=password]", password, Keys.ENTER);
+    }
+
+    @Test
+    void offersAUserOnlyWhatItMayDo() {
+        open("keys");
+        logIn("alice", "wrong");
+        browser.awaitText(".notice", "password");
+        logIn("alice", "wonder");
+
+        browser.click(ROW, "shared/");
+        assertThat(browser.text("kv-tree")).contains("app/").doesNotContain("hidden");
+        browser.click(ROW, "motto");
+        browser.awaitText("kv-value", "read me");
+        assertThat(browser.text(".detail .buttons")).isBlank();
+
+        browser.click(ROW, "app/");
+        browser.click(ROW, "color");
+        edit("red");
+        confirm("Save");
+
+        browser.click("aside a", "Changes");
+        browser.awaitText("kv-feed", "red");
+        browser.click("aside a", "Usage");
+        browser.awaitText("#sizes", "app/");
+        browser.awaitText("#hot-keys", "app/color");
+        assertThat(browser.text("main")).doesNotContain("hidden");
+        browser.click("aside a", "Cluster");
+        browser.awaitText("#members", "follower");
+        assertThat(browser.count("main button")).isZero();
+        browser.click("aside a", "Access");
+        browser.awaitText("#me", "read and write app/");
+        assertThat(browser.count("main button, #users")).isZero();
+
+        browser.click("aside button", "Log out");
+        browser.awaitText("h1", "Log in");
+    }
+
+    @Test
+    void rootLogsInWithATokenAndManagesUsers() {
+        String login = api.send("POST", "auth/login", "{\"user\":\"root\",\"password\":\"secret\"}");
+        open("access");
+        browser.click("button", "Token");
+        browser.type("input[name=token]", new JsonObject(login).getString("token"), Keys.ENTER);
+
+        browser.click("button", "New role");
+        browser.type("dialog input", "<i>audit</i>");
+        confirm("Create");
+        browser.awaitText("#roles tbody tr:first-child", "<i>audit</i>");
+        browser.click("#roles button", "Add a permission");
+        browser.type("dialog input", "hidden/");
+        confirm("Add");
+        browser.click("button", "New user");
+        browser.type("dialog input[name=name]", "aaron");
+        browser.type("dialog input[name=password]", "builder");
+        confirm("Create");
+        browser.awaitText("#users tbody tr:first-child", "aaron");
+        browser.click("#users button", "Grant a role");
+        confirm("Grant");
+
+        browser.click("aside button", "Log out");
+        logIn("aaron", "builder");
+        browser.click("aside a", "Keys");
+        browser.awaitText(ROW, "hidden/");
+        assertThat(browser.text("main")).doesNotContain("app/", "New key");
+    }
+
+    @Test
+    void logsInWithoutAQuorum() {
+        try {
+            cluster.member(1).process().kill();
+            cluster.member(2).process().kill();
+            open("cluster");
+            logIn("alice", "wonder");
+
+            browser.awaitText(".notice.critical", "quorum");
+            assertThat(browser.evaluate("return sessionStorage.length + localStorage.length"))
+                    .isEqualTo("0");
+        } finally {
+            cluster.start();
+        }
+    }
+
+    @Test
+    void keepsAnEditWhenTheLoginEnds() {
+        open("keys?key=app/draft&tab=edit");
+        logIn("alice", "wonder");
+        browser.type("textarea", "not lost");
+
+        browser.evaluate("sessionStorage.setItem('paxoskv.token', 'expired')");
+        browser.awaitText(".notice", "Your login has ended");
+        logIn("alice", "wonder");
+
+        browser.click("button", "Review and save");
+        confirm("Create");
+        browser.awaitText("kv-value", "not lost");
+    }
+}
