@@ -3,7 +3,7 @@ import { fromArray, fromText, toText } from '../core/bytes.js';
 import { fromTyped, pieces, typed } from '../core/escapes.js';
 import { size } from '../core/format.js';
 import { session } from '../core/session.js';
-import { MAX_VALUE_BYTES } from '../core/store.js';
+import { MAX_BYTES } from '../core/store.js';
 import { indented, isJson } from '../values/formats.js';
 import { isSecret } from '../values/kubernetes.js';
 import { mask } from '../values/mask.js';
@@ -130,7 +130,8 @@ class Editor extends Element {
 
   /** @param {number} bytes */
   #fits(bytes) {
-    this.error = bytes > MAX_VALUE_BYTES ? `The value is ${size(bytes - MAX_VALUE_BYTES)} above the limit of ${size(MAX_VALUE_BYTES)}.` : undefined;
+    const excess = this.key.length + bytes - MAX_BYTES;
+    this.error = excess > 0 ? `The key and its value are ${size(excess)} above the limit of ${size(MAX_BYTES)}.` : undefined;
     return this.error === undefined;
   }
 
