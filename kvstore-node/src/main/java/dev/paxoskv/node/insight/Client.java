@@ -13,7 +13,8 @@ public record Client(String user, String address, String api) {
     /** Takes the host from an address whose text is {@code HOST:PORT}. */
     public static Client of(String user, @Nullable Object address, String api) {
         String text = address == null ? "" : address.toString();
-        String host = text.substring(text.indexOf('/') + 1).replaceFirst(":\\d+$", "");
+        int start = text.indexOf('/') + 1;
+        String host = text.substring(start, Math.max(start, text.lastIndexOf(':')));
         return new Client(user, host.startsWith("[") ? host.substring(1, host.length() - 1) : host, api);
     }
 }

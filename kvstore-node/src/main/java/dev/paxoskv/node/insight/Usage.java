@@ -10,6 +10,8 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -30,6 +32,8 @@ public record Usage(
         List<Watched> watchers) {
     /** The maximum limit of a list. */
     public static final int MAX_ROWS = 100;
+
+    private static final int LEAST_SAMPLES = 5;
 
     /** Operations and bytes per second. */
     public record Rates(double reads, double writes, double writtenBytes) {
@@ -110,11 +114,12 @@ public record Usage(
         Traffic.Recent recent = traffic.recent(now);
         Rates total = Rates.NONE;
         boolean sampled = false;
+        Set<Place> rare = rare(recent.samples());
+        List<Row<Place>> groups = new ArrayList<>();
         List<Row<Place>> keys = new ArrayList<>();
         List<Row<Client>> clients = new ArrayList<>();
         for (Traffic.Sample sample : recent.samples()) {
-            double rate = sample.weight() / recent.seconds();
-            Rates rates = sample.write() ? new Rates(0, rate, rate * sample.bytes()) : new Rates(rate, 0, 0);
+            Rates rates = rates(sample, sample.weight() / recent.seconds());
             Place place = sample.place();
             sampled |= sample.weight() > 1;
             if (question.shows(sample.client(), place)) {
@@ -123,7 +128,8 @@ public record Usage(
             if (question.shows(place)) {
                 total = total.plus(rates);
                 if (place != null) {
-                    keys.add(new Row<>(place, rates));
+                    groups.add(new Row<>(question.groupOf(place), rates));
+                    keys.add(new Row<>(place, rare.contains(place) ? rates(sample, 1 / recent.seconds()) : rates));
                 }
             }
         }
@@ -131,7 +137,7 @@ public record Usage(
         return new Usage(
                 sampled,
                 total,
-                top(keys.stream().map(row -> new Row<>(question.groupOf(row.of()), row.rates())), limit),
+                top(groups.stream(), limit),
                 top(keys.stream(), limit),
                 top(clients.stream(), limit),
                 recent.slow().stream()
@@ -139,6 +145,21 @@ public record Usage(
                         .limit(limit)
                         .toList(),
                 mostWatched(watchers.filter(watched -> question.shows(watched.client(), watched.place())), limit));
+    }
+
+    /** The keys with too few samples for an estimate. They count only for what was seen, or any key of a burst would look hot. */
+    private static Set<Place> rare(List<Traffic.Sample> samples) {
+        Map<Place, Long> seen = samples.stream()
+                .filter(sample -> sample.weight() > 1)
+                .map(Traffic.Sample::place)
+                .filter(Objects::nonNull)
+                .collect(Collectors.groupingBy(place -> place, Collectors.counting()));
+        seen.values().removeIf(count -> count >= LEAST_SAMPLES);
+        return seen.keySet();
+    }
+
+    private static Rates rates(Traffic.Sample sample, double rate) {
+        return sample.write() ? new Rates(0, rate, rate * sample.bytes()) : new Rates(rate, 0, 0);
     }
 
     /** Adds the answers of members. */

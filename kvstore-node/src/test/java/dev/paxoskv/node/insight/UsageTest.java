@@ -150,4 +150,17 @@ class UsageTest {
     void aClientIsItsHost(String address, String host) {
         assertThat(Client.of("", address, "").address()).isEqualTo(host);
     }
+
+    @Test
+    void aKeyOfABurstIsNotHot() {
+        for (int i = 0; i < 10; i++) {
+            send(put("steady"), true, i * SECOND);
+        }
+        for (int i = 0; i < 100_000; i++) {
+            send(put("once/" + i), true, 10 * SECOND);
+        }
+        Usage usage = report(11 * SECOND);
+        assertThat(names(usage.keys())).startsWith("steady");
+        assertThat(names(usage.groups())).startsWith("once/*");
+    }
 }

@@ -4,6 +4,7 @@ import dev.paxoskv.node.service.Logins;
 import dev.paxoskv.node.service.RequestContext;
 import io.grpc.Context;
 import io.grpc.Contexts;
+import io.grpc.ForwardingServerCallListener.SimpleForwardingServerCallListener;
 import io.grpc.Grpc;
 import io.grpc.Metadata;
 import io.grpc.ServerCall;
@@ -45,6 +46,19 @@ final class Callers implements ServerInterceptor {
         } else if (session != null) {
             logins.byCertificate(request, session);
         }
-        return Contexts.interceptCall(Context.current().withValue(REQUEST, request), call, metadata, next);
+        Context context = Context.current().withValue(REQUEST, request);
+        if (token != null
+                || session != null
+                || !call.getMethodDescriptor().getType().clientSendsOneMessage()) {
+            return Contexts.interceptCall(context, call, metadata, next);
+        }
+        // Only the address is passed on. The method starts at this event, and each other one would cost a change of the
+        // context.
+        return new SimpleForwardingServerCallListener<>(next.startCall(call, metadata)) {
+            @Override
+            public void onHalfClose() {
+                context.run(super::onHalfClose);
+            }
+        };
     }
 }
