@@ -3,8 +3,6 @@ package dev.paxoskv.node.service;
 /** The store has no state for a time. The message is for the client. */
 public final class TimeException extends RuntimeException {
 
-    private static final long serialVersionUID = 1L;
-
     /** The reason. */
     public enum Kind {
         /** The time is before the retained history. */

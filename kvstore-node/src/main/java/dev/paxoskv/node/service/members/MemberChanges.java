@@ -169,8 +169,6 @@ public final class MemberChanges {
 
     /** A change that was rejected permanently. Has no stack trace: it is a response, not a bug. */
     public static final class Rejection extends RuntimeException {
-        private static final long serialVersionUID = 1L;
-
         private final Reason reason;
 
         /** The rejection for a reason. */
