@@ -8,20 +8,20 @@ import dev.paxoskv.node.service.audit.AuditLog;
 import dev.paxoskv.node.tls.NodeTls;
 import dev.paxoskv.node.tls.TestCertificates;
 import dev.paxoskv.node.tls.TlsIdentity;
+import io.restassured.RestAssured;
+import io.restassured.config.RestAssuredConfig;
+import io.restassured.config.SSLConfig;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.ClientAuth;
 import io.vertx.core.http.HttpServerOptions;
 import io.vertx.core.net.KeyCertOptions;
 import io.vertx.core.net.TrustOptions;
 import io.vertx.ext.web.Router;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse.BodyHandlers;
 import java.time.InstantSource;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import javax.net.ssl.SSLContext;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -33,18 +33,25 @@ class CertificateLoginTest {
     @Test
     void theAuditLogNamesTheAdministratorWhileAuthenticationIsDisabled() throws Exception {
         Vertx vertx = Vertx.vertx();
-        try (HttpClient root = HttpClient.newBuilder()
-                .sslContext(TestCertificates.ROOT.client().context())
-                .build()) {
-            HttpRequest request = HttpRequest.newBuilder(URI.create("https://127.0.0.1:" + listen(vertx) + "/"))
-                    .build();
-            assertThat(root.send(request, BodyHandlers.discarding()).statusCode())
-                    .isEqualTo(200);
+        try {
+            RestAssured.given()
+                    .config(asRoot())
+                    .get("https://127.0.0.1:" + listen(vertx) + "/")
+                    .then()
+                    .statusCode(200);
             assertThat(audited.poll(1, TimeUnit.MINUTES))
                     .contains("\"change\":\"remove member 7\"", "\"user\":\"root\"");
         } finally {
             vertx.close().toCompletionStage().toCompletableFuture().get(1, TimeUnit.MINUTES);
         }
+    }
+
+    @SuppressWarnings("deprecation") // REST Assured accepts no other factory
+    private static RestAssuredConfig asRoot() {
+        SSLContext context = TestCertificates.ROOT.client().context();
+        return RestAssuredConfig.config()
+                .sslConfig(
+                        SSLConfig.sslConfig().sslSocketFactory(new org.apache.http.conn.ssl.SSLSocketFactory(context)));
     }
 
     private int listen(Vertx vertx) throws Exception {
