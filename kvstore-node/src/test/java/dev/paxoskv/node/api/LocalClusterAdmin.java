@@ -158,6 +158,10 @@ public final class LocalClusterAdmin implements ClusterAdmin, NodeAdmin {
         if (isOfUnknownMember(change)) {
             return CompletableFuture.completedFuture(rejected(Reason.NO_SUCH_MEMBER));
         }
+        if (change instanceof Change.AddLearner(var added)
+                && configuration.member(added.id()).isPresent()) {
+            return CompletableFuture.completedFuture(rejected(Reason.ALREADY_MEMBER));
+        }
         if (change instanceof Change.Promote && !caughtUp) {
             return CompletableFuture.completedFuture(rejected(Reason.NOT_CAUGHT_UP));
         }

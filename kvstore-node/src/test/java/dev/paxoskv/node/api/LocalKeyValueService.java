@@ -70,6 +70,7 @@ public final class LocalKeyValueService implements KeyValueService, SnapshotServ
     private NodeStatus.State state = NodeStatus.State.SERVING;
     private SpaceStatus space = SpaceStatus.UNLIMITED;
     private volatile @Nullable AuthState oldUsers;
+    private @Nullable ReadView oldState;
     private @Nullable Operation lastWrite;
     private @Nullable List<HeldAnswer> heldAnswers;
     private final List<Consistency> reads = new ArrayList<>();
@@ -111,6 +112,7 @@ public final class LocalKeyValueService implements KeyValueService, SnapshotServ
         led = true;
         state = NodeStatus.State.SERVING;
         oldUsers = null;
+        oldState = null;
         lastWrite = null;
         heldAnswers = null;
         reads.clear();
@@ -170,6 +172,11 @@ public final class LocalKeyValueService implements KeyValueService, SnapshotServ
     /** Simulates a node that lags: it does not learn of changes of users and roles from now on. */
     public void missChangesOfUsers() {
         oldUsers = auth();
+    }
+
+    /** Simulates a node that lags: its stale reads do not see later writes. */
+    public synchronized void missLaterChanges() {
+        oldState = machine.view();
     }
 
     /** Holds the answers to later writes until {@link #answer}. The writes take effect immediately. */
@@ -248,6 +255,9 @@ public final class LocalKeyValueService implements KeyValueService, SnapshotServ
     @Override
     public synchronized CompletableFuture<ReadView> read(Consistency consistency, Principal reader) {
         reads.add(consistency);
+        if (oldState != null && consistency == Consistency.STALE) {
+            return CompletableFuture.completedFuture(oldState.as(reader));
+        }
         return failure != null && consistency == Consistency.LINEARIZABLE
                 ? failed(failure)
                 : CompletableFuture.completedFuture(machine.view().as(reader));
