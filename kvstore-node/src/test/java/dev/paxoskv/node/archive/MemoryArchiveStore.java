@@ -8,12 +8,12 @@ import java.nio.file.NoSuchFileException;
 import java.time.Instant;
 import java.util.List;
 import java.util.NavigableMap;
-import java.util.TreeMap;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.BooleanSupplier;
 
-/** Files in memory. Each change can fail, before or after it takes effect. Used by one thread. */
+/** Files in memory. Each change can fail, before or after it takes effect. One thread changes them. */
 public final class MemoryArchiveStore implements ArchiveStore {
-    private final NavigableMap<String, byte[]> files = new TreeMap<>();
+    private final NavigableMap<String, byte[]> files = new ConcurrentSkipListMap<>();
     private BooleanSupplier fails = () -> false;
     private int mostFiles = Integer.MAX_VALUE;
 
