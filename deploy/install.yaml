@@ -644,6 +644,107 @@ spec:
           properties:
             spec:
               properties:
+                archive:
+                  description: "Archives each write, so that earlier states can be restored. Without this field, the archiver stops and its files stay. A change restarts no member."
+                  properties:
+                    destination:
+                      description: "Where the archive is stored, with the same fields as the destination of a backup."
+                      properties:
+                        claimName:
+                          description: "The claim of the volume for backups, in the same namespace. It must exist. The operator never creates or deletes it."
+                          maxLength: 253
+                          pattern: "^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$"
+                          type: string
+                        directory:
+                          description: The directory on the volume or in the bucket. It is created if it does not exist. The default is the top.
+                          maxLength: 512
+                          pattern: "^[A-Za-z0-9][A-Za-z0-9._-]*(/[A-Za-z0-9][A-Za-z0-9._-]*)*$"
+                          type: string
+                        s3:
+                          description: The bucket for backups.
+                          properties:
+                            bucket:
+                              description: The name of the bucket. It must exist.
+                              maxLength: 63
+                              pattern: "^[a-z0-9][a-z0-9.-]*[a-z0-9]$"
+                              type: string
+                            caSecret:
+                              description: "A Secret whose key ca.crt has the CA certificates of the service, if it has a private CA."
+                              maxLength: 253
+                              pattern: "^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$"
+                              type: string
+                            credentialsSecret:
+                              description: "A Secret with the keys AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY, in the same namespace. Not needed with a workload identity."
+                              maxLength: 253
+                              pattern: "^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$"
+                              type: string
+                            endpoint:
+                              description: "The URL of the service if it is not Amazon's, for example https://minio.storage:9000."
+                              maxLength: 253
+                              pattern: "^https?://[^/]+$"
+                              type: string
+                            region:
+                              description: "The region of the bucket, for example eu-central-1."
+                              maxLength: 63
+                              type: string
+                            serviceAccountName:
+                              description: "The service account of the pod that accesses the bucket, for a workload identity such as IAM roles for service accounts."
+                              maxLength: 253
+                              pattern: "^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$"
+                              type: string
+                          required:
+                            - bucket
+                          type: object
+                      type: object
+                      x-kubernetes-validations:
+                        - message: set either claimName or s3
+                          rule: has(self.claimName) != has(self.s3)
+                    resources:
+                      description: CPU and memory of the archiver. The default is a tenth of a CPU and 512 MiB.
+                      properties:
+                        claims:
+                          items:
+                            properties:
+                              name:
+                                type: string
+                              request:
+                                type: string
+                            type: object
+                          type: array
+                        limits:
+                          additionalProperties:
+                            anyOf:
+                              - type: integer
+                              - type: string
+                            x-kubernetes-int-or-string: true
+                          type: object
+                        requests:
+                          additionalProperties:
+                            anyOf:
+                              - type: integer
+                              - type: string
+                            x-kubernetes-int-or-string: true
+                          type: object
+                      type: object
+                    retention:
+                      description: How far back the archive can restore. The default is 7d.
+                      maxLength: 6
+                      pattern: "^[1-9][0-9]{0,4}[smhd]$"
+                      type: string
+                      x-kubernetes-validations:
+                        - message: must be from 1m to 9999d
+                          rule: "!self.matches('^([1-5]?[0-9]s|[0-9]{5}d)$')"
+                    snapshotInterval:
+                      description: The time between two snapshots. A restore replays the log since a snapshot. The default is 6h.
+                      maxLength: 6
+                      pattern: "^[1-9][0-9]{0,4}[smhd]$"
+                      type: string
+                      x-kubernetes-validations:
+                        - message: must be from 1m to 9999d
+                          rule: "!self.matches('^([1-5]?[0-9]s|[0-9]{5}d)$')"
+                  required:
+                    - destination
+                  type: object
                 auth:
                   description: "Users and roles. By default, new clusters with TLS have the user app, which can read and write all keys. Clients log in with the Secret NAME-app. The operator does not change the users of other clusters."
                   properties:
@@ -726,6 +827,81 @@ spec:
                 bootstrap:
                   description: How the cluster is formed. It cannot be changed.
                   properties:
+                    archive:
+                      description: Starts from a point in an archive instead of an empty store.
+                      properties:
+                        clusterId:
+                          description: "The id of the archived cluster, as in its status.archive.clusterId. Needed if the source has the archives of several clusters."
+                          maxLength: 16
+                          pattern: "^[0-9a-f]{16}$"
+                          type: string
+                        revision:
+                          description: The revision to restore.
+                          minimum: 1.0
+                          type: integer
+                        source:
+                          description: "Where the archive is: a copy of spec.archive.destination of the archived cluster."
+                          properties:
+                            claimName:
+                              description: "The claim of the volume for backups, in the same namespace. It must exist. The operator never creates or deletes it."
+                              maxLength: 253
+                              pattern: "^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$"
+                              type: string
+                            directory:
+                              description: The directory on the volume or in the bucket. It is created if it does not exist. The default is the top.
+                              maxLength: 512
+                              pattern: "^[A-Za-z0-9][A-Za-z0-9._-]*(/[A-Za-z0-9][A-Za-z0-9._-]*)*$"
+                              type: string
+                            s3:
+                              description: The bucket for backups.
+                              properties:
+                                bucket:
+                                  description: The name of the bucket. It must exist.
+                                  maxLength: 63
+                                  pattern: "^[a-z0-9][a-z0-9.-]*[a-z0-9]$"
+                                  type: string
+                                caSecret:
+                                  description: "A Secret whose key ca.crt has the CA certificates of the service, if it has a private CA."
+                                  maxLength: 253
+                                  pattern: "^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$"
+                                  type: string
+                                credentialsSecret:
+                                  description: "A Secret with the keys AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY, in the same namespace. Not needed with a workload identity."
+                                  maxLength: 253
+                                  pattern: "^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$"
+                                  type: string
+                                endpoint:
+                                  description: "The URL of the service if it is not Amazon's, for example https://minio.storage:9000."
+                                  maxLength: 253
+                                  pattern: "^https?://[^/]+$"
+                                  type: string
+                                region:
+                                  description: "The region of the bucket, for example eu-central-1."
+                                  maxLength: 63
+                                  type: string
+                                serviceAccountName:
+                                  description: "The service account of the pod that accesses the bucket, for a workload identity such as IAM roles for service accounts."
+                                  maxLength: 253
+                                  pattern: "^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$"
+                                  type: string
+                              required:
+                                - bucket
+                              type: object
+                          type: object
+                          x-kubernetes-validations:
+                            - message: set either claimName or s3
+                              rule: has(self.claimName) != has(self.s3)
+                        time:
+                          description: "The time to restore (RFC 3339), for example 2026-01-31T10:41:00Z. Without time and revision, the cluster starts from the latest restorable point."
+                          maxLength: 40
+                          pattern: "^[0-9]{4}-(0[1-9]|1[0-2])-(0[1-9]|[12][0-9]|3[01])[T ]([01][0-9]|2[0-3]):[0-5][0-9]:[0-5][0-9]([.][0-9]{1,9})?(Z|[+-][0-9]{2}:[0-9]{2})$"
+                          type: string
+                      required:
+                        - source
+                      type: object
+                      x-kubernetes-validations:
+                        - message: "set time or revision, not both"
+                          rule: '!has(self.time) || !has(self.revision)'
                     restore:
                       description: Starts from a backup instead of an empty store.
                       properties:
@@ -781,6 +957,9 @@ spec:
                         - message: set either claimName or s3
                           rule: has(self.claimName) != has(self.s3)
                   type: object
+                  x-kubernetes-validations:
+                    - message: "set restore or archive, not both"
+                      rule: '!has(self.restore) || !has(self.archive)'
                 config:
                   additionalProperties:
                     type: string
@@ -1924,11 +2103,33 @@ spec:
               default:
                 observedGeneration: -1
               properties:
+                archive:
+                  description: "What the archive can restore, as the archiver last reported it."
+                  properties:
+                    clusterId:
+                      description: The id of the archived cluster.
+                      type: string
+                    earliestTime:
+                      description: The earliest restorable time.
+                      type: string
+                    gaps:
+                      description: How many periods between these times cannot be restored.
+                      type: integer
+                    latestTime:
+                      description: The latest restorable time. The operator updates it about once a minute.
+                      type: string
+                    location:
+                      description: "Where the archive is: s3://BUCKET/DIRECTORY, or CLAIM:DIRECTORY."
+                      type: string
+                    sizeBytes:
+                      description: The size of the archive.
+                      type: integer
+                  type: object
                 clusterId:
                   description: "The id of the cluster, 16 hex digits. It changes with a recovery or restore."
                   type: string
                 conditions:
-                  description: "Available, Ready, Progressing, Degraded, Encrypted, Paused and SpecAccepted. Monitored if the spec requests it, and UsersApplied if the operator manages users."
+                  description: "Available, Ready, Progressing, Degraded, Encrypted, Paused and SpecAccepted. Monitored and Archived if the spec requests them, and UsersApplied if the operator manages users."
                   items:
                     properties:
                       lastTransitionTime:
@@ -2264,9 +2465,28 @@ rules:
       - patch
       - delete
   - apiGroups:
+      - apps
+    resources:
+      - deployments
+    verbs:
+      - get
+      - create
+      - patch
+      - delete
+  - apiGroups:
       - ""
     resources:
       - services
+    verbs:
+      - get
+      - list
+      - watch
+      - create
+      - patch
+      - delete
+  - apiGroups:
+      - ""
+    resources:
       - serviceaccounts
     verbs:
       - get

@@ -4,6 +4,7 @@ kind: Kustomization
 namespace: paxoskv-system
 resources:
   - nodes-podmonitor.yaml
+  - archivers-podmonitor.yaml
   - operator-podmonitor.yaml
   - cluster-alerts.yaml
   - operator-alerts.yaml

@@ -36,6 +36,11 @@ spec:
   # auth: {enabled: false}                 # clients do not log in
   # networkPolicy:
   #   clients: {matchLabels: {app: shop}}
+  # archive:                               # archives each write
+  #   destination: {s3: {bucket: backups, region: eu-central-1, credentialsSecret: s3}, directory: archive}
+  #   retention: 7d
+  # bootstrap:                             # a new cluster starts from a time in an archive
+  #   archive: {source: {claimName: archive}, time: "2026-01-31T10:41:00Z"}
 
 # Scheduled backups. spec is the spec of the resource PaxosKVBackupSchedule; the chart sets the name of the cluster. Set
 # the destination, which must exist, for example:

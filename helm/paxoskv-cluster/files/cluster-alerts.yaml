@@ -248,3 +248,16 @@ spec:
             summary: Members of PaxosKV cluster {{ $labels.paxoskv_dev_cluster }} have different data
             description: The data of {{ $labels.namespace }}/{{ $labels.pod }} differs from that of the member {{ $labels.peer }}. No majority of the members has the same data.
             runbook_url: https://github.com/paxoskv/paxoskv/blob/main/src-docs/operations/monitoring.md#paxoskvstatediverged
+        - alert: PaxosKVArchiverBehind
+          # The value is 0 before the first restorable point. An archiver that has stopped counts for an hour.
+          expr: |-
+            time() - max by (namespace, paxoskv_dev_cluster) (
+              max_over_time(paxoskv_archive_latest_restorable_timestamp_seconds{paxoskv_dev_cluster!=""}[1h])
+            ) > 300
+          for: 10m
+          labels:
+            severity: warning
+          annotations:
+            summary: The archiver of PaxosKV cluster {{ $labels.paxoskv_dev_cluster }} is behind
+            description: The latest restorable point of {{ $labels.namespace }}/{{ $labels.paxoskv_dev_cluster }} is more than 5 minutes old, or there is none. The log of the archiver shows why.
+            runbook_url: https://github.com/paxoskv/paxoskv/blob/main/src-docs/operations/monitoring.md#paxoskvarchiverbehind

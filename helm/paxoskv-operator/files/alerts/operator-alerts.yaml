@@ -114,3 +114,17 @@ spec:
             summary: The latest backup of {{ $labels.schedule_namespace }}/{{ $labels.schedule }} is too old or missing
             description: The schedule {{ $labels.schedule_namespace }}/{{ $labels.schedule }} has made no successful backup for {{ $value | humanizeDuration }}.
             runbook_url: https://github.com/paxoskv/paxoskv/blob/main/src-docs/operations/monitoring.md#paxoskvbackuptooold
+        - alert: PaxosKVArchiveTooOld
+          # The operator keeps the last value while the archiver is down.
+          expr: |-
+            time() - max by (cluster_namespace, cluster) (
+              paxoskv_operator_archive_latest_restorable_timestamp_seconds
+              and on (instance) paxoskv_operator_is_leader == 1
+            ) > 300
+          for: 5m
+          labels:
+            severity: warning
+          annotations:
+            summary: The archive of PaxosKV cluster {{ $labels.cluster }} is too old or missing
+            description: The archive of {{ $labels.cluster_namespace }}/{{ $labels.cluster }} cannot restore the last {{ $value | humanizeDuration }}. The condition Archived shows why.
+            runbook_url: https://github.com/paxoskv/paxoskv/blob/main/src-docs/operations/monitoring.md#paxoskvarchivetooold

@@ -29,3 +29,5 @@
 - {values: "backupSchedule: {spec: {retention: {days: 3}}}", error: days}
 - {values: "backupSchedule: {spec: {template: {destination: {claim: a}}}}", error: claim}
 - {values: "backupSchedule: {schedule: '0 2 * * *'}", error: schedule}
+- {values: "spec: {archive: {retention: 7d}}", error: destination}
+- {values: "spec: {bootstrap: {archive: {source: {claimName: a}, time: yesterday}}}", error: time}

@@ -54,6 +54,7 @@ public final class Names {
     public static final int PEER_PORT = 3000;
     public static final int HTTP_PORT = 4000;
     public static final int GRPC_PORT = 5000;
+    public static final int ARCHIVER_PORT = 9090;
 
     private static final Pattern ORDINAL = Pattern.compile("-(0|[1-9][0-9]{0,3})$");
 
@@ -166,6 +167,11 @@ public final class Names {
     /** The certificate requested from cert-manager, and the Secret that it is written to. */
     public static String requested(String cluster) {
         return cluster + "-cert-manager";
+    }
+
+    /** The Deployment of the archiver, its Service and its NetworkPolicy. */
+    public static String archiver(String cluster) {
+        return cluster + "-archiver";
     }
 
     public static String restore(String cluster) {

@@ -4,6 +4,8 @@ import dev.paxoskv.operator.act.Actor;
 import dev.paxoskv.operator.act.Outcome;
 import dev.paxoskv.operator.api.v1alpha1.PaxosKVCluster;
 import dev.paxoskv.operator.api.v1alpha1.PaxosKVClusterStatus;
+import dev.paxoskv.operator.archive.ArchiveKeeper;
+import dev.paxoskv.operator.archive.ArchiveState;
 import dev.paxoskv.operator.dependent.MemberOptions;
 import dev.paxoskv.operator.dependent.Monitor;
 import dev.paxoskv.operator.dependent.ObjectKeeper;
@@ -27,6 +29,7 @@ import dev.paxoskv.operator.status.StatusBuilder;
 import dev.paxoskv.operator.tls.CertificateKeeper;
 import dev.paxoskv.operator.tls.TlsState;
 import dev.paxoskv.operator.users.UserKeeper;
+import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -81,6 +84,7 @@ public class PaxosKVClusterReconciler implements Reconciler<PaxosKVCluster> {
     private final PodDefaults defaults;
     private final Monitor monitor;
     private final UserKeeper users;
+    private final ArchiveKeeper archives;
     private final OperatorMetrics metrics;
     private final Clock clock;
 
@@ -101,6 +105,7 @@ public class PaxosKVClusterReconciler implements Reconciler<PaxosKVCluster> {
             ObjectKeeper keeper,
             Monitor monitor,
             UserKeeper users,
+            ArchiveKeeper archives,
             OperatorMetrics metrics,
             Clock clock) {
         this.settings = settings;
@@ -114,6 +119,7 @@ public class PaxosKVClusterReconciler implements Reconciler<PaxosKVCluster> {
         this.defaults = PodDefaults.of(settings, client);
         this.monitor = monitor;
         this.users = users;
+        this.archives = archives;
         this.metrics = metrics;
         this.clock = clock;
     }
@@ -167,9 +173,23 @@ public class PaxosKVClusterReconciler implements Reconciler<PaxosKVCluster> {
         Monitor.Result monitoring = spec.intent().paused() ? new Monitor.Result.Unwanted() : monitor.keep(cluster);
         UserKeeper.Result applied = keepUsers(cluster, spec, tls, seen);
         Boolean login = users.isLoginRequired(applied, seen.readyMember()).orElse(null);
+        ArchiveState archive = archives.keep(cluster, seen.observation(), tls.trust(), defaults)
+                .orElse(null);
         return report(
                 new Findings(
-                        cluster, spec, tls, seen, action, outcome, starting, rejected, set, monitoring, applied, login),
+                        cluster,
+                        spec,
+                        tls,
+                        seen,
+                        action,
+                        outcome,
+                        starting,
+                        rejected,
+                        set,
+                        monitoring,
+                        applied,
+                        login,
+                        archive),
                 context);
     }
 
@@ -242,7 +262,9 @@ public class PaxosKVClusterReconciler implements Reconciler<PaxosKVCluster> {
     private UpdateControl<PaxosKVCluster> report(Findings found, Context<PaxosKVCluster> context) {
         PaxosKVCluster cluster = found.cluster();
         PaxosKVClusterStatus status = statuses.build(found);
-        metrics.cluster(ResourceID.fromResource(cluster), Objects.requireNonNullElse(status.conditions(), List.of()));
+        List<Condition> conditions = Objects.requireNonNullElse(status.conditions(), List.of());
+        metrics.cluster(ResourceID.fromResource(cluster), conditions);
+        metrics.archive(ResourceID.fromResource(cluster), conditions, status.archive());
         boolean outdated = StatusBuilder.hasChanged(cluster.getStatus(), status)
                 && !StatusPatch.apply(cluster, new PaxosKVCluster(), status, context);
         if (!outdated) {
@@ -256,6 +278,7 @@ public class PaxosKVClusterReconciler implements Reconciler<PaxosKVCluster> {
         if (found.outcome().result() == Outcome.Result.DONE || found.hasNewSet()) {
             return settings.afterChange();
         }
-        return found.action() instanceof Action.Idle ? settings.quietInterval() : settings.busyInterval();
+        boolean settled = found.archive() == null || found.archive().reason().isSettled();
+        return found.action() instanceof Action.Idle && settled ? settings.quietInterval() : settings.busyInterval();
     }
 }

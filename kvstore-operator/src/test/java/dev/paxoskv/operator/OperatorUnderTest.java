@@ -3,11 +3,13 @@ package dev.paxoskv.operator;
 import dev.paxoskv.operator.act.Actor;
 import dev.paxoskv.operator.act.Ids;
 import dev.paxoskv.operator.admin.NodeAdmin;
+import dev.paxoskv.operator.archive.ArchiveKeeper;
 import dev.paxoskv.operator.backup.BackupActor;
 import dev.paxoskv.operator.backup.BackupObserver;
 import dev.paxoskv.operator.backup.BackupReconciliation;
 import dev.paxoskv.operator.backup.ScheduleReconciliation;
 import dev.paxoskv.operator.dependent.Applier;
+import dev.paxoskv.operator.dependent.Archiver;
 import dev.paxoskv.operator.dependent.MemberSet;
 import dev.paxoskv.operator.dependent.Monitor;
 import dev.paxoskv.operator.dependent.ObjectKeeper;
@@ -103,6 +105,7 @@ public final class OperatorUnderTest implements AutoCloseable {
                         new ObjectKeeper(client, applier),
                         new Monitor(client),
                         new UserKeeper(client, nodes),
+                        new ArchiveKeeper(new Archiver(client, applier), nodes, clock),
                         metrics,
                         clock),
                 overrider -> overrider.settingNamespaces(namespaces));

@@ -1,9 +1,7 @@
 package dev.paxoskv.operator.act;
 
 import dev.paxoskv.operator.Names;
-import dev.paxoskv.operator.api.v1alpha1.BootstrapSpec;
 import dev.paxoskv.operator.api.v1alpha1.PaxosKVCluster;
-import dev.paxoskv.operator.api.v1alpha1.RestoreSpec;
 import dev.paxoskv.operator.dependent.MemberPod;
 import dev.paxoskv.operator.dependent.MemberSet;
 import dev.paxoskv.operator.dependent.SnapshotStore;
@@ -54,29 +52,36 @@ final class RestoreChanges {
     }
 
     Outcome record(Action.RecordRestore change, String clusterId) {
-        RestoreSpec restore = restore();
         return FormingRecord.create(
                 client,
                 cluster,
                 owner,
                 clusterId,
-                Map.of(
-                        "restoreClaimUid",
-                        change.claimUid(),
-                        "restoredFrom",
-                        restore.claimName() == null
-                                ? SnapshotStore.of(restore).location(restore.path())
-                                : restore.claimName() + ":" + restore.path()));
+                Map.of("restoreClaimUid", change.claimUid(), "restoredFrom", source().description()));
     }
 
     /** Creates the job suspended, so that a job that is created too late does nothing. */
     Outcome prepare(Action.PrepareRestore change, PodDefaults defaults) {
         MemberPod member = new MemberPod(cluster, defaults);
-        RestoreSpec restore = restore();
-        SnapshotStore store = SnapshotStore.of(restore);
+        RestoreSource source = source();
+        SnapshotStore store = source.store();
         List<Mount> mounts = new ArrayList<>(store.mounts());
         mounts.add(new Mount("data", Names.claim(name, 0), MemberPod.DATA, false));
         String host = Names.host(name, 0, namespace);
+        List<String> command = new ArrayList<>(source.command());
+        command.addAll(List.of(
+                "--data-dir",
+                MemberPod.DATA,
+                "--name",
+                Names.pod(name, 0),
+                "--peer",
+                host + ":" + Names.PEER_PORT,
+                "--http",
+                host + ":" + Names.HTTP_PORT,
+                "--grpc",
+                host + ":" + Names.GRPC_PORT,
+                "--cluster-id",
+                change.clusterId()));
         CommandJob job = new CommandJob(
                 Names.restore(name),
                 namespace,
@@ -85,22 +90,7 @@ final class RestoreChanges {
                 owner,
                 member.runner(),
                 member.resources(),
-                List.of(
-                        "snapshot",
-                        "restore",
-                        store.location(restore.path()),
-                        "--data-dir",
-                        MemberPod.DATA,
-                        "--name",
-                        Names.pod(name, 0),
-                        "--peer",
-                        host + ":" + Names.PEER_PORT,
-                        "--http",
-                        host + ":" + Names.HTTP_PORT,
-                        "--grpc",
-                        host + ":" + Names.GRPC_PORT,
-                        "--cluster-id",
-                        change.clusterId()),
+                command,
                 mounts,
                 // not an option, which older images would reject
                 store.access().withVariable("PAXOSKV_RESULT_FILE", CommandJob.RESULT_FILE),
@@ -113,12 +103,8 @@ final class RestoreChanges {
         return Outcome.done();
     }
 
-    private RestoreSpec restore() {
-        BootstrapSpec bootstrap = cluster.getSpec().bootstrap();
-        if (bootstrap == null || bootstrap.restore() == null) {
-            throw new IllegalStateException("a restore without spec.bootstrap.restore");
-        }
-        return bootstrap.restore();
+    private RestoreSource source() {
+        return RestoreSource.of(cluster.getSpec().bootstrap());
     }
 
     /** Starts the job, unless it was changed or replaced since the observation. */

@@ -36,6 +36,11 @@ public record ClusterTrust(
 
     private static final int DNS_NAME = 2;
 
+    /** A text without secrets that changes with the authorities, and with each renewal of the login certificate. */
+    public String certificates() {
+        return login == null ? authorities : authorities + login.certificate().getSerialNumber();
+    }
+
     /** The TLS context for connections to the members. */
     SSLContext context() throws GeneralSecurityException {
         SSLContext context = SSLContext.getInstance("TLS");

@@ -16,14 +16,16 @@ import java.util.concurrent.CompletableFuture;
 public final class HttpNodeAdmin implements NodeAdmin {
 
     private final NodeRequests requests;
+    private final NodeRequests archivers;
 
     @Inject
     public HttpNodeAdmin(OperatorSettings settings) {
-        this(settings.nodeTimeout(), Names.HTTP_PORT);
+        this(settings.nodeTimeout(), Names.HTTP_PORT, Names.ARCHIVER_PORT);
     }
 
-    HttpNodeAdmin(Duration timeout, int port) {
+    HttpNodeAdmin(Duration timeout, int port, int archiverPort) {
         this.requests = new NodeRequests(timeout, port);
+        this.archivers = new NodeRequests(timeout, archiverPort);
     }
 
     @Override
@@ -82,6 +84,15 @@ public final class HttpNodeAdmin implements NodeAdmin {
     @Override
     public Reply transferLeader(NodeAddress node, String memberId) {
         return requests.send("PUT", node, "/api/v1/cluster/leader", Map.of("member_id", memberId));
+    }
+
+    @Override
+    public Optional<ArchiverReport> archiver(String host) {
+        return archivers
+                .getAsync(new NodeAddress(host, null), "/status")
+                .thenApply(json -> json.map(ArchiverReport::of))
+                .exceptionally(_ -> Optional.empty())
+                .join();
     }
 
     @Override

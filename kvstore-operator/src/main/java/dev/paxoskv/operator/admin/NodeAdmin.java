@@ -27,6 +27,9 @@ public interface NodeAdmin {
 
     Reply transferLeader(NodeAddress node, String memberId);
 
+    /** What the archiver at the IP address of a pod reports. */
+    Optional<ArchiverReport> archiver(String host);
+
     /** The users and roles of the cluster. */
     NodeUsers users();
 

@@ -94,10 +94,7 @@ public final class BackupJobs {
                 "--result-file",
                 CommandJob.RESULT_FILE));
         if (tls) {
-            command.addAll(List.of(
-                    "--cacert", Access.LOGIN_PATH + "/ca.crt",
-                    "--cert", Access.LOGIN_PATH + "/tls.crt",
-                    "--key", Access.LOGIN_PATH + "/tls.key"));
+            command.addAll(Access.LOGIN_OPTIONS);
         }
         Access access = tls ? store.access().withLogin(Names.rootTls(cluster)) : store.access();
         return job(saveName(), "backup", runner, access, command, seconds);

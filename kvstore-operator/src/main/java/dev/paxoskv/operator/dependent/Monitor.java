@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 
-/** Keeps the ServiceMonitor, which tells the Prometheus operator to scrape the members. */
+/** Keeps the ServiceMonitor, which tells the Prometheus operator to scrape the members and the archiver. */
 @Singleton
 public final class Monitor {
 
@@ -27,6 +27,9 @@ public final class Monitor {
             .withPlural("servicemonitors")
             .withNamespaced(true)
             .build();
+
+    /** {@link Names#CLUSTER} as a label of Prometheus. */
+    private static final String CLUSTER_LABEL = "paxoskv_dev_cluster";
 
     private static final int NOT_FOUND = 404;
 
@@ -88,14 +91,52 @@ public final class Monitor {
 
     private static Map<String, Object> spec(PaxosKVCluster cluster, MonitoringSpec spec) {
         String name = cluster.getMetadata().getName();
+        String interval = Objects.requireNonNullElse(spec.interval(), "30s");
+        boolean archives = cluster.getSpec().archive() != null;
+        Map<String, Object> members = endpoint(cluster, interval);
         return Map.of(
                 "selector",
-                Map.of("matchLabels", Map.of(Names.CLUSTER, name, Names.SERVICE, PeersService.ROLE)),
+                archives
+                        ? withArchiver(name)
+                        : Map.of("matchLabels", Map.of(Names.CLUSTER, name, Names.SERVICE, PeersService.ROLE)),
                 // Alerts and dashboards distinguish clusters by this label.
                 "targetLabels",
                 List.of(Names.CLUSTER),
                 "endpoints",
-                List.of(endpoint(cluster, Objects.requireNonNullElse(spec.interval(), "30s"))));
+                archives ? List.of(members, archiver(name, interval)) : List.of(members));
+    }
+
+    private static Map<String, Object> withArchiver(String cluster) {
+        List<String> roles = List.of(PeersService.ROLE, ArchiverService.ROLE);
+        return Map.of(
+                "matchLabels",
+                Map.of(Names.CLUSTER, cluster),
+                "matchExpressions",
+                List.of(Map.of("key", Names.SERVICE, "operator", "In", "values", roles)));
+    }
+
+    /** Only the metrics of the archive get the label of the cluster. Alerts take each {@code up} with it for a member. */
+    private static Map<String, Object> archiver(String cluster, String interval) {
+        Map<String, Object> label = Map.of(
+                "sourceLabels",
+                List.of("__name__"),
+                "regex",
+                "paxoskv_archive_.*",
+                "targetLabel",
+                CLUSTER_LABEL,
+                "replacement",
+                cluster);
+        return Map.of(
+                "port",
+                Archiver.PORT,
+                "path",
+                "/metrics",
+                "interval",
+                interval,
+                "relabelings",
+                List.of(Map.of("action", "labeldrop", "regex", CLUSTER_LABEL)),
+                "metricRelabelings",
+                List.of(label));
     }
 
     private static Map<String, Object> endpoint(PaxosKVCluster cluster, String interval) {

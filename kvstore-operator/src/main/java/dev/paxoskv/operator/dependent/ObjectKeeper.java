@@ -18,8 +18,14 @@ import org.jspecify.annotations.Nullable;
 @Singleton
 public final class ObjectKeeper {
 
-    private static final List<OwnedObject<?>> OBJECTS =
-            List.of(new Account(), new PeersService(), new ClientService(), new DisruptionBudget(), new PeerPolicy());
+    private static final List<OwnedObject<?>> OBJECTS = List.of(
+            new Account(),
+            new PeersService(),
+            new ClientService(),
+            new DisruptionBudget(),
+            new PeerPolicy(),
+            new ArchiverService(),
+            new ArchiverPolicy());
 
     /** The kinds to watch. The operator reads objects of other kinds by name. */
     public static final List<Class<? extends HasMetadata>> TYPES = OBJECTS.stream()

@@ -64,16 +64,7 @@ final class PeerPolicy extends OwnedObject<NetworkPolicy> {
                 .endFrom()
                 .withPorts(port(Names.PEER_PORT), port(Names.HTTP_PORT))
                 .build());
-        rules.add(new NetworkPolicyIngressRuleBuilder()
-                .addNewFrom()
-                .withNewNamespaceSelector()
-                .endNamespaceSelector()
-                .withNewPodSelector()
-                .withMatchLabels(OPERATOR)
-                .endPodSelector()
-                .endFrom()
-                .withPorts(port(Names.HTTP_PORT))
-                .build());
+        rules.add(fromOperator(Names.HTTP_PORT));
         rules.add(new NetworkPolicyIngressRuleBuilder()
                 .addNewFrom()
                 .withNewPodSelector()
@@ -89,8 +80,21 @@ final class PeerPolicy extends OwnedObject<NetworkPolicy> {
         return rules;
     }
 
+    static NetworkPolicyIngressRule fromOperator(int port) {
+        return new NetworkPolicyIngressRuleBuilder()
+                .addNewFrom()
+                .withNewNamespaceSelector()
+                .endNamespaceSelector()
+                .withNewPodSelector()
+                .withMatchLabels(OPERATOR)
+                .endPodSelector()
+                .endFrom()
+                .withPorts(port(port))
+                .build();
+    }
+
     /** The peers that may connect as clients. Empty if every pod may connect. */
-    private static List<NetworkPolicyPeer> clients(@Nullable NetworkPolicySpec spec) {
+    static List<NetworkPolicyPeer> clients(@Nullable NetworkPolicySpec spec) {
         List<NetworkPolicyPeer> clients = new ArrayList<>();
         if (spec != null && spec.clients() != null) {
             clients.add(new NetworkPolicyPeerBuilder()
@@ -103,7 +107,7 @@ final class PeerPolicy extends OwnedObject<NetworkPolicy> {
         return clients;
     }
 
-    private static NetworkPolicyPort port(int port) {
+    static NetworkPolicyPort port(int port) {
         return new NetworkPolicyPortBuilder()
                 .withProtocol("TCP")
                 .withPort(new IntOrString(port))
@@ -112,6 +116,10 @@ final class PeerPolicy extends OwnedObject<NetworkPolicy> {
 
     @Override
     boolean isWanted(PaxosKVClusterSpec spec) {
+        return isEnabled(spec);
+    }
+
+    static boolean isEnabled(PaxosKVClusterSpec spec) {
         NetworkPolicySpec policy = spec.networkPolicy();
         return policy == null || !Boolean.FALSE.equals(policy.enabled());
     }

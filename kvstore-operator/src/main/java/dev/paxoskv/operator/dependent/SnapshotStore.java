@@ -1,5 +1,6 @@
 package dev.paxoskv.operator.dependent;
 
+import dev.paxoskv.operator.api.v1alpha1.ArchiveRestoreSpec;
 import dev.paxoskv.operator.api.v1alpha1.BackupDestinationSpec;
 import dev.paxoskv.operator.api.v1alpha1.RestoreSpec;
 import dev.paxoskv.operator.api.v1alpha1.S3Spec;
@@ -10,7 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The volume or bucket with the backups, for a job that accesses it. */
+/** The volume or bucket with backups or an archive, for a pod that accesses it. */
 public final class SnapshotStore {
 
     /** The name of the volume in the pods. */
@@ -38,9 +39,19 @@ public final class SnapshotStore {
         return new SnapshotStore(restore.claimName(), restore.s3(), true);
     }
 
-    /** The path or URL of a file for the {@code snapshot} commands. */
-    public String location(String file) {
-        return s3 == null ? PATH + "/" + file : "s3://" + s3.bucket() + "/" + file;
+    /** A store for reading an archive. */
+    public static SnapshotStore of(ArchiveRestoreSpec restore) {
+        return new SnapshotStore(restore.source().claimName(), restore.source().s3(), true);
+    }
+
+    /** The path or URL of a file or directory for commands. Null stands for the top directory. */
+    public String location(@Nullable String path) {
+        return (s3 == null ? PATH : "s3://" + s3.bucket()) + (path == null ? "" : "/" + path);
+    }
+
+    /** Like {@link #location}, but for users, who know a volume by its claim. */
+    public String describe(@Nullable String path) {
+        return claim == null ? location(path) : claim + ":" + (path == null ? "" : path);
     }
 
     /** The volumes that the pod mounts. */

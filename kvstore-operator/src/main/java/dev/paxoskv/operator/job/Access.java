@@ -27,6 +27,10 @@ public record Access(
     /** The directory in the container with the files of {@link #login}. */
     public static final String LOGIN_PATH = "/etc/paxoskv/tls";
 
+    /** The options with which a command uses the files of {@link #login}. */
+    public static final List<String> LOGIN_OPTIONS = List.of(
+            "--cacert", LOGIN_PATH + "/ca.crt", "--cert", LOGIN_PATH + "/tls.crt", "--key", LOGIN_PATH + "/tls.key");
+
     public Access {
         environment = List.copyOf(environment);
     }

@@ -1,6 +1,8 @@
 package dev.paxoskv.operator.metrics;
 
 import dev.paxoskv.operator.act.Outcome;
+import dev.paxoskv.operator.api.v1alpha1.ArchiveStatus;
+import dev.paxoskv.operator.archive.ArchiveState;
 import dev.paxoskv.operator.plan.Action;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -42,6 +44,7 @@ public final class OperatorMetrics implements Metrics {
     public static final String SCHEDULES = "paxoskvbackupschedule";
 
     private static final String PREFIX = "paxoskv.operator.";
+    private static final String LATEST_RESTORABLE = "archive.latest.restorable.timestamp";
 
     /** Bucket limits for the duration of a reconciliation, which mostly waits for responses. */
     private static final Duration[] BUCKETS = {
@@ -128,14 +131,53 @@ public final class OperatorMetrics implements Metrics {
                 value -> condition(cluster, condition.getType(), value)));
     }
 
+    /**
+     * Reports the latest restorable point of the archive of a cluster. Unlike the archiver's own metric, it stays while the
+     * archiver is down.
+     *
+     * @param window null if none is known
+     */
+    public void archive(ResourceID cluster, List<Condition> conditions, @Nullable ArchiveStatus window) {
+        Owner owner = new Owner(CLUSTERS, cluster);
+        Condition archived = conditions.stream()
+                .filter(condition -> condition.getType().equals(ArchiveState.CONDITION))
+                .findFirst()
+                .orElse(null);
+        if (archived == null) {
+            remove(owner, ArchiveState.CONDITION);
+        }
+        if (archived == null || archived.getReason().equals(ArchiveState.Reason.Hibernating.name())) {
+            remove(owner, LATEST_RESTORABLE);
+            return;
+        }
+        Instant latest = Instant.parse(window == null ? archived.getLastTransitionTime() : window.latestTime());
+        set(
+                owner,
+                LATEST_RESTORABLE,
+                latest.getEpochSecond(),
+                value -> Gauge.builder(PREFIX + LATEST_RESTORABLE, value, AtomicLong::doubleValue)
+                        .description("Time of the latest restorable point of the archive, in seconds since 1970")
+                        .baseUnit("seconds")
+                        .tags(tags(cluster))
+                        .register(meters));
+    }
+
+    private void remove(Owner owner, String name) {
+        var _ = series.computeIfPresent(owner, (_, ofOwner) -> {
+            Series gone = ofOwner.remove(name);
+            if (gone != null) {
+                meters.remove(gone.meter());
+            }
+            return ofOwner;
+        });
+    }
+
+    private static Tags tags(ResourceID cluster) {
+        return Tags.of("cluster_namespace", cluster.getNamespace().orElse(""), "cluster", cluster.getName());
+    }
+
     private Meter condition(ResourceID cluster, String type, AtomicLong value) {
-        Tags tags = Tags.of(
-                "cluster_namespace",
-                cluster.getNamespace().orElse(""),
-                "cluster",
-                cluster.getName(),
-                "condition",
-                type);
+        Tags tags = tags(cluster).and("condition", type);
         return Gauge.builder(PREFIX + "cluster.condition", value, AtomicLong::doubleValue)
                 .description("1 if the condition of the cluster is true, 0 if it is not")
                 .tags(tags)

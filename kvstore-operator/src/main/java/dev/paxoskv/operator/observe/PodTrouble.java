@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Describes why a pod does not work, as Kubernetes reports it: not scheduled, or a container does not run. */
-final class PodTrouble {
+public final class PodTrouble {
 
     private static final int LIMIT = 300;
 
@@ -27,7 +27,7 @@ final class PodTrouble {
      *
      * @param silent the node of the pod does not answer
      */
-    static @Nullable String of(Pod pod, boolean silent) {
+    public static @Nullable String of(Pod pod, boolean silent) {
         if (pod.getStatus() == null) {
             return null;
         }

@@ -76,7 +76,9 @@ public record SpecReading(Intent intent, @Nullable Rejection rejection) {
                 strategy == null || strategy.type() != UpdateStrategySpec.Type.Manual,
                 new Quantity(spec.storage().size()).getNumericalAmount().longValue(),
                 growthRejection,
-                spec.bootstrap() != null && spec.bootstrap().restore() != null,
+                spec.bootstrap() != null
+                        && (spec.bootstrap().restore() != null
+                                || spec.bootstrap().archive() != null),
                 tls,
                 annotations.get(PaxosKVCluster.REPLACE),
                 recovery == null ? null : recovery(cluster.getMetadata().getName(), recovery, now));

@@ -1,6 +1,7 @@
 package dev.paxoskv.operator.status;
 
 import dev.paxoskv.operator.api.v1alpha1.PaxosKVClusterStatus;
+import dev.paxoskv.operator.archive.ArchiveState;
 import io.fabric8.kubernetes.api.model.Condition;
 import java.util.List;
 import java.util.Objects;
@@ -28,6 +29,9 @@ public final class ChangedConditions {
     private static boolean needsEvent(Condition condition) {
         if (condition.getReason().equals("CertificateProblem")) {
             return true;
+        }
+        if (condition.getType().equals(ArchiveState.CONDITION)) {
+            return ArchiveState.Reason.valueOf(condition.getReason()).isProblem();
         }
         String reported = switch (condition.getType()) {
             case "Degraded" -> condition.getReason().equals("ActionRejected") ? "" : "True";

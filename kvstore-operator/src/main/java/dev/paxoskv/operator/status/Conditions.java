@@ -3,6 +3,7 @@ package dev.paxoskv.operator.status;
 import dev.paxoskv.operator.Names;
 import dev.paxoskv.operator.act.Outcome;
 import dev.paxoskv.operator.api.v1alpha1.PaxosKVClusterStatus;
+import dev.paxoskv.operator.archive.ArchiveState;
 import dev.paxoskv.operator.dependent.Monitor;
 import dev.paxoskv.operator.observe.SpecReading.Rejection;
 import dev.paxoskv.operator.plan.Action;
@@ -52,7 +53,7 @@ public final class Conditions {
         return Stream.concat(
                         Stream.of(
                                 available(), ready(), progressing(), degraded(), encrypted(), paused(), specAccepted()),
-                        Stream.concat(monitored().stream(), usersApplied().stream()))
+                        Stream.of(monitored(), usersApplied(), archived()).flatMap(Optional::stream))
                 .toList();
     }
 
@@ -252,6 +253,16 @@ public final class Conditions {
             case UserKeeper.Result.Failed(String text) ->
                 Optional.of(condition("UsersApplied", false, "UsersNotApplied", text));
         };
+    }
+
+    /** Whether recent writes can be restored. Only if the cluster has an archive. */
+    private Optional<Condition> archived() {
+        return Optional.ofNullable(found.archive())
+                .map(state -> condition(
+                        ArchiveState.CONDITION,
+                        state.reason().isArchived(),
+                        state.reason().name(),
+                        state.text()));
     }
 
     private String loginText(boolean listed) {

@@ -2,6 +2,7 @@ package dev.paxoskv.operator.status;
 
 import dev.paxoskv.operator.act.Outcome;
 import dev.paxoskv.operator.api.v1alpha1.PaxosKVCluster;
+import dev.paxoskv.operator.archive.ArchiveState;
 import dev.paxoskv.operator.dependent.Monitor;
 import dev.paxoskv.operator.observe.Observed;
 import dev.paxoskv.operator.observe.SpecReading;
@@ -23,6 +24,7 @@ import org.jspecify.annotations.Nullable;
  * @param monitoring the outcome for the ServiceMonitor
  * @param users the outcome for the users and roles
  * @param loginRequired whether the members require a login; null if no member answered
+ * @param archive the state of the archive; null if the cluster has none
  */
 public record Findings(
         PaxosKVCluster cluster,
@@ -36,7 +38,8 @@ public record Findings(
         Outcome set,
         Monitor.Result monitoring,
         UserKeeper.Result users,
-        @Nullable Boolean loginRequired) {
+        @Nullable Boolean loginRequired,
+        @Nullable ArchiveState archive) {
 
     public Findings {
         starting = Set.copyOf(starting);

@@ -9,6 +9,7 @@ import dev.paxoskv.operator.api.v1alpha1.PaxosKVClusterStatus;
 import dev.paxoskv.operator.api.v1alpha1.RecoveryStatus;
 import dev.paxoskv.operator.api.v1alpha1.RecoveryStatus.Phase;
 import dev.paxoskv.operator.api.v1alpha1.TlsStatus;
+import dev.paxoskv.operator.archive.ArchiveState;
 import dev.paxoskv.operator.plan.Action;
 import dev.paxoskv.operator.plan.ClaimView;
 import dev.paxoskv.operator.plan.ClusterObservation;
@@ -71,10 +72,11 @@ public final class StatusBuilder {
                 loginByDefault(found),
                 found.loginRequired() == null ? old.loginRequired() : found.loginRequired(),
                 recovery(found, old),
+                found.archive() == null ? null : found.archive().window(),
                 new Conditions(found, old, generation, clock.instant()).build());
     }
 
-    /** Whether the status has changed, apart from the progress of the log. */
+    /** Whether the status has changed, apart from the progress of the log, and that of the archive within a minute. */
     public static boolean hasChanged(@Nullable PaxosKVClusterStatus old, PaxosKVClusterStatus now) {
         return old == null || !withoutProgress(old).equals(withoutProgress(now));
     }
@@ -104,6 +106,7 @@ public final class StatusBuilder {
                 status.loginByDefault(),
                 status.loginRequired(),
                 status.recovery(),
+                status.archive() == null ? null : ArchiveState.withoutProgress(status.archive()),
                 status.conditions());
     }
 

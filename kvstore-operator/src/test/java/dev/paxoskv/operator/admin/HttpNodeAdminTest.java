@@ -12,6 +12,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -39,7 +40,10 @@ class HttpNodeAdminTest {
         server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         server.createContext("/", this::answer);
         server.start();
-        admin = new HttpNodeAdmin(Duration.ofSeconds(30), server.getAddress().getPort());
+        admin = new HttpNodeAdmin(
+                Duration.ofSeconds(30),
+                server.getAddress().getPort(),
+                server.getAddress().getPort());
     }
 
     @AfterEach
@@ -162,5 +166,21 @@ class HttpNodeAdminTest {
         Reply reply = admin.remove(HOST, 7, B);
         assertThat(reply.done()).isFalse();
         assertThat(reply.text()).isEqualTo("epoch_mismatch: the configuration has epoch 9");
+    }
+
+    @Test
+    void readsReportOfArchiver() {
+        assertThat(admin.archiver(HOST.host())).isEmpty();
+        answers.put("GET /status", new Answer(200, "{\"gaps\":0,\"error\":\"no bucket\"}"));
+        assertThat(admin.archiver(HOST.host())).contains(new ArchiverReport(null, "no bucket"));
+        String window = """
+            {"cluster_id":"%s","earliest_time":"1970-01-01T00:00:00Z","latest_time":"%s","gaps":1,"bytes":"123"}
+            """;
+        answers.put("GET /status", new Answer(200, window.formatted(A, "1970-01-01T00:00:01.500Z")));
+        assertThat(admin.archiver(HOST.host()))
+                .contains(new ArchiverReport(
+                        new ArchiverReport.Window(A, Instant.EPOCH, Instant.ofEpochMilli(1500), 1, 123), null));
+        answers.put("GET /status", new Answer(200, window.formatted(A, "soon")));
+        assertThat(admin.archiver(HOST.host())).isEmpty();
     }
 }

@@ -40,10 +40,21 @@ class ArchitectureTest {
             Map.entry("act", Set.of(".", "api.v1alpha1", "admin", "plan", "observe", "dependent", "job")),
             Map.entry(
                     "status",
-                    Set.of(".", "api.v1alpha1", "admin", "plan", "observe", "act", "dependent", "tls", "users")),
+                    Set.of(
+                            ".",
+                            "api.v1alpha1",
+                            "admin",
+                            "plan",
+                            "observe",
+                            "act",
+                            "dependent",
+                            "tls",
+                            "users",
+                            "archive")),
+            Map.entry("archive", Set.of(".", "api.v1alpha1", "admin", "plan", "observe", "dependent", "job")),
             Map.entry("tls", Set.of(".", "api.v1alpha1", "admin", "plan", "dependent")),
             Map.entry("users", Set.of(".", "api.v1alpha1", "admin", "dependent", "tls")),
-            Map.entry("metrics", Set.of("plan", "act")),
+            Map.entry("metrics", Set.of("api.v1alpha1", "plan", "act", "archive")),
             Map.entry("backup", Set.of(".", "api.v1alpha1", "dependent", "job", "status", "metrics")));
 
     /** The classes of the root package that other packages may use. The root package itself may use all packages. */

@@ -60,6 +60,7 @@ class MonitoringTest {
     @Test
     void documentsAllQueriedMetrics() throws IOException {
         String reference = Files.readString(Golden.path("src-docs/reference/metrics.md"))
+                + Files.readString(Golden.path("src-docs/operations/archive.md"))
                 + Files.readString(Golden.path("src-docs/reference/operator-metrics.md"));
         List<String> queries = new ArrayList<>(
                 alerts().map(alert -> alert.get("expr").asText()).toList());

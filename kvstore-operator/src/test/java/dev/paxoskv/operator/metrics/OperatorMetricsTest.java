@@ -165,6 +165,14 @@ class OperatorMetricsTest {
         metrics.reconciled(new Action.CreateSet(1), Outcome.rejected("no"));
         begin(DEMO);
         metrics.cluster(DEMO, List.of(condition("Ready", "True")));
+        metrics.archive(
+                DEMO,
+                List.of(condition("Archived", "False")
+                        .edit()
+                        .withReason("ArchiverDown")
+                        .withLastTransitionTime(CREATED)
+                        .build()),
+                null);
         assertThat(metrics.timeControllerExecution(new Execution())).isEqualTo("done");
         String page = Files.readString(REFERENCE);
         assertThat(meters.scrape().lines().filter(line -> line.startsWith("# TYPE ")))

@@ -202,6 +202,13 @@ final class OperatorHarness<N extends NodeRuntime> implements AutoCloseable {
                 .max();
     }
 
+    /** The latest restorable time of an archive in the metrics, in seconds since 1970. */
+    OptionalDouble latestRestorable() {
+        return operator.meters.find("paxoskv.operator.archive.latest.restorable.timestamp").gauges().stream()
+                .mapToDouble(Gauge::value)
+                .max();
+    }
+
     private double reconciliations() {
         return operator
                 .meters

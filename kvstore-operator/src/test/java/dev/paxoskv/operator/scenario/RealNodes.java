@@ -76,6 +76,7 @@ final class RealNodes implements NodeRuntime {
     private final NodeAdmin admin;
     private final HttpClient http = AnyCertificate.client(PROBE_TIMEOUT);
     private final Map<String, Running> running = new LinkedHashMap<>();
+    private final Map<String, Process> archivers = new HashMap<>();
     private final Map<String, Path> volumes = new HashMap<>();
     private final Map<String, String> names = new TreeMap<>();
 
@@ -116,6 +117,27 @@ final class RealNodes implements NodeRuntime {
         names.put(name + "." + SimulatedKubelet.cluster(pod) + "-peers." + domain, host);
         publishNames();
         running.put(host, new Running(pod, volume, start(pod, disk(volume), host)));
+        return host;
+    }
+
+    /**
+     * Starts the container of an archiver, which listens only on the address of its pod. Returns this address.
+     *
+     * @param claims the UIDs of the mounted claims, by the names of the volumes in the pod
+     */
+    synchronized String startArchiver(Pod pod, Map<String, String> claims) {
+        addresses++;
+        String host = network.host(addresses / 250, addresses % 250 + 1);
+        String name = pod.getMetadata().getName();
+        Container container = pod.getSpec().getContainers().getFirst().edit().build();
+        container.getArgs().replaceAll(argument -> argument.replace("0.0.0.0", host));
+        Map<String, Path> mounted = files(name, pod.getMetadata().getNamespace(), pod.getSpec());
+        claims.forEach((volume, claim) -> mounted.put(RealProgram.mountPath(container, volume), disk(claim)));
+        try {
+            archivers.put(host, RealProgram.start(container, name, mounted, serviceNames(name), log(pod)));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
         return host;
     }
 
@@ -247,6 +269,7 @@ final class RealNodes implements NodeRuntime {
     /** Sends SIGTERM, as a kubelet does. */
     @Override
     public synchronized void stop(String host) {
+        Optional.ofNullable(archivers.get(host)).ifPresent(Process::destroy);
         Running stopped = running.get(host);
         if (stopped != null) {
             stopped.stopping = true;
@@ -455,6 +478,7 @@ final class RealNodes implements NodeRuntime {
     @Override
     public synchronized void close() {
         running.values().forEach(pod -> kill(pod.process));
+        archivers.values().forEach(RealNodes::kill);
         running.clear();
         network.close();
     }

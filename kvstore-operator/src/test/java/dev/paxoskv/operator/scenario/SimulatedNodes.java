@@ -1,5 +1,6 @@
 package dev.paxoskv.operator.scenario;
 
+import dev.paxoskv.operator.admin.ArchiverReport;
 import dev.paxoskv.operator.admin.ClusterReport;
 import dev.paxoskv.operator.admin.ClusterTrust;
 import dev.paxoskv.operator.admin.NodeAddress;
@@ -47,6 +48,9 @@ final class SimulatedNodes implements NodeAdmin, NodeRuntime {
     /** Whether the operator cannot reach the nodes. Clients and members still reach them. */
     volatile boolean hidden;
 
+    /** What archivers report; null if they do not answer. */
+    volatile @Nullable ArchiverReport archiver;
+
     final SimulatedUsers users = new SimulatedUsers();
 
     /** Whether new nodes fail to start. */
@@ -58,6 +62,11 @@ final class SimulatedNodes implements NodeAdmin, NodeRuntime {
     private int started;
     private @Nullable SimPaxos cluster;
     int formed;
+
+    @Override
+    public Optional<ArchiverReport> archiver(String host) {
+        return Optional.ofNullable(archiver);
+    }
 
     @Override
     public NodeAdmin admin() {

@@ -106,6 +106,7 @@ final class Sample {
                 Outcome.NOTHING,
                 new Monitor.Result.Unwanted(),
                 new UserKeeper.Result.Unwanted(),
+                null,
                 null);
         return new Conditions(found, PaxosKVClusterStatus.NONE, 1L, now)
                 .build().stream()

@@ -111,6 +111,11 @@ public record PaxosKVClusterSpec(
                         + " other clusters.")
         @Nullable AuthSpec auth,
 
+        @JsonPropertyDescription(
+                "Archives each write, so that earlier states can be restored. Without this field, the archiver stops"
+                        + " and its files stay. A change restarts no member.")
+        @Nullable ArchiveSpec archive,
+
         @JsonPropertyDescription("How the cluster is formed. It cannot be changed.") @Nullable BootstrapSpec bootstrap,
 
         @JsonPropertyDescription("Additions to the pods of the members.") @Nullable PodTemplateSpec podTemplate) {

@@ -43,9 +43,11 @@ public record PaxosKVClusterStatus(
 
         @JsonPropertyDescription("The latest recovery.") @Nullable RecoveryStatus recovery,
 
+        @JsonPropertyDescription("What the archive can restore, as the archiver last reported it.") @Nullable ArchiveStatus archive,
+
         @JsonPropertyDescription(
-                "Available, Ready, Progressing, Degraded, Encrypted, Paused and SpecAccepted. Monitored if the"
-                        + " spec requests it, and UsersApplied if the operator manages users.")
+                "Available, Ready, Progressing, Degraded, Encrypted, Paused and SpecAccepted. Monitored and"
+                        + " Archived if the spec requests them, and UsersApplied if the operator manages users.")
         @Nullable List<Condition> conditions) {
 
     /** The status of a cluster that the operator has not observed yet. */

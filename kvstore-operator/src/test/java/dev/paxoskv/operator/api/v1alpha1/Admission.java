@@ -51,22 +51,22 @@ public final class Admission {
         return admission.problems;
     }
 
-    /** Compiles and returns all rules of a definition. */
+    /** Compiles and returns all rules of a definition, each with the path of its field. */
     static List<String> rules(CustomResourceDefinition definition) {
         Admission admission = new Admission(definition);
         List<String> rules = new ArrayList<>();
-        admission.collectRules(admission.root, rules);
+        admission.collectRules("", admission.root, rules);
         return rules;
     }
 
-    private void collectRules(JSONSchemaProps schema, List<String> rules) {
+    private void collectRules(String path, JSONSchemaProps schema, List<String> rules) {
         rulesOf(schema).forEach(rule -> {
             compile(rule.getRule());
-            rules.add(rule.getRule());
+            rules.add(path + ": " + rule.getRule());
         });
-        schema.getProperties().values().forEach(property -> collectRules(property, rules));
+        schema.getProperties().forEach((name, property) -> collectRules(path + "." + name, property, rules));
         if (schema.getItems() != null) {
-            collectRules(schema.getItems().getSchema(), rules);
+            collectRules(path + "[]", schema.getItems().getSchema(), rules);
         }
     }
 

@@ -1,0 +1,117 @@
+package dev.paxoskv.operator.archive;
+
+import dev.paxoskv.operator.admin.ArchiverReport;
+import dev.paxoskv.operator.api.v1alpha1.ArchiveStatus;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The state of the archive of a cluster.
+ *
+ * @param text the message of the condition; it names no current time, because each change of it writes the status
+ * @param window the last known window; null if none is known
+ */
+public record ArchiveState(
+        Reason reason, String text, @Nullable ArchiveStatus window) {
+
+    /** The type of the condition. */
+    public static final String CONDITION = "Archived";
+
+    /** The age up to which the latest restorable point counts as current. It covers a restart of the archiver. */
+    static final Duration TOLERATED = Duration.ofMinutes(2);
+
+    private static final int LONGEST_ERROR = 500;
+
+    /** The reasons of the condition. */
+    public enum Reason {
+        UpToDate,
+        UpToDateWithGaps,
+        ArchiverStarting,
+        Hibernating,
+        ArchiveBehind,
+        ArchiverDown,
+        ArchiverRejected;
+
+        /** Whether recent writes can be restored. */
+        public boolean isArchived() {
+            return this == UpToDate || this == UpToDateWithGaps;
+        }
+
+        /** Whether the operator waits for no change. */
+        public boolean isSettled() {
+            return isArchived() || this == Hibernating;
+        }
+
+        /** Whether a user should look at it. */
+        public boolean isProblem() {
+            return this != UpToDate && this != ArchiverStarting && this != Hibernating;
+        }
+    }
+
+    /**
+     * Judges the report of an archiver.
+     *
+     * @param clusterId the current id of the cluster
+     * @param known the last known window at this location
+     */
+    static ArchiveState of(
+            ArchiverReport report, String location, String clusterId, @Nullable ArchiveStatus known, Instant now) {
+        ArchiverReport.Window window = report.window();
+        String error = report.error() == null ? "" : ": " + cut(report.error());
+        if (window == null) {
+            return error.isEmpty()
+                    ? new ArchiveState(Reason.ArchiverStarting, "the archiver has no restorable point yet", known)
+                    : new ArchiveState(Reason.ArchiveBehind, "the archiver fails" + error, known);
+        }
+        ArchiveStatus status = status(location, window);
+        if (!window.clusterId().equals(clusterId)) {
+            return new ArchiveState(
+                    Reason.ArchiveBehind,
+                    "the archiver still follows the earlier cluster " + window.clusterId() + error,
+                    status);
+        }
+        if (window.latest().plus(TOLERATED).isBefore(now)) {
+            return new ArchiveState(
+                    Reason.ArchiveBehind,
+                    "the latest restorable point is more than " + TOLERATED.toMinutes() + " minutes old" + error,
+                    status);
+        }
+        String text = "the archive in " + location + " is up to date";
+        return window.gaps() == 0
+                ? new ArchiveState(Reason.UpToDate, text, status)
+                : new ArchiveState(
+                        Reason.UpToDateWithGaps,
+                        text + ", but cannot restore some earlier periods: paxoskv archive status lists them",
+                        status);
+    }
+
+    /** The times are not rounded, so that users can copy them to a restore. */
+    private static ArchiveStatus status(String location, ArchiverReport.Window window) {
+        return new ArchiveStatus(
+                location,
+                window.clusterId(),
+                window.earliest().toString(),
+                window.latest().toString(),
+                window.gaps(),
+                window.bytes());
+    }
+
+    /** The part of a window whose change is worth a write of the status. */
+    public static ArchiveStatus withoutProgress(ArchiveStatus window) {
+        return new ArchiveStatus(
+                window.location(),
+                window.clusterId(),
+                window.earliestTime(),
+                Instant.parse(window.latestTime())
+                        .truncatedTo(ChronoUnit.MINUTES)
+                        .toString(),
+                window.gaps(),
+                0);
+    }
+
+    private static String cut(String text) {
+        return text.length() <= LONGEST_ERROR ? text : text.substring(0, LONGEST_ERROR) + "...";
+    }
+}

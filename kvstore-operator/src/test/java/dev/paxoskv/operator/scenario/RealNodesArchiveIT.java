@@ -1,0 +1,91 @@
+package dev.paxoskv.operator.scenario;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.paxoskv.operator.api.v1alpha1.ArchiveStatus;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
+import io.fabric8.kubernetes.client.utils.Serialization;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.Map;
+import java.util.Objects;
+import java.util.SortedMap;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Tests a real archiver of real nodes with TLS and users, and a second cluster that starts from a time in its archive. */
+@Tag("full")
+class RealNodesArchiveIT {
+
+    private static final String ONE = RealCluster.THREE.replace("replicas: 3", "replicas: 1");
+
+    @Test
+    void restoresTimeFromArchive(@TempDir Path directory) throws IOException {
+        try (RealCluster cluster = new RealCluster(directory)) {
+            OperatorHarness<RealNodes> world = cluster.world;
+            String claim = createClaim(world);
+            ArchiverPods archiver =
+                    new ArchiverPods(world, pod -> world.nodes.startArchiver(pod, Map.of("backups", claim)));
+            world.apply(ONE + "archive: {destination: {claimName: archive, directory: all}, retention: 2d}\n");
+            world.until("a member", () -> world.isStable(1) && world.nodes.endpoint() != null);
+            archiver.until("an archive", () -> world.isStable(1) && world.has("Archived", "True", "UpToDate"));
+
+            // Revisions have a time to about a second, so the restored time keeps a distance from all writes.
+            Instant time = write(cluster, archiver).plusSeconds(2);
+            SortedMap<String, JsonNode> then = cluster.writes.contents(cluster.endpoint(), "");
+            untilRestorable(world, archiver, time.plusSeconds(2));
+            untilRestorable(world, archiver, write(cluster, archiver));
+            assertThat(cluster.writes.contents(cluster.endpoint(), "")).hasSizeGreaterThan(then.size());
+
+            ArchiveStatus window =
+                    Objects.requireNonNull(world.resource().getStatus().archive());
+            world.apply("PaxosKVCluster", "copy", RealCluster.THREE + """
+                bootstrap: {archive: {source: {claimName: archive, directory: all}, clusterId: "%s", time: "%s"}}
+                """.formatted(window.clusterId(), time));
+            archiver.until(
+                    "the restored cluster",
+                    () -> world.isStable("copy", 3) && world.nodes.ready("copy").size() == 3);
+            for (String member : world.nodes.ready("copy")) {
+                assertThat(cluster.writes.contents(world.nodes.url(member), ""))
+                        .isNotEmpty()
+                        .isEqualTo(then);
+            }
+            assertThat(world.resource("copy").getStatus().clusterId()).isNotEqualTo(window.clusterId());
+            assertThat(cluster.writes.errors).isEmpty();
+            assertThat(world.nodes.crashes).isEmpty();
+        }
+    }
+
+    private static String createClaim(OperatorHarness<RealNodes> world) {
+        return world.client
+                .persistentVolumeClaims()
+                .inNamespace(world.namespace)
+                .resource(Serialization.unmarshal("""
+                    apiVersion: v1
+                    kind: PersistentVolumeClaim
+                    metadata: {name: archive}
+                    spec: {accessModes: [ReadWriteMany], resources: {requests: {storage: 1Gi}}}
+                    """, PersistentVolumeClaim.class))
+                .create()
+                .getMetadata()
+                .getUid();
+    }
+
+    /** Writes some keys, and returns a time after the last write. */
+    private static Instant write(RealCluster cluster, ArchiverPods archiver) {
+        int before = cluster.writes.count();
+        cluster.writes.resume();
+        archiver.until("writes", () -> cluster.writes.count() >= before + 20);
+        cluster.writes.pause();
+        archiver.until("no pending writes", cluster.writes::isIdle);
+        return Instant.now();
+    }
+
+    /** Waits for the metric, because the status is written only about once a minute. */
+    private static void untilRestorable(OperatorHarness<RealNodes> world, ArchiverPods archiver, Instant time) {
+        archiver.until("the time " + time, () -> world.latestRestorable().orElse(0) > time.getEpochSecond());
+    }
+}
