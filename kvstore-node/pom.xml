@@ -275,6 +275,7 @@
             <configuration>
               <includeArtifactIds>lit,lit-html,lit-element,reactive-element</includeArtifactIds>
               <includes>**/_static/*/*/*.js,**/_static/*/*/directives/*.js,**/_static/*/*/LICENSE</includes>
+              <overWriteReleases>true</overWriteReleases>
               <outputDirectory>${project.build.directory}/console-libraries</outputDirectory>
               <fileMappers>
                 <fileMapper implementation="org.codehaus.plexus.components.io.filemappers.RegExpFileMapper">
