@@ -104,7 +104,7 @@ public final class ChangeLog {
             case Operation.OnBehalf behalf -> request(behalf.operation());
             case Operation.Put _ -> "put";
             case Operation.DeleteRange _ -> "delete";
-            case Operation.Txn _ -> "txn";
+            case Operation.Txn txn -> request(txn);
             case Operation.TokenWrite _ -> "token-write";
             case Operation.RevokeLease _ -> "lease-revoke";
             case Operation.LeaseOperation _ -> "lease-expiry";
@@ -115,5 +115,15 @@ public final class ChangeLog {
                     Operation.AuthOperation _ ->
                 throw new IllegalStateException("changes no key: " + operation.getClass());
         };
+    }
+
+    /** A plain put over REST is a transaction that also reads the key. Users know it as a put. */
+    private static String request(Operation.Txn txn) {
+        List<Operation.TxnOperation> writes = txn.success().stream()
+                .filter(each -> !(each instanceof Operation.Range))
+                .toList();
+        return txn.compare().isEmpty() && writes.size() == 1 && writes.getFirst() instanceof Operation.Put
+                ? "put"
+                : "txn";
     }
 }

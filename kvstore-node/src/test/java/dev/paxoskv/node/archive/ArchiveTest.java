@@ -9,6 +9,7 @@ import dev.paxoskv.node.input.PointInTime;
 import dev.paxoskv.node.paxos.model.ClusterId;
 import dev.paxoskv.node.paxos.model.Entry;
 import dev.paxoskv.node.statemachine.command.KeyValue;
+import dev.paxoskv.node.statemachine.command.Operation;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -101,6 +102,34 @@ class ArchiveTest {
         assertThat(valueAt(new PointInTime.Revision(1))).isEqualTo("none");
         assertThat(valueAt(new PointInTime.Revision(3))).isEqualTo("2");
         assertRejected(new PointInTime.Revision(5), "after the newest restorable revision, 4");
+    }
+
+    @Test
+    void namesATransactionThatOnlyPutsOneKeyAPut() throws IOException {
+        archiving.write(
+                new Operation.Txn(
+                        List.of(), List.of(put("k", "1"), Operation.Range.of("k".getBytes(UTF_8))), List.of()),
+                new Operation.Txn(List.of(), List.of(put("k", "2"), put("other", "2")), List.of()));
+        List<String> requests = new ArrayList<>();
+        archive()
+                .changes(
+                        "k".getBytes(UTF_8),
+                        Optional.empty(),
+                        Optional.empty(),
+                        cluster.clock(),
+                        work,
+                        new ChangeLog.Reader() {
+                            @Override
+                            public boolean changed(ChangeLog.Change change) {
+                                return requests.add(change.request());
+                            }
+
+                            @Override
+                            public void skipped(Gap gap) {
+                                requests.add(gap.text());
+                            }
+                        });
+        assertThat(requests).containsExactly("put", "txn");
     }
 
     @Test
