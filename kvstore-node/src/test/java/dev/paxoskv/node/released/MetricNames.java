@@ -1,5 +1,6 @@
 package dev.paxoskv.node.released;
 
+import dev.paxoskv.node.insight.Vitals;
 import dev.paxoskv.node.paxos.model.Ballot;
 import dev.paxoskv.node.paxos.model.MemberId;
 import dev.paxoskv.node.service.metrics.RequestMetrics;
@@ -20,6 +21,8 @@ import java.util.TreeSet;
 @SuppressWarnings("deprecation") // the registry of Quarkus
 final class MetricNames {
     private static final Map<Class<?>, Object> ARGUMENTS = Map.of(
+            Vitals.class,
+            new Vitals(System::nanoTime),
             int.class,
             1,
             long.class,
