@@ -28,6 +28,7 @@ import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslContextBuilder;
 import io.netty.handler.ssl.SslProvider;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.util.ArrayList;
@@ -111,7 +112,7 @@ class PortProtocolsTest {
 
     private int serve(PortProtocols protocols) throws IOException {
         Server server = protocols
-                .serve(NettyServerBuilder.forAddress(new InetSocketAddress(HOST, 0)))
+                .serve(NettyServerBuilder.forAddress(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0)))
                 .addService(ServerServiceDefinition.builder("Connection")
                         .addMethod(DESCRIBE, (call, _) -> describe(call))
                         .build())
