@@ -63,7 +63,8 @@ class MvStoreFormatTest {
         String[] parts = firstLine(header).split(",fletcher:", 2);
         assertThat(DataUtils.parseMap(parts[0])).containsKey("created");
         assertThat(parts[1])
-                .isEqualTo(Integer.toHexString(DataUtils.getFletcher32(header.array(), 0, parts[0].length())));
+                .isEqualTo(Integer.toHexString(
+                        DataUtils.getFletcher32(parts[0].getBytes(ISO_8859_1), 0, parts[0].length())));
     }
 
     @Test
