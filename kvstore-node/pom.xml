@@ -240,6 +240,13 @@
       <groupId>io.etcd</groupId>
       <artifactId>jetcd-core</artifactId>
       <scope>test</scope>
+      <exclusions>
+        <!-- Would replace gRPC's name resolver in tests, so that they no longer run with that of the node. -->
+        <exclusion>
+          <groupId>io.grpc</groupId>
+          <artifactId>grpc-grpclb</artifactId>
+        </exclusion>
+      </exclusions>
     </dependency>
     <!-- Drives Chromium in the tests of the web console. They name the installed browser and driver, so it downloads neither. -->
     <dependency>
