@@ -17,7 +17,8 @@ public final class TimeException extends RuntimeException {
 
     private final Kind kind;
 
-    TimeException(Kind kind, String message) {
+    /** An error of this kind, with a text for the client. */
+    public TimeException(Kind kind, String message) {
         super(message, null, false, false);
         this.kind = kind;
     }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.paxoskv.node.paxos.model.ChangeOutcome;
 import dev.paxoskv.node.replica.request.RequestException;
+import dev.paxoskv.node.service.TimeException;
 import dev.paxoskv.node.service.members.AdminException;
 import dev.paxoskv.node.statemachine.command.ErrorCode;
 import dev.paxoskv.node.statemachine.command.Reply;
@@ -65,6 +66,7 @@ class ProblemTest {
                                 ChangeOutcome.Reason.values(),
                                 reason -> Problem.of(new ChangeOutcome.Rejected(reason, ""))),
                         each(RequestException.Kind.values(), kind -> Problem.of(new RequestException(kind, ""))),
+                        each(TimeException.Kind.values(), kind -> Problem.of(new TimeException(kind, ""))),
                         each(AdminException.Kind.values(), kind -> Problem.of(new AdminException(kind, ""))),
                         Stream.of(
                                 Problem.ofRead(new RequestException(RequestException.Kind.UNKNOWN, "")),
