@@ -3,6 +3,7 @@ package dev.paxoskv.node.api.rest;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.paxoskv.node.cluster.Await;
 import dev.paxoskv.node.network.RawHttp2;
 import io.quarkus.test.junit.QuarkusTest;
 import io.quarkus.test.junit.TestProfile;
@@ -16,6 +17,7 @@ import java.net.http.HttpRequest.BodyPublisher;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
+import java.time.Duration;
 import java.util.Base64;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
@@ -100,6 +102,10 @@ class Http2Test extends HttpTestBase {
             attacker.awaitEnd();
         }
         assertThat(send("GET", "/api/v1/kv", "").statusCode()).isEqualTo(200);
+        Await.until(
+                "the watchers of the connection are gone",
+                Duration.ofSeconds(60),
+                () -> store.watches().watchers() == 0);
     }
 
     /** Empty frames never reach the limit on the size of headers. */

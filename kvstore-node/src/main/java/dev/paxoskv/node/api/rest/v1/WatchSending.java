@@ -42,8 +42,10 @@ final class WatchSending implements Subscription.Client<Void> {
 
     void start(WatchRequest request, long storeRevision) {
         exchange.context().ended(Outcome.OK); // the request is counted here: the stream may take days
-        if (exchange.isOver()) {
+        // after an error of the connection, the end handlers have run although the response is still open
+        if (exchange.isOver() || exchange.context().isCanceled()) {
             subscription.close();
+            exchange.end(503);
             return;
         }
         response.setChunked(true)
