@@ -202,10 +202,10 @@ paths:
       summary: Get a value
       description: |
         With `Accept: application/json`, the response is a JSON object with value and revisions. HEAD returns only the
-        headers.
+        headers. In place of `revision`, the query may have `at`: a time in RFC 3339, or a distance such as `-5m`.
+      x-described-parameters: [at]
       parameters:
         - $ref: '#/components/parameters/Revision'
-        - $ref: '#/components/parameters/At'
         - $ref: '#/components/parameters/Consistency'
         - name: If-None-Match
           in: header
@@ -412,6 +412,13 @@ paths:
       description: |
         In byte order. Use the cursor of a response to get the next page. All pages show the same revision. Large pages
         end early, so a page may have fewer keys than its limit.
+
+        In place of `revision`, the query may have `at`: a time in RFC 3339, or a distance such as `-5m`.
+
+        With `delimiter`, the list has only the keys and folders directly below the prefix, without values, at the newest
+        revision. It leaves out what the user may not read, and allows only `prefix`, `start`, `limit`, `cursor` and
+        `consistency`.
+      x-described-parameters: [at, delimiter]
       parameters:
         - $ref: '#/components/parameters/Prefix'
         - $ref: '#/components/parameters/Start'
@@ -430,14 +437,6 @@ paths:
           schema:
             type: string
         - $ref: '#/components/parameters/Revision'
-        - $ref: '#/components/parameters/At'
-        - name: delimiter
-          in: query
-          description: |
-            List only the keys and folders directly below the prefix, without values, at the newest revision. Leaves out
-            what the user may not read. Only with `prefix`, `start`, `limit`, `cursor` and `consistency`
-          schema:
-            type: string
         - name: keys_only
           in: query
           description: Omit the values
@@ -2288,15 +2287,10 @@ paths:
         - Admin
       operationId: getSnapshot
       summary: Download a snapshot of the whole store
-      description: The response has the format of snapshot files. `paxoskv snapshot save` verifies it while it arrives.
-      parameters:
-        - name: max_format
-          in: query
-          description: The newest format that the client can read. Format 2 is faster for a large store
-          schema:
-            type: integer
-            minimum: 1
-            default: 1
+      description: >-
+        The response has the format of snapshot files. `paxoskv snapshot save` verifies it while it arrives. The query
+        `max_format=2` allows format 2, which is faster for a large store.
+      x-described-parameters: [max_format]
       responses:
         '200':
           description: The snapshot
@@ -2317,14 +2311,8 @@ paths:
         - Probes
       operationId: health
       summary: Check whether the node serves linearizable requests
-      parameters:
-        - name: serializable
-          in: query
-          description: Ignore a missing leader
-          schema:
-            type: boolean
-            default: false
-        - $ref: '#/components/parameters/Exclude'
+      description: The query `serializable=true` ignores a missing leader, and `exclude=NOSPACE` ignores that alarm.
+      x-described-parameters: [serializable, exclude]
       responses:
         '200':
           description: 'Yes'
@@ -2395,8 +2383,8 @@ paths:
         - Probes
       operationId: ready
       summary: Check whether the node serves linearizable requests
-      parameters:
-        - $ref: '#/components/parameters/Exclude'
+      description: The query `exclude=linearizable_read` ignores a missing leader.
+      x-described-parameters: [exclude]
       responses:
         '200':
           description: 'Yes'
@@ -2420,14 +2408,6 @@ components:
       scheme: bearer
       description: A token of `/api/v1/auth/login`
   parameters:
-    Exclude:
-      name: exclude
-      in: query
-      description: What to ignore; `NOSPACE` for `/health`, `linearizable_read` for `/readyz`
-      schema:
-        type: array
-        items:
-          type: string
     AuthName:
       name: name
       in: path
@@ -2473,7 +2453,7 @@ components:
     At:
       name: at
       in: query
-      description: A revision, a time in RFC 3339, or a distance from now such as `-5m`. Not together with `revision`
+      description: A revision, a time in RFC 3339, or a distance from now such as `-5m`
       schema:
         type: string
     Consistency:
@@ -2946,6 +2926,9 @@ components:
           type: string
         lease:
           type: string
+        size:
+          type: integer
+          description: The size of the value; only in a list with `delimiter`
     Page:
       type: object
       required:
@@ -2957,13 +2940,7 @@ components:
         items:
           type: array
           items:
-            allOf:
-              - $ref: '#/components/schemas/Entry'
-              - type: object
-                properties:
-                  size:
-                    type: integer
-                    description: The size of the value; only with delimiter
+            $ref: '#/components/schemas/Entry'
         cursor:
           type: string
           description: For the next page; missing on the last page

@@ -188,7 +188,12 @@ class OpenApiTest extends HttpTestBase {
             if (answer.isPresent()) {
                 compareWithRecord(route + " answer", schema, answer.get());
             } else {
-                compare(route + " answer (see WITHOUT_RECORD)", document.fields(schema), fieldsOfExamples(route));
+                Map<String, String> documented = document.fields(schema);
+                if (!route.equals("GET /api/v1/kv")) {
+                    // All routes share the schema of an entry, but only a list has sizes.
+                    documented.keySet().removeIf(name -> name.equals("size") || name.endsWith("items[].size"));
+                }
+                compare(route + " answer (see WITHOUT_RECORD)", documented, fieldsOfExamples(route));
             }
         }
         compareWithRecord(
