@@ -3,9 +3,9 @@ package dev.paxoskv.node.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
+import dev.paxoskv.etcd.PutRequest;
 import dev.paxoskv.node.cluster.ledger.Pace;
 import dev.paxoskv.node.cluster.ledger.Stored;
-import io.etcd.jetcd.api.PutRequest;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;

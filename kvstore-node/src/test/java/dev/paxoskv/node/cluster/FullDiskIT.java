@@ -3,8 +3,8 @@ package dev.paxoskv.node.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
-import io.etcd.jetcd.api.CompactionRequest;
-import io.etcd.jetcd.api.DeleteRangeRequest;
+import dev.paxoskv.etcd.CompactionRequest;
+import dev.paxoskv.etcd.DeleteRangeRequest;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import java.net.http.HttpResponse;

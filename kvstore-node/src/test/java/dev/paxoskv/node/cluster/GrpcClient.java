@@ -1,13 +1,13 @@
 package dev.paxoskv.node.cluster;
 
 import com.google.protobuf.ByteString;
+import dev.paxoskv.etcd.KVGrpc;
+import dev.paxoskv.etcd.KeyValue;
+import dev.paxoskv.etcd.PutRequest;
+import dev.paxoskv.etcd.RangeRequest;
+import dev.paxoskv.etcd.RangeResponse;
 import dev.paxoskv.node.cluster.Answer.Done;
 import dev.paxoskv.node.cluster.ledger.Stored;
-import io.etcd.jetcd.api.KVGrpc;
-import io.etcd.jetcd.api.KeyValue;
-import io.etcd.jetcd.api.PutRequest;
-import io.etcd.jetcd.api.RangeRequest;
-import io.etcd.jetcd.api.RangeResponse;
 import io.grpc.Channel;
 import io.grpc.ManagedChannel;
 import io.grpc.Status;

@@ -3,7 +3,7 @@ package dev.paxoskv.node.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
-import io.etcd.jetcd.api.DeleteRangeRequest;
+import dev.paxoskv.etcd.DeleteRangeRequest;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,17 +1,17 @@
 package dev.paxoskv.node.faults;
 
 import com.google.protobuf.ByteString;
+import dev.paxoskv.etcd.Compare;
+import dev.paxoskv.etcd.DeleteRangeRequest;
+import dev.paxoskv.etcd.KeyValue;
+import dev.paxoskv.etcd.RangeRequest;
+import dev.paxoskv.etcd.RangeResponse;
+import dev.paxoskv.etcd.RequestOp;
+import dev.paxoskv.etcd.TxnRequest;
+import dev.paxoskv.etcd.TxnResponse;
 import dev.paxoskv.node.cluster.Answer;
 import dev.paxoskv.node.cluster.GrpcClient;
 import dev.paxoskv.node.cluster.Member;
-import io.etcd.jetcd.api.Compare;
-import io.etcd.jetcd.api.DeleteRangeRequest;
-import io.etcd.jetcd.api.KeyValue;
-import io.etcd.jetcd.api.RangeRequest;
-import io.etcd.jetcd.api.RangeResponse;
-import io.etcd.jetcd.api.RequestOp;
-import io.etcd.jetcd.api.TxnRequest;
-import io.etcd.jetcd.api.TxnResponse;
 
 /** Requests over etcd's gRPC API. */
 final class GrpcStore implements StoreClient {

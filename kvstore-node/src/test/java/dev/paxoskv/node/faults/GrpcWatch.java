@@ -1,13 +1,13 @@
 package dev.paxoskv.node.faults;
 
 import com.google.protobuf.ByteString;
+import dev.paxoskv.etcd.Event;
+import dev.paxoskv.etcd.WatchCreateRequest;
+import dev.paxoskv.etcd.WatchGrpc;
+import dev.paxoskv.etcd.WatchRequest;
+import dev.paxoskv.etcd.WatchResponse;
 import dev.paxoskv.node.cluster.Member;
 import dev.paxoskv.node.faults.WatchLog.Change;
-import io.etcd.jetcd.api.Event;
-import io.etcd.jetcd.api.WatchCreateRequest;
-import io.etcd.jetcd.api.WatchGrpc;
-import io.etcd.jetcd.api.WatchRequest;
-import io.etcd.jetcd.api.WatchResponse;
 import io.grpc.Context;
 import io.grpc.stub.StreamObserver;
 import java.util.concurrent.CountDownLatch;

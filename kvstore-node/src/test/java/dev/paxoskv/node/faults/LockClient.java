@@ -1,16 +1,16 @@
 package dev.paxoskv.node.faults;
 
 import com.google.protobuf.ByteString;
+import dev.paxoskv.etcd.LeaseGrantRequest;
+import dev.paxoskv.etcd.LeaseGrpc;
+import dev.paxoskv.etcd.LeaseRevokeRequest;
+import dev.paxoskv.etcd.LockGrpc;
+import dev.paxoskv.etcd.LockRequest;
+import dev.paxoskv.etcd.LockResponse;
+import dev.paxoskv.etcd.UnlockRequest;
 import dev.paxoskv.node.cluster.Await;
 import dev.paxoskv.node.cluster.Member;
 import dev.paxoskv.node.faults.LockLog.Held;
-import io.etcd.jetcd.api.LeaseGrantRequest;
-import io.etcd.jetcd.api.LeaseGrpc;
-import io.etcd.jetcd.api.LeaseRevokeRequest;
-import io.etcd.jetcd.api.lock.LockGrpc;
-import io.etcd.jetcd.api.lock.LockRequest;
-import io.etcd.jetcd.api.lock.LockResponse;
-import io.etcd.jetcd.api.lock.UnlockRequest;
 import io.grpc.StatusRuntimeException;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.ThreadLocalRandom;
