@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Runs {@code ./mvnw quarkus:dev -pl kvstore-node} in a copy of the sources that was never built. */
+/** Runs {@code ./mvnw quarkus:dev -pl kvstore-node -Dquick} in a copy of the sources that was never built. */
 @Tag("full")
 class DevModeIT {
     private static final List<String> SOURCES = List.of(
@@ -106,6 +106,7 @@ class DevModeIT {
                 "quarkus:dev",
                 "-pl",
                 "kvstore-node",
+                "-Dquick",
                 "-Ddebug=false");
         builder.environment()
                 .putAll(Map.of(
