@@ -36,6 +36,7 @@ final class TimeOracle {
     private long slot;
     private long latest;
     private long lastProposed;
+    private long lastWritten;
     private boolean hasDoubt;
     private boolean startedWrong;
 
@@ -86,7 +87,10 @@ final class TimeOracle {
         startedWrong |= latest == 0 && stamp.millis() < truth - SECOND; // nothing can contradict the first clock
         hasDoubt |= stamp.jumpMillis() != 0 || Math.abs(stamp.millis() - truth) > SECOND || truth < lastProposed;
         lastProposed = Math.max(lastProposed, truth);
-        byRevision.putIfAbsent(state.revision(), new Written(lastProposed, world.millis()));
+        if (!byRevision.containsKey(state.revision())) { // a batch that changes nothing dates no write
+            lastWritten = Math.max(lastWritten, truth);
+            byRevision.put(state.revision(), new Written(lastWritten, world.millis()));
+        }
         RevisionTimes times = state.view().times();
         require(times.latest() >= latest, "time never goes back", () -> times.latest() + " after " + latest);
         latest = times.latest();
