@@ -46,11 +46,12 @@ def wait_until(what: str, condition, seconds: float = START_LIMIT) -> None:
 
 
 class Cluster:
-    """The nodes of one system, with TLS and authentication if there are certificates. Stops only its own processes."""
+    """The nodes of one system, with TLS and by default with users if there are certificates. Stops only its own processes."""
 
     name = ""
 
-    def __init__(self, work: pathlib.Path, nodes: int, certificates: Certificates | None = None) -> None:
+    def __init__(self, work: pathlib.Path, nodes: int, certificates: Certificates | None = None, users: bool = True) -> None:
+        self.users = users
         self.directory = work / self.name
         shutil.rmtree(self.directory, ignore_errors=True)
         self.directory.mkdir(parents=True)
@@ -70,7 +71,7 @@ class Cluster:
             for node in range(len(self.grpc_ports)):
                 self.wait_until_ready(node)
                 self.wait_for_state(node)
-            if self.certificates:
+            if self.certificates and self.users:
                 self.enable_authentication()
         except BaseException:
             self.__exit__()
@@ -189,6 +190,10 @@ class Cluster:
 
     def pids(self) -> str:
         return ",".join(str(process.pid) for process in self.processes)
+
+    def cpu_seconds(self) -> float:
+        """CPU time of all nodes. The numbers of Linux for the CPU clocks of processes are those of clock_getcpuclockid."""
+        return sum(time.clock_gettime(~process.pid << 3 | 2) for process in self.processes)
 
     def resident_mib(self) -> float:
         """Resident memory of a node, the mean of all."""

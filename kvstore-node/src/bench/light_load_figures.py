@@ -1,0 +1,140 @@
+"""Figures of compare-etcd for lightly loaded clusters: idle, at fixed rates, and behind Kubernetes' API server."""
+
+from __future__ import annotations
+
+import argparse
+import functools
+import itertools
+import statistics
+import sys
+import time
+from collections.abc import Callable, Iterator, Sequence
+from concurrent.futures import ThreadPoolExecutor
+from typing import Any, NamedTuple
+
+from api_server import OBJECTS, ApiServer, config_map, send
+from certificates import Certificates
+from etcd_and_paxoskv import Cluster, Etcd, PaxosKv
+
+FIGURES = ("idle", "rates", "kubernetes")
+LEAST_PAIRS = 3
+CLIENTS = 16
+CLIENT_WARM_UP = 3  # seconds, for the JVM of the load generator
+API_RATE = 200
+
+
+class Sample(NamedTuple):
+    cpu: float  # of all nodes, in percent of a core
+    mib: float
+    p50: float | None = None
+    p99: float | None = None
+
+
+# Puts a load on one system for some seconds.
+Load = Callable[[int], Sample]
+Bench = Callable[..., dict[str, Any]]
+
+
+def measure(figures: Sequence[str], bench: Bench, options: argparse.Namespace) -> None:
+    """Prints the table. `bench` runs `paxoskv bench`."""
+    print("\n| load | CPU of three nodes, % of a core | resident MiB of a node | p50 ms | p99 ms |")
+    print("|---|---|---|---|---|", flush=True)
+    if "idle" in figures or "rates" in figures:
+        with (
+            Etcd(options.work, 3, options.certificates) as etcd,
+            PaxosKv(options.work, 3, options.certificates) as paxoskv,
+        ):
+            clusters = (etcd, paxoskv)
+            if "idle" in figures:
+                compare("idle", [functools.partial(idle, cluster) for cluster in clusters], options)
+            for rate in options.rates if "rates" in figures else ():
+                loads = [functools.partial(puts, cluster, bench, rate, options.keys) for cluster in clusters]
+                compare(f"{rate:,} puts a second", loads, options)
+    if "kubernetes" in figures:
+        measure_kubernetes(options)
+
+
+def measure_kubernetes(options: argparse.Namespace) -> None:
+    certificates = options.certificates or Certificates(options.work / "tls")
+    with (
+        Etcd(options.work, 3, certificates, users=False) as etcd,
+        PaxosKv(options.work, 3, certificates, users=False) as paxoskv,
+        ApiServer(etcd, options.work / "api-etcd") as on_etcd,
+        ApiServer(paxoskv, options.work / "api-PaxosKV") as on_paxoskv,
+    ):
+        loads = [functools.partial(objects, etcd, on_etcd), functools.partial(objects, paxoskv, on_paxoskv)]
+        compare(f"API server with TLS, {API_RATE} requests a second", loads, options)
+
+
+def compare(label: str, loads: Sequence[Load], options: argparse.Namespace) -> None:
+    """Warms up both systems together. Then they take turns, and the other one begins each pair."""
+    print(label, file=sys.stderr, flush=True)
+    with ThreadPoolExecutor() as threads:
+        list(threads.map(lambda load: load(options.warm_up), loads))
+    samples: list[list[Sample]] = [[], []]
+    for pair in range(max(LEAST_PAIRS, options.rounds)):
+        for system in (pair % 2, 1 - pair % 2):
+            samples[system].append(loads[system](options.seconds))
+    cells = [cell(etcd, paxoskv) for etcd, paxoskv in zip(zip(*samples[0]), zip(*samples[1]))]
+    print(f"| {label} | " + " | ".join(cells) + " |", flush=True)
+
+
+def cell(etcd: Sequence[float], paxoskv: Sequence[float]) -> str:
+    """The medians of both systems, and the median and the range of the ratios of the pairs."""
+    if not all(etcd):
+        return "–"
+    ratios = [second / first for first, second in zip(etcd, paxoskv)]
+    medians = [statistics.median(figures) for figures in (etcd, paxoskv)]
+    both = " : ".join(f"{median:.0f}" if median >= 20 else f"{median:.1f}" for median in medians)
+    return f"{both} (**{statistics.median(ratios):.2f}**, {min(ratios):.2f} to {max(ratios):.2f})"
+
+
+def idle(cluster: Cluster, seconds: int) -> Sample:
+    before = cluster.cpu_seconds()
+    time.sleep(seconds)
+    return Sample(100 * (cluster.cpu_seconds() - before) / seconds, cluster.resident_mib())
+
+
+def puts(cluster: Cluster, bench: Bench, rate: int, keys: int, seconds: int) -> Sample:
+    result = bench(
+        cluster.connection(),
+        *("--workload", "put", "--clients", CLIENTS, "--rate", rate, "--keys", keys, "--skip-load"),
+        *("--warmup", CLIENT_WARM_UP, "--seconds", seconds, "--server-pids", cluster.pids()),
+        seconds=CLIENT_WARM_UP + seconds,
+    )
+    cpu = result["server_cpu_s_per_10k"] * result["operations_per_second"] / 100
+    return Sample(cpu, cluster.resident_mib(), result["latency_ms"]["p50"], result["latency_ms"]["p99"])
+
+
+def lives_of_objects(prefix: str) -> Iterator[tuple[str, str, dict[str, object] | None]]:
+    """Requests that create ConfigMaps of 1 to 8 KiB, and read and update each twice before they delete it."""
+    for number in itertools.count():
+        name, kib = f"{prefix}-{number}", 1 + number % 8
+        yield "POST", OBJECTS, config_map(name, "a" * kib)
+        for content in "bc":
+            yield "GET", f"{OBJECTS}/{name}", None
+            yield "PUT", f"{OBJECTS}/{name}", config_map(name, content * kib)
+        yield "DELETE", f"{OBJECTS}/{name}", None
+
+
+def objects(cluster: Cluster, server: ApiServer, seconds: int) -> Sample:
+    """The latencies are those of the API server, from the moment at which a request was due."""
+    started, before = time.monotonic(), cluster.cpu_seconds()
+
+    def client(number: int) -> list[float]:
+        connection, latencies = server.connect(), []
+        turns = range(number, seconds * API_RATE, CLIENTS)
+        for turn, request in zip(turns, lives_of_objects(f"o{started:.0f}-{number}")):
+            due = started + turn / API_RATE
+            time.sleep(max(0.0, due - time.monotonic()))
+            status, answer = send(connection, *request)
+            if status >= 300:
+                raise RuntimeError(f"{request[0]} {request[1]} failed with {status}: {answer[:300]!r}")
+            latencies.append(1000 * (time.monotonic() - due))
+        return latencies
+
+    with ThreadPoolExecutor(CLIENTS) as threads:
+        latencies = list(itertools.chain.from_iterable(threads.map(client, range(CLIENTS))))
+    cpu = 100 * (cluster.cpu_seconds() - before) / seconds
+    p50, p99 = statistics.median(latencies), statistics.quantiles(latencies, n=100)[98]
+    return Sample(cpu, cluster.resident_mib(), p50, p99)
