@@ -148,6 +148,13 @@ class LauncherTest {
     }
 
     @Test
+    void aReplayUsesTheParallelCollectorUnlessTheUserChoosesOne() throws Exception {
+        assertThat(inTheImage("", "archive", "verify", "a")).contains("-XX:+UseParallelGC");
+        assertThat(inTheImage(G1, "archive", "verify", "a")).doesNotContain("-XX:+UseParallelGC");
+        assertThat(inTheImage("", "archive", "run", "a")).contains("-XX:+UseSerialGC");
+    }
+
+    @Test
     void otherCommandsStartWithASmallHeapUnlessTheUserSizesIt() throws Exception {
         for (String subcommand : List.of("save", "export")) {
             assertThat(inTheImage("", "snapshot", subcommand, "f")).contains("-Xms32m", "-XX:MaxNewSize=8m");
