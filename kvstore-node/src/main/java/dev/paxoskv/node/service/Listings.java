@@ -44,11 +44,11 @@ public final class Listings {
         private long left;
         private boolean more = true;
 
-        private Page(ReadView view, Range range) {
+        Page(ReadView view, Range range) {
             this.view = view;
             this.range = range;
             next = range.key();
-            left = range.limit();
+            left = range.limit() > 0 ? range.limit() : Long.MAX_VALUE;
         }
 
         /** The revision that is read. */
