@@ -2,9 +2,12 @@ package dev.paxoskv.node.api.rest.admin;
 
 import static dev.paxoskv.node.api.rest.request.Exchange.context;
 
+import dev.paxoskv.node.api.rest.admin.RoleResource.Permitted;
+import dev.paxoskv.node.api.rest.request.Exchange;
 import dev.paxoskv.node.api.rest.request.Measured;
 import dev.paxoskv.node.service.AtRevision;
 import dev.paxoskv.node.service.Logins;
+import dev.paxoskv.node.service.Rights;
 import dev.paxoskv.node.service.Services;
 import dev.paxoskv.node.service.Users;
 import dev.paxoskv.node.statemachine.command.Operation.SwitchAuth;
@@ -17,9 +20,12 @@ import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.MediaType;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import org.jspecify.annotations.Nullable;
 
-/** Logins, and whether clients need one. */
+/** Logins, whether clients need one, and what a client may do. */
 @Singleton
 @Path("/api/v1/auth")
 @Produces(MediaType.APPLICATION_JSON)
@@ -42,6 +48,14 @@ public class AuthResource {
 
     record Token(String token, long expiresIn) {}
 
+    record Me(
+            boolean authEnabled,
+            @Nullable String user,
+            List<String> roles,
+            boolean administrator,
+            boolean clusterAdministrator,
+            List<Permitted> permissions) {}
+
     /** Whether clients have to log in. Needs no login. */
     @GET
     public CompletionStage<Users.AuthStatus> status(RoutingContext http) {
@@ -60,6 +74,21 @@ public class AuthResource {
     @Path("/disable")
     public CompletionStage<Changed> disable(RoutingContext http) {
         return services.users().change(context(http), new SwitchAuth(false)).thenApply(Changed::new);
+    }
+
+    /** Returns the user, and the permissions of all its roles. */
+    @GET
+    @Path("/me")
+    public CompletionStage<Me> me(RoutingContext http) {
+        Exchange.of(http).onlyReads().target().requireOnly();
+        Rights rights = services.rights(context(http));
+        return CompletableFuture.completedFuture(new Me(
+                rights.authEnabled(),
+                rights.user().isEmpty() ? null : rights.user(),
+                rights.roles(),
+                rights.administrator(),
+                rights.clusterAdministrator(),
+                rights.permissions().stream().map(Permitted::of).toList()));
     }
 
     /** Issues a token for a user name and a password. */

@@ -21,21 +21,6 @@ final class KeysJson {
         }
     }
 
-    /** An endless range has no end. */
-    record Span(
-            @Nullable String start,
-            @Nullable String startBase64,
-            @Nullable String end,
-            @Nullable String endBase64) {
-        Span(byte[] from, byte @Nullable [] to) {
-            this(
-                    Utf8.textOrNull(from),
-                    Utf8.base64OrNull(from),
-                    to == null ? null : Utf8.textOrNull(to),
-                    to == null ? null : Utf8.base64OrNull(to));
-        }
-    }
-
     record KeyOrPrefix(
             @JsonUnwrapped @Nullable Key key,
             @JsonUnwrapped @Nullable Prefix prefix) {
