@@ -1,5 +1,6 @@
 package dev.paxoskv.node.api.rest.admin;
 
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.paxoskv.node.api.rest.request.Problem;
 import dev.paxoskv.node.api.rest.request.ProblemException;
 import dev.paxoskv.node.paxos.model.ChangeOutcome;
@@ -19,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * deprecated fields {@code chosen_slot}, {@code applied_slot}, {@code durable_slot}, {@code slot}, {@code settled} and
  * {@code heard}, which repeat others.
  */
-final class ClusterJson {
+public final class ClusterJson {
     private ClusterJson() {}
 
     /** The newest configuration that a node knows. */
@@ -41,23 +42,26 @@ final class ClusterJson {
         }
     }
 
-    /** A member; on the leader with its progress. */
-    record Described(
-            String memberId,
-            String name,
-            String role,
-            String peerAddress,
-            String httpAddress,
-            String grpcAddress,
-            @Nullable Lag progress) {
-        Described(Member member, ClusterView view) {
+    /** A member as the configuration has it. */
+    public record Details(
+            String memberId, String name, String role, String peerAddress, String httpAddress, String grpcAddress) {
+        public Details(Member member) {
             this(
                     member.id().toString(),
                     member.name(),
                     lowerCase(member.role()),
                     member.peerAddress(),
                     member.httpAddress(),
-                    member.grpcAddress(),
+                    member.grpcAddress());
+        }
+    }
+
+    /** A member; on the leader with its progress. */
+    record Described(
+            @JsonUnwrapped Details member, @Nullable Lag progress) {
+        Described(Member member, ClusterView view) {
+            this(
+                    new Details(member),
                     Lag.of(view.peers().get(member.id()), view.node().commitIndex()));
         }
     }
@@ -129,8 +133,8 @@ final class ClusterJson {
         }
     }
 
-    record Named(String memberId, String name) {
-        Named(Member member) {
+    public record Named(String memberId, String name) {
+        public Named(Member member) {
             this(member.id().toString(), member.name());
         }
     }
@@ -147,7 +151,7 @@ final class ClusterJson {
         }
     }
 
-    static Optional<String> clusterId(NodeStatus node) {
+    public static Optional<String> clusterId(NodeStatus node) {
         return node.genesis().map(genesis -> genesis.cluster().toString());
     }
 

@@ -39,7 +39,8 @@ public class QuotaResource {
 
     record All(List<Usage> quotas) {}
 
-    record Usage(
+    /** A quota, and what its keys use. */
+    public record Usage(
             @Nullable String prefix,
             @Nullable String prefixBase64,
             long maxKeys,
@@ -47,7 +48,7 @@ public class QuotaResource {
             long keys,
             long bytes,
             boolean inForce) {
-        Usage(Quota quota) {
+        public Usage(Quota quota) {
             this(
                     Utf8.textOrNull(quota.prefix()),
                     Utf8.base64OrNull(quota.prefix()),

@@ -3,11 +3,12 @@ package dev.paxoskv.node.api.rest.insight;
 import static dev.paxoskv.node.api.rest.request.Exchange.context;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import dev.paxoskv.node.api.rest.admin.ClusterJson;
+import dev.paxoskv.node.api.rest.admin.ClusterJson.Named;
 import dev.paxoskv.node.api.rest.request.Measured;
 import dev.paxoskv.node.insight.Alarm;
 import dev.paxoskv.node.insight.ClusterStatus;
 import dev.paxoskv.node.insight.MemberStatus;
-import dev.paxoskv.node.paxos.model.Member;
 import dev.paxoskv.node.service.Overview;
 import dev.paxoskv.node.service.Services;
 import io.vertx.ext.web.RoutingContext;
@@ -18,7 +19,6 @@ import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.MediaType;
 import java.time.Instant;
 import java.util.List;
-import java.util.Locale;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
@@ -38,7 +38,7 @@ public class StatusResource {
             @Nullable String clusterId,
             String collectedBy,
             String health,
-            @Nullable Leader leader,
+            @Nullable Named leader,
             MemberStatus.Promise ballot,
             int voters,
             int reachableVoters,
@@ -49,17 +49,10 @@ public class StatusResource {
             List<Described> members) {
         Collected(ClusterStatus all, Overview.@Nullable History history) {
             this(
-                    all.node()
-                            .genesis()
-                            .map(genesis -> genesis.cluster().toString())
-                            .orElse(null),
+                    ClusterJson.clusterId(all.node()).orElse(null),
                     all.node().member().toString(),
                     all.health(),
-                    all.leader()
-                            .map(leader -> new Leader(
-                                    leader.member().id().toString(),
-                                    leader.member().name()))
-                            .orElse(null),
+                    all.leader().map(leader -> new Named(leader.member())).orElse(null),
                     all.ballot(),
                     all.voters(),
                     all.reachableVoters(),
@@ -70,8 +63,6 @@ public class StatusResource {
                     all.members().stream().map(each -> new Described(each, all)).toList());
         }
     }
-
-    record Leader(String memberId, String name) {}
 
     record History(long oldestRevision, @Nullable String oldestTime) {
         History(Overview.History history) {
@@ -84,25 +75,14 @@ public class StatusResource {
     }
 
     record Described(
-            String memberId,
-            String name,
-            String role,
-            String peerAddress,
-            String httpAddress,
-            String grpcAddress,
+            @JsonUnwrapped ClusterJson.Details member,
             boolean reachable,
             @Nullable String error,
             @Nullable Own status) {
         Described(ClusterStatus.Reported reported, ClusterStatus all) {
-            Member member = reported.member();
             MemberStatus status = reported.status();
             this(
-                    member.id().toString(),
-                    member.name(),
-                    member.role().name().toLowerCase(Locale.ROOT),
-                    member.peerAddress(),
-                    member.httpAddress(),
-                    member.grpcAddress(),
+                    new ClusterJson.Details(reported.member()),
                     reported.reachable(),
                     reported.error(),
                     status == null ? null : new Own(status, all.lag(status)));

@@ -3,6 +3,7 @@ package dev.paxoskv.node.api.rest.insight;
 import static dev.paxoskv.node.api.rest.request.Exchange.context;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import dev.paxoskv.node.api.rest.admin.QuotaResource;
 import dev.paxoskv.node.api.rest.request.Measured;
 import dev.paxoskv.node.api.rest.request.Parameters;
 import dev.paxoskv.node.api.rest.request.RequestTarget;
@@ -10,7 +11,6 @@ import dev.paxoskv.node.browse.PrefixSizes;
 import dev.paxoskv.node.insight.Usage;
 import dev.paxoskv.node.service.Holders;
 import dev.paxoskv.node.service.Services;
-import dev.paxoskv.node.statemachine.Quota;
 import io.vertx.ext.web.RoutingContext;
 import jakarta.inject.Singleton;
 import jakarta.ws.rs.GET;
@@ -38,29 +38,11 @@ public class UsageResource {
             @JsonUnwrapped PrefixSizes.Size total,
             boolean complete,
             List<Group> prefixes,
-            List<Limit> quotas) {}
+            List<QuotaResource.Usage> quotas) {}
 
     record Group(
             @JsonUnwrapped KeysJson.KeyOrPrefix place,
             @JsonUnwrapped PrefixSizes.Size size) {}
-
-    record Limit(
-            @JsonUnwrapped KeysJson.Prefix prefix,
-            long maxKeys,
-            long maxBytes,
-            long keys,
-            long bytes,
-            boolean inForce) {
-        Limit(Quota quota) {
-            this(
-                    new KeysJson.Prefix(quota.prefix()),
-                    quota.maxKeys(),
-                    quota.maxBytes(),
-                    quota.keys(),
-                    quota.bytes(),
-                    quota.isCounted());
-        }
-    }
 
     record Leases(long revision, List<Held> leases, boolean more) {}
 
@@ -104,7 +86,7 @@ public class UsageResource {
                         report.largest().stream()
                                 .map(group -> new Group(new KeysJson.KeyOrPrefix(group.place()), group.size()))
                                 .toList(),
-                        report.quotas().stream().map(Limit::new).toList()));
+                        report.quotas().stream().map(QuotaResource.Usage::new).toList()));
     }
 
     /** Returns leases with their times. */
