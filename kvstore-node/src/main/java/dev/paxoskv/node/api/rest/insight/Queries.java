@@ -29,23 +29,18 @@ final class Queries {
         return (int) limit;
     }
 
-    static byte[] key(RequestTarget target, String name) {
-        byte[] value = target.bytes(name);
-        return value == null ? new byte[0] : Parameters.key(name, value);
-    }
-
     static Grouping grouping(RequestTarget target) {
         byte[] delimiter = Objects.requireNonNullElse(target.bytes("delimiter"), new byte[] {'/'});
         if (delimiter.length == 0 || delimiter.length > MAX_DELIMITER_BYTES) {
             throw Problem.invalid("delimiter must have 1 to " + MAX_DELIMITER_BYTES + " bytes, such as /");
         }
-        return new Grouping(key(target, "prefix"), delimiter);
+        return new Grouping(target.key("prefix"), delimiter);
     }
 
     /** The first key of a page. */
     static byte[] start(RequestTarget target) {
         String cursor = target.text("cursor");
-        return cursor == null ? key(target, "start") : Parameters.base64("cursor", cursor);
+        return cursor == null ? target.key("start") : Parameters.base64("cursor", cursor);
     }
 
     static @Nullable String cursor(byte @Nullable [] next) {

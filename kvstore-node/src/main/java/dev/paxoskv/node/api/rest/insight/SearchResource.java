@@ -48,7 +48,7 @@ public class SearchResource {
                 .search(
                         context(http),
                         search,
-                        Queries.key(target, "prefix"),
+                        target.key("prefix"),
                         Queries.start(target),
                         Queries.limit(target, 100, 1000),
                         target.consistency())

@@ -8,7 +8,6 @@ import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
 import java.util.Set;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,8 +16,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class JsonFields {
     private static final String BASE64 = "_base64";
-    private static final Pattern DIGITS = Pattern.compile("[0-9]{1,18}");
-    private static final Pattern HEXADECIMAL = Pattern.compile("[0-9A-Fa-f]{1,16}");
 
     /** The fields with bytes, which may end with {@link #BASE64}. */
     private static final Set<String> BYTES = Set.of("key", "value", "prefix", "start", "end");
@@ -98,7 +95,7 @@ public final class JsonFields {
     /** Returns a revision or another number from 0 on: a string of digits, or a JSON number. */
     public long number(String name) {
         String text = scalar(name);
-        if (text == null || !DIGITS.matcher(text).matches()) {
+        if (text == null || !Parameters.DIGITS.matcher(text).matches()) {
             throw Problem.invalid(
                     "invalid " + at(name) + " " + object.path(name) + ": expected an integer of 0 or more");
         }
@@ -112,7 +109,7 @@ public final class JsonFields {
     /** Returns the id of a lease, given in hexadecimal digits. */
     public long lease(String name) {
         String text = scalar(name);
-        if (text == null || !HEXADECIMAL.matcher(text).matches()) {
+        if (text == null || !Parameters.HEXADECIMAL.matcher(text).matches()) {
             throw Problem.invalid("invalid " + at(name) + " " + object.path(name)
                     + ": expected the id of a lease, up to 16 hexadecimal digits");
         }

@@ -15,9 +15,9 @@ public final class Parameters {
     /** The maximum size of a key in a URI; use gRPC for longer keys. */
     public static final int MAX_KEY_BYTES = 4096;
 
-    private static final Pattern DIGITS = Pattern.compile("[0-9]{1,18}");
+    static final Pattern DIGITS = Pattern.compile("[0-9]{1,18}");
 
-    private static final Pattern HEXADECIMAL = Pattern.compile("[0-9A-Fa-f]{1,16}");
+    static final Pattern HEXADECIMAL = Pattern.compile("[0-9A-Fa-f]{1,16}");
 
     private Parameters() {}
 

@@ -116,6 +116,12 @@ public final class RequestTarget {
         return Parameters.positive(name, text(name), otherwise);
     }
 
+    /** Returns a parameter that is a key or a prefix; empty if it is missing. */
+    public byte[] key(String name) {
+        byte[] value = bytes(name);
+        return value == null ? new byte[0] : Parameters.key(name, value);
+    }
+
     /** Returns whether a flag is set. */
     public boolean flag(String name) {
         return Parameters.flag(name, text(name));

@@ -1,6 +1,5 @@
 package dev.paxoskv.node.api.rest.v1;
 
-import dev.paxoskv.node.api.rest.request.Parameters;
 import dev.paxoskv.node.api.rest.request.Problem;
 import dev.paxoskv.node.api.rest.request.RequestTarget;
 import dev.paxoskv.node.statemachine.command.Operation.DeleteRange;
@@ -71,17 +70,17 @@ final class ListRequest {
 
     /** Returns the greater of the prefix and the start. */
     private static byte[] from(RequestTarget target) {
-        byte[] prefix = parameter(target, "prefix");
-        byte[] start = parameter(target, "start");
+        byte[] prefix = target.key("prefix");
+        byte[] start = target.key("start");
         byte[] from = Keys.compare(prefix, start) > 0 ? prefix : start;
         return from.length == 0 ? FIRST : from;
     }
 
     /** Returns the lesser of the prefix's end and the end. */
     private static byte[] end(RequestTarget target) {
-        byte[] prefix = parameter(target, "prefix");
+        byte[] prefix = target.key("prefix");
         byte[] prefixEnd = prefix.length == 0 ? ENDLESS : Keys.prefixEnd(prefix);
-        byte[] end = parameter(target, "end");
+        byte[] end = target.key("end");
         if (end.length == 0) {
             return prefixEnd;
         }
@@ -90,10 +89,5 @@ final class ListRequest {
         }
         boolean prefixEndless = prefixEnd.length == 1 && prefixEnd[0] == 0;
         return prefixEndless || Keys.compare(end, prefixEnd) < 0 ? end : prefixEnd;
-    }
-
-    private static byte[] parameter(RequestTarget target, String name) {
-        byte[] value = target.bytes(name);
-        return value == null ? new byte[0] : Parameters.key(name, value);
     }
 }
