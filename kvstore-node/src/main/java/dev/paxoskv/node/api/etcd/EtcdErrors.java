@@ -59,6 +59,10 @@ final class EtcdErrors {
         });
     }
 
+    static StatusRuntimeException invalid(String text) {
+        return Status.INVALID_ARGUMENT.withDescription("etcdserver: " + text).asRuntimeException();
+    }
+
     static StatusRuntimeException serverStopped() {
         return statusOf(RequestException.Kind.NOT_SERVING).asRuntimeException();
     }

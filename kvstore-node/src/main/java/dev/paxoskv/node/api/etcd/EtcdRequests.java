@@ -79,7 +79,6 @@ final class EtcdRequests {
         return new DeleteRange(bytes(request.getKey()), bytes(request.getRangeEnd()), request.getPrevKv());
     }
 
-    /** The data is always deleted in the background, whether or not the client asks to wait for it. */
     static Txn txn(TxnRequest request) {
         return new Txn(
                 request.getCompareList().stream().map(EtcdRequests::compare).toList(),
@@ -166,9 +165,7 @@ final class EtcdRequests {
     }
 
     private static RuntimeException unknown(String what) {
-        return Status.INVALID_ARGUMENT
-                .withDescription("etcdserver: a compare has the unknown " + what)
-                .asRuntimeException();
+        return EtcdErrors.invalid("a compare has the unknown " + what);
     }
 
     /**

@@ -111,6 +111,7 @@ final class KvService extends KVGrpc.KVImplBase {
                 context -> keyValues.txn(context, EtcdRequests.txn(request), consistency(stale), replies::txn));
     }
 
+    /** The data is always deleted in the background, whether or not the client asks to wait for it. */
     @Override
     public void compact(CompactionRequest request, StreamObserver<CompactionResponse> observer) {
         compactions

@@ -1,5 +1,7 @@
 package dev.paxoskv.node.api.etcd;
 
+import static dev.paxoskv.node.api.etcd.EtcdErrors.invalid;
+
 import com.google.protobuf.UnsafeByteOperations;
 import dev.paxoskv.etcd.AlarmRequest;
 import dev.paxoskv.etcd.AlarmResponse;
@@ -32,7 +34,6 @@ import dev.paxoskv.node.service.members.EtcdProbe;
 import dev.paxoskv.node.service.members.MemberChanges;
 import dev.paxoskv.node.snapshot.SnapshotFormat;
 import io.grpc.Status;
-import io.grpc.StatusRuntimeException;
 import io.grpc.stub.StreamObserver;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -145,10 +146,6 @@ final class MaintenanceService extends MaintenanceGrpc.MaintenanceImplBase {
                     .setVersion("3.7")
                     .build();
         });
-    }
-
-    private static StatusRuntimeException invalid(String text) {
-        return Status.INVALID_ARGUMENT.withDescription("etcdserver: " + text).asRuntimeException();
     }
 
     /** The snapshot has PaxosKV's own format. Its length and its SHA-256 are as etcd's clients expect. */

@@ -1,6 +1,5 @@
 package dev.paxoskv.node.api.etcd;
 
-import io.grpc.Status;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.util.List;
@@ -32,8 +31,6 @@ final class MemberUrls {
                 // rejected below, like any other invalid URL
             }
         }
-        throw Status.INVALID_ARGUMENT
-                .withDescription("etcdserver: given member URLs are invalid")
-                .asRuntimeException();
+        throw EtcdErrors.invalid("given member URLs are invalid");
     }
 }

@@ -1,11 +1,10 @@
 package dev.paxoskv.node.api.etcd;
 
-import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
 import dev.paxoskv.etcd.Event;
-import dev.paxoskv.etcd.KeyValue;
 import dev.paxoskv.etcd.WatchCreateRequest;
 import dev.paxoskv.node.statemachine.command.ErrorCode;
+import dev.paxoskv.node.statemachine.command.KeyValue;
 import dev.paxoskv.node.watch.Change;
 import dev.paxoskv.node.watch.WatchRequest;
 import java.util.List;
@@ -57,24 +56,16 @@ final class WatchMessages {
         var version = change.version();
         if (version.isTombstone()) {
             event.setType(Event.EventType.DELETE)
-                    .setKv(KeyValue.newBuilder().setKey(wrap(change.key())).setModRevision(version.modRevision()));
+                    .getKvBuilder()
+                    .setKey(UnsafeByteOperations.unsafeWrap(change.key()))
+                    .setModRevision(version.modRevision());
         } else {
-            event.setKv(KeyValue.newBuilder()
-                    .setKey(wrap(change.key()))
-                    .setValue(wrap(version.value()))
-                    .setCreateRevision(version.createRevision())
-                    .setModRevision(version.modRevision())
-                    .setVersion(version.version())
-                    .setLease(version.lease()));
+            event.setKv(EtcdReplies.keyValue(KeyValue.of(change.key(), version)));
         }
         var previous = change.previous();
         if (withPrevious && previous != null) {
             event.setPrevKv(EtcdReplies.keyValue(previous));
         }
         return event.build();
-    }
-
-    private static ByteString wrap(byte[] bytes) {
-        return UnsafeByteOperations.unsafeWrap(bytes);
     }
 }

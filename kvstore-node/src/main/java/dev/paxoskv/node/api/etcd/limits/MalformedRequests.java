@@ -7,11 +7,9 @@ import io.grpc.MethodDescriptor.Marshaller;
 import io.grpc.ServerCall;
 import io.grpc.ServerMethodDefinition;
 import io.grpc.ServerServiceDefinition;
-import io.grpc.ServiceDescriptor;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import java.io.InputStream;
-import java.util.List;
 
 /**
  * Rejects requests that cannot be parsed with INVALID_ARGUMENT and the reason. By default, gRPC treats them as a bug of the
@@ -25,13 +23,9 @@ public final class MalformedRequests {
 
     /** Wraps every method of a service. */
     public static ServerServiceDefinition rejectedBy(ServerServiceDefinition service) {
-        List<ServerMethodDefinition<Object, Object>> methods =
-                service.getMethods().stream().map(MalformedRequests::guarded).toList();
-        ServiceDescriptor.Builder descriptor =
-                ServiceDescriptor.newBuilder(service.getServiceDescriptor().getName());
-        methods.forEach(method -> descriptor.addMethod(method.getMethodDescriptor()));
-        ServerServiceDefinition.Builder definition = ServerServiceDefinition.builder(descriptor.build());
-        methods.forEach(definition::addMethod);
+        ServerServiceDefinition.Builder definition =
+                ServerServiceDefinition.builder(service.getServiceDescriptor().getName());
+        service.getMethods().forEach(method -> definition.addMethod(guarded(method)));
         return definition.build();
     }
 
