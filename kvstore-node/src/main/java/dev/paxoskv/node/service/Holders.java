@@ -8,8 +8,6 @@ import dev.paxoskv.node.statemachine.Lease;
 import dev.paxoskv.node.statemachine.ReadView;
 import dev.paxoskv.node.statemachine.command.KeyValue;
 import dev.paxoskv.node.statemachine.command.Operation.Range;
-import dev.paxoskv.node.statemachine.command.Operation.SortOrder;
-import dev.paxoskv.node.statemachine.command.Operation.SortTarget;
 import dev.paxoskv.node.statemachine.command.Reply.RangeReply;
 import dev.paxoskv.node.statemachine.store.Keys;
 import dev.paxoskv.node.statemachine.store.VersionCursor;
@@ -119,11 +117,7 @@ public final class Holders {
 
     /** Reads the queue of a lock. Needs the right to read all of it. */
     public CompletableFuture<Line> queue(RequestContext request, byte[] name, int limit) {
-        byte[] prefix = Queues.prefix(name);
-        Range oldest = Range.of(prefix, Keys.prefixEnd(prefix))
-                .withSort(SortOrder.ASCEND, SortTarget.CREATE_REVISION)
-                .withKeysOnly()
-                .withLimit(limit);
+        Range oldest = Queues.oldest(Queues.prefix(name)).withKeysOnly().withLimit(limit);
         return access.readLong(request, Consistency.LINEARIZABLE, view -> {
             try (ReadView.Hold _ = view.hold()) {
                 RangeReply reply = StoreException.unlessFailed(view.range(oldest), RangeReply.class);

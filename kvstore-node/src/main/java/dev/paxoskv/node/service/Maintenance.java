@@ -7,10 +7,8 @@ import dev.paxoskv.node.replica.NodeAdmin;
 import dev.paxoskv.node.replica.NodeAdmin.NodeIdentity;
 import dev.paxoskv.node.replica.NodeStatus;
 import dev.paxoskv.node.replica.SnapshotService;
-import dev.paxoskv.node.service.lock.StoreException;
 import dev.paxoskv.node.snapshot.SnapshotFormat;
 import dev.paxoskv.node.snapshot.SnapshotStream;
-import dev.paxoskv.node.statemachine.command.ErrorCode;
 import dev.paxoskv.node.statemachine.command.Operation.Compact;
 import dev.paxoskv.node.statemachine.command.Reply;
 import java.util.Optional;
@@ -89,11 +87,7 @@ public final class Maintenance {
     public CompletableFuture<Hash> hash(RequestContext request, Consistency consistency, long asked) {
         return access.store(request).read(consistency).thenCompose(view -> {
             view.authorization().requireAdministrator();
-            long revision = asked <= 0 ? view.revision() : asked;
-            if (revision > view.revision() || revision < view.compactRevision()) {
-                throw new StoreException(
-                        revision > view.revision() ? ErrorCode.FUTURE_REVISION : ErrorCode.COMPACTED, view.revision());
-            }
+            long revision = PointsInTime.readable(view, asked <= 0 ? view.revision() : asked);
             return access.hashes()
                     .run(
                             request,

@@ -55,7 +55,8 @@ public final class PointsInTime {
         };
     }
 
-    private static long readable(ReadView view, long revision) {
+    /** Returns the revision, or throws a {@link StoreException} if the view cannot read it. */
+    static long readable(ReadView view, long revision) {
         if (revision > view.revision() || revision < view.compactRevision()) {
             throw new StoreException(
                     revision > view.revision() ? ErrorCode.FUTURE_REVISION : ErrorCode.COMPACTED, view.revision());

@@ -168,7 +168,8 @@ public final class Queues {
         return first(view.page(oldest(prefix(name))));
     }
 
-    private static Range oldest(byte[] prefix) {
+    /** The read of the oldest key of a queue. */
+    public static Range oldest(byte[] prefix) {
         return Range.of(prefix, Keys.prefixEnd(prefix))
                 .withSort(SortOrder.ASCEND, SortTarget.CREATE_REVISION)
                 .withLimit(1);
