@@ -221,9 +221,7 @@ final class PackageTable {
             entry("io.grpc.", Set.of("network", "tls", "transport", "api.etcd", "cli")),
             entry("dev.paxoskv.etcd.", Set.of("api.etcd", "cli", "snapshot.etcd")),
             entry("io.quarkus.", Set.of("runtime", "network", "api.limits", "api.rest", "cli", "api.etcd")),
-            entry(
-                    "jakarta.",
-                    Set.of("runtime", "network", "service.metrics", "api.rest", "service.members", "api.etcd")),
+            entry("jakarta.", Set.of("runtime", "network", "service.metrics", "api.rest", "api.etcd")),
             entry("org.h2.", Set.of("storage.mvstore")),
             entry("org.jline.", Set.of("cli")),
             entry("picocli.", Set.of("cli")));

@@ -152,7 +152,7 @@ class ReleasedDataTest {
         }
         try (Authenticator authenticator = new Authenticator(new ViewOnly(view), List.of())) {
             assertThat(authenticator
-                            .authenticate("app", "password of app")
+                            .authenticate("app:password of app")
                             .get(1, TimeUnit.MINUTES)
                             .credential())
                     .isEqualTo(Objects.requireNonNull(view.auth().user("app")).credential());

@@ -166,18 +166,9 @@ public final class Authenticator implements AutoCloseable {
     }
 
     /**
-     * Returns the principal for a user name and a password. Fails with a {@link DeniedException} if either is wrong.
-     */
-    public CompletableFuture<Principal> authenticate(String user, String password) {
-        User known = node.auth().user(user);
-        return known != null && isRemembered(known, password)
-                ? CompletableFuture.completedFuture(new Principal(user, known.credential()))
-                : node.read(Consistency.LINEARIZABLE).thenCompose(view -> check(view.auth(), user, password));
-    }
-
-    /**
      * Returns the principal for {@code USER:PASSWORD}, which must contain a colon. Both parts may contain more, so each existing
-     * user that the text starts with is tried, the shortest name first.
+     * user that the text starts with is tried, the shortest name first. Fails with a {@link DeniedException} if
+     * the name or the password is wrong.
      */
     public CompletableFuture<Principal> authenticate(String credentials) {
         for (User user : usersIn(node.auth(), credentials)) {

@@ -13,7 +13,6 @@ import dev.paxoskv.node.replica.NodeAdmin.NodeIdentity;
 import dev.paxoskv.node.replica.request.RequestException;
 import dev.paxoskv.node.service.members.AdminException.Kind;
 import dev.paxoskv.node.statemachine.AuthState;
-import jakarta.inject.Singleton;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -26,7 +25,6 @@ import java.util.concurrent.CompletionException;
  * <p>Thread-safe; no call blocks. A future fails with an {@link AdminException} or a {@link RequestException}. Nothing was
  * changed then, unless the latter says otherwise.
  */
-@Singleton
 public final class Membership {
     /** Number of attempts to transfer the leadership away from a member that is being removed. */
     private static final int TRANSFERS = 3;

@@ -152,7 +152,7 @@ class AuthenticatorTest {
     void aBurstOfEqualLoginsIsNotRejected() {
         try (Authenticator slow = new Authenticator(store, 50_000, millis::get, List.of())) {
             write(new AddUser("bob", slow.hash("secret").join()));
-            var logins = Stream.generate(() -> slow.authenticate("bob", "secret"))
+            var logins = Stream.generate(() -> slow.authenticate("bob:secret"))
                     .limit(200)
                     .toList();
             assertThat(logins).allMatch(login -> login.join().user().equals("bob"));
@@ -161,11 +161,11 @@ class AuthenticatorTest {
 
     @Test
     void aPasswordInUseIsHashedOnce() {
-        node.authenticate("alice", "päss:word").join();
+        node.authenticate("alice:päss:word").join();
         node.close(); // no more passwords can be hashed
         for (int i = 0; i < 100; i++) {
             millis.addAndGet(Authenticator.TOKEN_LIFE.toMillis());
-            assertThat(node.authenticate("alice", "päss:word").join().user()).isEqualTo("alice");
+            assertThat(node.authenticate("alice:päss:word").join().user()).isEqualTo("alice");
         }
     }
 
@@ -201,7 +201,7 @@ class AuthenticatorTest {
     void passwordsOfEtcdStayValid() {
         String hash = "$2a$05$1fir.VaVXSqGTdF9TR2BzuQ83bHRTK/5EzNfOjXe6iFIZwrnC8sSG";
         write(new AddUser("bob", hash.getBytes(UTF_8)));
-        assertThat(node.authenticate("bob", "secret").join().user()).isEqualTo("bob");
+        assertThat(node.authenticate("bob:secret").join().user()).isEqualTo("bob");
         assertDenied(node.login("bob", "Secret"), ErrorCode.LOGIN_FAILED);
     }
 
@@ -230,18 +230,18 @@ class AuthenticatorTest {
     void wrongPasswordsAreRejected() {
         assertDenied(node.login("alice", "password"), ErrorCode.LOGIN_FAILED);
         assertDenied(node.login("bob", "password"), ErrorCode.LOGIN_FAILED);
-        assertDenied(node.authenticate("alice", ""), ErrorCode.LOGIN_FAILED);
+        assertDenied(node.authenticate("alice:"), ErrorCode.LOGIN_FAILED);
         assertDenied(node.login("machine", ""), ErrorCode.USER_WITHOUT_PASSWORD);
-        assertThat(node.authenticate("root", "").join().user()).isEqualTo("root");
+        assertThat(node.authenticate("root:").join().user()).isEqualTo("root");
     }
 
     @Test
     void changedPasswordInvalidatesTheCachedOne() {
-        Principal first = node.authenticate("alice", "päss:word").join();
-        assertThat(node.authenticate("alice", "päss:word").join()).isEqualTo(first);
+        Principal first = node.authenticate("alice:päss:word").join();
+        assertThat(node.authenticate("alice:päss:word").join()).isEqualTo(first);
         write(new ChangePassword("alice", node.hash("new").join()));
-        assertDenied(node.authenticate("alice", "päss:word"), ErrorCode.LOGIN_FAILED);
-        assertThat(node.authenticate("alice", "new").join()).isNotEqualTo(first);
+        assertDenied(node.authenticate("alice:päss:word"), ErrorCode.LOGIN_FAILED);
+        assertThat(node.authenticate("alice:new").join()).isNotEqualTo(first);
     }
 
     @Test
