@@ -67,17 +67,11 @@ public final class Subscription<M> implements AutoCloseable {
         void stopped();
     }
 
-    Subscription(
-            Watches watches,
-            AuthorizedStore store,
-            RequestContext context,
-            Meter meter,
-            Executor thread,
-            Client<M> client) {
+    Subscription(Access access, Watches watches, RequestContext context, Executor thread, Client<M> client) {
         this.watches = watches;
-        this.store = store;
+        this.store = access.store(context);
         this.context = context;
-        this.meter = meter;
+        this.meter = access.meter();
         this.thread = thread;
         this.client = client;
         outbox = watches.open(() -> thread.execute(this::send));

@@ -24,8 +24,7 @@ public final class Subscriptions {
      * @param thread runs all code of the stream; it must queue a task, also if its own thread submits it
      */
     public <M> Subscription<M> open(RequestContext request, Executor thread, Subscription.Client<M> client) {
-        Subscription<M> stream =
-                new Subscription<>(watches, access.store(request), request, access.meter(), thread, client);
+        Subscription<M> stream = new Subscription<>(access, watches, request, thread, client);
         access.meter().streams().add(stream);
         return stream;
     }

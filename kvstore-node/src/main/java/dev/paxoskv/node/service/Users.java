@@ -2,6 +2,7 @@ package dev.paxoskv.node.service;
 
 import dev.paxoskv.node.replica.KeyValueService.Consistency;
 import dev.paxoskv.node.service.auth.Authenticator;
+import dev.paxoskv.node.service.auth.EtcdPassword;
 import dev.paxoskv.node.service.lock.StoreException;
 import dev.paxoskv.node.statemachine.ReadView;
 import dev.paxoskv.node.statemachine.Role;
@@ -112,6 +113,6 @@ public final class Users {
 
     /** Whether this is a bcrypt hash that logins can be checked against. */
     public static boolean isHashOfEtcd(byte[] hash) {
-        return Authenticator.isHashOfEtcd(hash);
+        return EtcdPassword.isHash(hash);
     }
 }

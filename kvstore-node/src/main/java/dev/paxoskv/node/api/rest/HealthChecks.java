@@ -30,7 +30,7 @@ public class HealthChecks {
     @Singleton
     @Startup
     HealthCheck started() {
-        return () -> response("started", isStarted(services.status()));
+        return () -> response("started", services.status().state() != State.STARTING);
     }
 
     @Produces
@@ -45,10 +45,6 @@ public class HealthChecks {
     @Readiness
     HealthCheck ready() {
         return () -> response("ready", services.status().isReady());
-    }
-
-    static boolean isStarted(NodeStatus status) {
-        return status.state() != State.STARTING;
     }
 
     private HealthCheckResponse response(String name, boolean up) {

@@ -63,9 +63,11 @@ public final class AuditLog implements AutoCloseable {
         return on;
     }
 
-    void write(AuditedRequest request, String event, String status) {
+    record Line(String event, String api, String client, String user, String request, String change, String status) {}
+
+    void write(Line entry) {
         Instant now = clock.instant();
-        boolean rejected = event.equals(AuditedRequest.REJECTED);
+        boolean rejected = entry.event().equals(AuditedRequest.REJECTED);
         if (rejected && !mayWriteRejected(now.getEpochSecond())) {
             skipped.incrementAndGet();
             return;
@@ -73,13 +75,13 @@ public final class AuditLog implements AutoCloseable {
         ObjectNode line = JsonNodeFactory.instance
                 .objectNode()
                 .put("time", now.truncatedTo(ChronoUnit.MILLIS).toString())
-                .put("event", event)
-                .put("api", request.api());
-        put(line, "client", request.client());
-        put(line, "user", request.user());
-        put(line, "request", request.request());
-        put(line, "change", request.change());
-        line.put("status", status);
+                .put("event", entry.event())
+                .put("api", entry.api());
+        put(line, "client", entry.client());
+        put(line, "user", entry.user());
+        put(line, "request", entry.request());
+        put(line, "change", entry.change());
+        line.put("status", entry.status());
         long others = rejected ? skipped.getAndSet(0) : 0;
         if (others > 0) {
             line.put("skipped", others);

@@ -61,7 +61,7 @@ public final class AuditedRequest {
             change = what;
             event = ADMINISTRATION;
             if (end != null) {
-                log.write(this, event, end);
+                write(event, end);
             }
         }
     }
@@ -79,27 +79,11 @@ public final class AuditedRequest {
         end = status;
         if (!event.isEmpty() || rejected) {
             // a failed login is rejected too, and anyone can cause one
-            log.write(this, rejected ? REJECTED : event, status);
+            write(rejected ? REJECTED : event, status);
         }
     }
 
-    String api() {
-        return api;
-    }
-
-    String client() {
-        return client;
-    }
-
-    String request() {
-        return request;
-    }
-
-    String user() {
-        return user;
-    }
-
-    String change() {
-        return change;
+    private void write(String kind, String status) {
+        log.write(new AuditLog.Line(kind, api, client, user, request, change, status));
     }
 }

@@ -96,11 +96,6 @@ public final class Authenticator implements AutoCloseable {
         return passwords.hash(password);
     }
 
-    /** Whether this is a bcrypt hash that logins can be checked against. */
-    public static boolean isHashOfEtcd(byte[] hash) {
-        return EtcdPassword.isHash(hash);
-    }
-
     /** Returns the principal of a token, or {@link Principal#INVALID} if the token is not valid. */
     public Principal ofToken(String token) {
         if (IssuedTokens.isOne(token)) {

@@ -9,7 +9,7 @@ import at.favre.lib.crypto.bcrypt.LongPasswordStrategies;
 import java.util.regex.Pattern;
 
 /** Checks passwords that etcd has hashed with bcrypt. New passwords have another hash: see {@link Passwords}. */
-final class EtcdPassword {
+public final class EtcdPassword {
     /** The format of bcrypt hashes. A cost above 16 is rejected: one login would take a minute or more. */
     private static final Pattern HASH = Pattern.compile("\\$2[aby]\\$(0[4-9]|1[0-6])\\$[./A-Za-z0-9]{53}");
 
@@ -19,7 +19,7 @@ final class EtcdPassword {
 
     private EtcdPassword() {}
 
-    static boolean isHash(byte[] hash) {
+    public static boolean isHash(byte[] hash) {
         return HASH.matcher(new String(hash, US_ASCII)).matches();
     }
 
