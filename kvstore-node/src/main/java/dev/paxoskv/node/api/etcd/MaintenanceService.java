@@ -33,7 +33,6 @@ import dev.paxoskv.node.service.Members;
 import dev.paxoskv.node.service.members.EtcdProbe;
 import dev.paxoskv.node.service.members.MemberChanges;
 import dev.paxoskv.node.snapshot.SnapshotFormat;
-import io.grpc.Status;
 import io.grpc.stub.StreamObserver;
 import java.util.List;
 import java.util.regex.Pattern;

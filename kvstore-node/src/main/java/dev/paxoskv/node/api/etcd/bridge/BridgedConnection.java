@@ -4,7 +4,6 @@ import dev.paxoskv.node.api.etcd.EventLoops;
 import dev.paxoskv.node.api.etcd.http.ClientConnection;
 import dev.paxoskv.node.network.HttpChannels;
 import io.grpc.Attributes;
-import io.grpc.Grpc;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
@@ -17,7 +16,6 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
-import javax.net.ssl.SSLSession;
 
 /** A connection of the HTTP port that has carried a gRPC call. Runs on its event loop. */
 final class BridgedConnection extends ChannelInboundHandlerAdapter {
@@ -34,13 +32,7 @@ final class BridgedConnection extends ChannelInboundHandlerAdapter {
         http = first.connection();
         loop = channel.eventLoop();
         EventLoops.adopt(loop);
-        Attributes.Builder known =
-                Attributes.newBuilder().set(Grpc.TRANSPORT_ATTR_REMOTE_ADDR, channel.remoteAddress());
-        SSLSession session = first.sslSession();
-        if (session != null) {
-            known.set(Grpc.TRANSPORT_ATTR_SSL_SESSION, session);
-        }
-        attributes = ClientConnection.addTo(known.build(), channel);
+        attributes = ClientConnection.attributes(channel, first.sslSession());
     }
 
     static BridgedConnection of(HttpServerRequest request) {

@@ -1,7 +1,6 @@
 package dev.paxoskv.node.api.etcd.http;
 
 import io.grpc.Attributes;
-import io.grpc.Grpc;
 import io.grpc.Metadata;
 import io.netty.channel.Channel;
 import io.netty.handler.codec.http.HttpHeaderNames;
@@ -31,12 +30,8 @@ record CallHeaders(Metadata metadata, Attributes attributes) {
     }
 
     private static Attributes attributes(Channel channel) {
-        Attributes.Builder attributes =
-                Attributes.newBuilder().set(Grpc.TRANSPORT_ATTR_REMOTE_ADDR, channel.remoteAddress());
         SslHandler tls = channel.pipeline().get(SslHandler.class);
-        if (tls != null) {
-            attributes.set(Grpc.TRANSPORT_ATTR_SSL_SESSION, tls.engine().getSession());
-        }
-        return ClientConnection.addTo(attributes.build(), channel);
+        return ClientConnection.attributes(
+                channel, tls == null ? null : tls.engine().getSession());
     }
 }

@@ -1,11 +1,13 @@
 package dev.paxoskv.node.api.etcd.http;
 
 import io.grpc.Attributes;
+import io.grpc.Grpc;
 import io.grpc.ServerCall;
 import io.netty.channel.Channel;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 import java.util.concurrent.atomic.AtomicInteger;
+import javax.net.ssl.SSLSession;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,6 +29,16 @@ public record ClientConnection(
     /** Adds a new connection to the attributes of its calls. */
     public static Attributes addTo(Attributes attributes, Channel channel) {
         return attributes.toBuilder().set(KEY, new ClientConnection(channel)).build();
+    }
+
+    /** The attributes of a new connection that gRPC has not accepted itself. */
+    public static Attributes attributes(Channel channel, @Nullable SSLSession session) {
+        Attributes.Builder known =
+                Attributes.newBuilder().set(Grpc.TRANSPORT_ATTR_REMOTE_ADDR, channel.remoteAddress());
+        if (session != null) {
+            known.set(Grpc.TRANSPORT_ATTR_SSL_SESSION, session);
+        }
+        return addTo(known.build(), channel);
     }
 
     /** Closes the connection at once. HTTP/2 would wait until the client has read its answers. Any thread. */
