@@ -61,7 +61,7 @@ public final class Overview {
     /**
      * A question for the load.
      *
-     * @param reader null for an administrator
+     * @param reader null while authentication is disabled on the member that asks
      * @param authRevision the member must know the users at least as well as the one that asks
      */
     record ForUsage(Grouping grouping, int limit, @Nullable Principal reader, long authRevision) {}
@@ -134,15 +134,14 @@ public final class Overview {
 
     /** Collects the load of all members, as far as the client may see it. */
     public CompletableFuture<Load> usage(RequestContext request, Grouping grouping, int limit) {
-        long authRevision = access.node().auth().revision();
-        Authorization rights = access.store(request).rights();
-        rights.requireLogin();
+        AuthState auth = access.node().auth();
+        access.store(request).rights().requireLogin();
         // a key can be at the top of the sum without being at the top anywhere
         ForUsage question = new ForUsage(
                 grouping,
                 Math.min(Usage.MAX_ROWS, 2 * limit + 10),
-                rights.isAdministrator() ? null : request.principal(),
-                authRevision);
+                auth.isEnabled() ? request.principal() : null,
+                auth.revision());
         if (!collections.tryAcquire()) {
             throw new RequestException(
                     RequestException.Kind.OVERLOADED, "this node is collecting too many reports; try again later");
@@ -200,18 +199,18 @@ public final class Overview {
         });
     }
 
+    /** Decides with the users that this member knows, because those of the member that asks may be old. */
     private Usage ownUsage(ForUsage asked) {
         AuthState auth = access.node().auth();
-        Principal reader = Objects.requireNonNullElse(asked.reader(), Principal.NODE);
-        if (asked.reader() != null && (!auth.isEnabled() || auth.revision() < asked.authRevision())) {
+        Principal reader = Objects.requireNonNullElse(asked.reader(), Principal.ANONYMOUS);
+        boolean enabledThere = asked.reader() != null; // enabling does not raise the revision
+        if (enabledThere != auth.isEnabled() || (enabledThere && auth.revision() < asked.authRevision())) {
             throw new RequestException(RequestException.Kind.NOT_SERVING, "the users have just changed; try again");
         }
-        return access.meter()
-                .usage(new Usage.Question(
-                        asked.grouping(),
-                        Math.min(Usage.MAX_ROWS, asked.limit()),
-                        Authorization.of(auth, reader),
-                        reader.user()));
+        Authorization rights = Authorization.of(auth, reader);
+        rights.requireLogin();
+        int limit = Math.min(Usage.MAX_ROWS, asked.limit());
+        return access.meter().usage(new Usage.Question(asked.grouping(), limit, rights, reader.user()));
     }
 
     private static byte[] encode(Object value) {

@@ -1,0 +1,113 @@
+package dev.paxoskv.node.service;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.paxoskv.node.api.LocalClusterAdmin;
+import dev.paxoskv.node.api.LocalKeyValueService;
+import dev.paxoskv.node.api.rest.LocalServices;
+import dev.paxoskv.node.browse.Grouping;
+import dev.paxoskv.node.paxos.model.Change;
+import dev.paxoskv.node.paxos.model.Member;
+import dev.paxoskv.node.paxos.model.MemberId;
+import dev.paxoskv.node.replica.peers.PeerReports;
+import dev.paxoskv.node.service.metrics.RequestMetrics;
+import dev.paxoskv.node.statemachine.command.Operation;
+import dev.paxoskv.node.statemachine.command.Principal;
+import dev.paxoskv.node.statemachine.command.Reply;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** The load that a client sees at a member whose peer has served a write. The two may know different users. */
+class OverviewTest {
+    private static final byte[] KEY = "app/key".getBytes(UTF_8);
+    private static final Grouping ALL = new Grouping(new byte[0], new byte[] {'/'});
+    private static final Principal ALICE = Principal.ofCertificate("alice");
+    private static final Operation ENABLE = new Operation.SwitchAuth(true);
+
+    private final LocalKeyValueService ownStore = new LocalKeyValueService();
+    private final LocalKeyValueService peerStore = new LocalKeyValueService();
+    private final LocalClusterAdmin cluster = new LocalClusterAdmin(ownStore);
+    private final Overview overview = new Overview(new Access(ownStore, false), cluster, ownStore.watches());
+    private final Services peer = LocalServices.of(peerStore);
+
+    @BeforeEach
+    void start() {
+        Member member = new Member(new MemberId(2), "peer", Member.Role.LEARNER, "peer:1", "peer:2", "peer:3");
+        var _ = cluster.change(1, new Change.AddLearner(member)).join();
+        var _ = overview.connect((_, question) -> peer.overview()
+                .answer(question)
+                .<PeerReports.Answer>thenApply(PeerReports.Report::new)
+                .exceptionally(_ -> new PeerReports.Declined("it cannot report now")));
+        serve(request -> peer.keyValues().write(request, Operation.Put.of(KEY, KEY)));
+        for (String user : List.of("root", "alice")) {
+            apply(new Operation.AddUser(user, new byte[0]), ownStore, peerStore);
+            apply(new Operation.GrantRole(user, "root"), ownStore, peerStore);
+        }
+    }
+
+    @AfterEach
+    void stop() {
+        overview.close();
+        peer.close();
+        ownStore.watches().close();
+        peerStore.watches().close();
+    }
+
+    @Test
+    void aPeerThatRequiresALoginTellsAnAnonymousClientNothing() {
+        assertThat(load(Principal.ANONYMOUS).usage().keys()).hasSize(1);
+
+        apply(ENABLE, peerStore);
+        assertThat(load(Principal.ANONYMOUS).missing()).containsExactly("peer");
+    }
+
+    @Test
+    void aPeerKnowsThatAnAdministratorHasLostItsRights() {
+        apply(ENABLE, ownStore, peerStore);
+        assertThat(load(ALICE).usage().keys()).hasSize(1);
+
+        apply(new Operation.RevokeRole("alice", "root"), peerStore);
+        assertThat(load(ALICE).missing()).isEmpty();
+        assertThat(load(ALICE).usage().keys()).isEmpty();
+        assertThat(load(ALICE).usage().clients()).isEmpty();
+
+        apply(new Operation.DeleteUser("alice"), peerStore);
+        assertThat(load(ALICE).missing()).containsExactly("peer");
+    }
+
+    @Test
+    void aPeerWithOldUsersDoesNotAnswer() {
+        apply(ENABLE, ownStore);
+        assertThat(load(ALICE).missing()).containsExactly("peer");
+
+        apply(ENABLE, peerStore);
+        apply(new Operation.RevokeRole("alice", "root"), ownStore);
+        assertThat(load(ALICE).missing()).containsExactly("peer");
+    }
+
+    private Overview.Load load(Principal client) {
+        RequestContext request = new RequestContext();
+        request.identify(client);
+        return overview.usage(request, ALL, 10).join();
+    }
+
+    private static void serve(Function<RequestContext, CompletableFuture<?>> call) {
+        RequestMetrics metrics = new RequestMetrics(new SimpleMeterRegistry());
+        RequestContext request = new RequestContext().measuredBy(metrics.recorder("rest", "test"));
+        var _ = call.apply(request).join();
+        request.ended(RequestMetrics.Outcome.OK);
+    }
+
+    private static void apply(Operation change, LocalKeyValueService... stores) {
+        Operation asRoot = new Operation.OnBehalf(Principal.ofCertificate("root"), change);
+        for (LocalKeyValueService store : stores) {
+            assertThat(store.write(asRoot).join()).isNotInstanceOf(Reply.Failure.class);
+        }
+    }
+}
