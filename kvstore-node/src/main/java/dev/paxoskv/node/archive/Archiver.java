@@ -31,6 +31,7 @@ public final class Archiver {
 
     private @Nullable LogCopier copier;
     private @Nullable Housekeeping housekeeping;
+    private @Nullable IOException lastFailure;
     private long lastRound;
     private long lastCleanup;
 
@@ -102,6 +103,8 @@ public final class Archiver {
     /**
      * Takes a snapshot if one is needed, and tidies up once a minute. Call it several times a second. It also tidies up while the
      * log cannot be stored, since that may be what frees a full store.
+     *
+     * @throws IOException if a round fails; and the same one, without using the store, until the next round is due
      */
     public void maintain() throws IOException {
         LogCopier.Position log = position;
@@ -113,8 +116,21 @@ public final class Archiver {
         if (known != null
                 && (log == null || isBased(known, log))
                 && Math.abs(clock.millis() - lastRound) < ROUND_MILLIS) {
+            if (lastFailure != null) {
+                throw lastFailure;
+            }
             return;
         }
+        try {
+            runRound(own, log, known == null);
+            lastFailure = null;
+        } catch (IOException e) {
+            lastFailure = e;
+            throw e;
+        }
+    }
+
+    private void runRound(ArchiveFiles own, LogCopier.@Nullable Position log, boolean isFirst) throws IOException {
         if (housekeeping == null) {
             housekeeping = new Housekeeping(own, new Retention(own, options.retention(), events::info), events::damage);
         }
@@ -131,12 +147,12 @@ public final class Archiver {
             }
             lastRound = clock.millis();
         }
-        if (known == null && listed.reachesTheEnd()) {
+        if (isFirst && listed.reachesTheEnd()) {
             announceWindow(listed);
         }
         if (Math.abs(now - lastCleanup) >= CLEANUP_MILLIS) {
-            lastCleanup = now;
             housekeeping.deleteUnfinished(now);
+            lastCleanup = now;
         }
     }
 

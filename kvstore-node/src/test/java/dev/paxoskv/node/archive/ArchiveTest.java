@@ -21,6 +21,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.assertj.core.api.Assertions;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -333,6 +334,25 @@ class ArchiveTest {
         archiving.write(put("k", "3"));
         assertThat(archive().catalog().gaps()).isEmpty();
         assertLatestIsRestorable();
+    }
+
+    @Test
+    void aFailureToTidyUpLastsUntilARoundSucceeds() throws IOException {
+        Archiver archiver = archiving.archiver();
+        cluster.pass(HOUR.plus(MINUTE)); // the claim of the retention must be renewed
+        assertThat(archiver.copyLog()).isFalse();
+        AtomicInteger attempts = new AtomicInteger();
+        store.failWhen(() -> attempts.incrementAndGet() > 0);
+        for (int call = 0; call < 3; call++) {
+            assertThatThrownBy(archiver::maintain).hasMessageContaining("full");
+            cluster.pass(Duration.ofSeconds(1));
+        }
+        assertThat(attempts).hasValue(1);
+
+        store.failWhen(() -> false);
+        cluster.pass(MINUTE);
+        archiver.maintain();
+        archiver.maintain();
     }
 
     @Test

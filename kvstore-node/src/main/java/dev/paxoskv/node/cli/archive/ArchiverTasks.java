@@ -28,7 +28,11 @@ final class ArchiverTasks implements Archiver.Events, AutoCloseable {
 
     /** One round of a task. */
     interface Task {
-        /** Returns whether the next round should begin at once. */
+        /**
+         * Returns whether the next round should begin at once.
+         *
+         * @throws IOException the same instance as before if the task has made no new attempt
+         */
         boolean run() throws IOException;
     }
 
@@ -57,6 +61,7 @@ final class ArchiverTasks implements Archiver.Events, AutoCloseable {
 
     private void loop(String what, Duration interval, Duration longestPause, Task task) throws InterruptedException {
         Duration pause = interval;
+        IOException last = null;
         while (!ended.isDone()) {
             long start = System.nanoTime();
             try {
@@ -67,7 +72,12 @@ final class ArchiverTasks implements Archiver.Events, AutoCloseable {
                 pause = interval;
                 Thread.sleep(more ? Duration.ZERO : interval.minusNanos(System.nanoTime() - start));
             } catch (IOException e) {
-                failed(what, "cannot " + what + ": " + Causes.of(e));
+                if (e.equals(last)) {
+                    pause = interval; // the task paces itself, and may get urgent work meanwhile
+                } else {
+                    failed(what, "cannot " + what + ": " + Causes.of(e));
+                }
+                last = e;
                 Thread.sleep(pause);
                 pause = Collections.min(List.of(pause.multipliedBy(2), longestPause));
             }

@@ -25,6 +25,7 @@ import java.io.PrintStream;
 import java.net.URI;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -94,6 +95,21 @@ class ArchiverFaultsTest {
         assertThat(log.toString(UTF_8))
                 .containsOnlyOnce("the bucket is full; trying again")
                 .contains("can archive the log again");
+    }
+
+    @Test
+    void failureWithoutANewAttemptStaysVisibleAndCountsOnce() {
+        IOException denied = new IOException("denied");
+        AtomicInteger calls = new AtomicInteger();
+        try (ArchiverTasks tasks = new ArchiverTasks(new PrintStream(new ByteArrayOutputStream(), true, UTF_8))) {
+            tasks.repeat("tidy up", MOMENT, MOMENT, () -> {
+                calls.incrementAndGet();
+                throw denied;
+            });
+            Await.until("it is called again", TestCluster.PATIENCE, () -> calls.get() > 2);
+            assertThat(tasks.error()).isEqualTo("cannot tidy up: denied");
+            assertThat(tasks.failures()).isOne();
+        }
     }
 
     private static String get(int port, String path) throws IOException {
