@@ -136,7 +136,7 @@ public final class Archive {
     }
 
     /**
-     * Reports the changes of the keys with a prefix, in order.
+     * Reports the changes of the keys with a prefix, in order. Fails if the points are in the wrong order.
      *
      * @param from the point after which they begin; empty for the start of the archive
      * @param to the point at which they end; empty for the end of the archive
@@ -157,6 +157,38 @@ public final class Archive {
         Target end = to.isPresent()
                 ? points.near(to.get())
                 : Target.endOf(catalog.windows().getLast());
-        new ChangeLog(files, catalog, prefix, reader, warnings).read(start, end, workDirectory);
+        ChangeLog log = new ChangeLog(files, catalog, prefix, reader, warnings);
+        log.read(start, end, workDirectory);
+        // This can take another replay, and any change proves the order.
+        if (log.isEmpty() && from.isPresent() && to.isPresent()) {
+            requireOrder(points, from.get(), to.get(), workDirectory);
+        }
+    }
+
+    /** Accepts a revision and a time whose order the archive does not know. */
+    private void requireOrder(Points points, PointInTime from, PointInTime to, Path work) throws IOException {
+        boolean backwards;
+        if (from instanceof PointInTime.Revision(long first)) {
+            if (to instanceof PointInTime.Revision(long last)) {
+                backwards = first > last;
+            } else {
+                Target end = points.near(to);
+                backwards = points.millis(to) <= end.window().toMillis() && first > revisionAt(end, work);
+            }
+        } else if (to instanceof PointInTime.Revision(long last)) {
+            Target start = points.near(from);
+            backwards = points.millis(from) >= start.window().fromMillis() && revisionAt(start, work) > last;
+        } else {
+            backwards = points.millis(from) > points.millis(to);
+        }
+        if (backwards) {
+            throw new ArchiveException("--from is after --to. Give the older point with --from");
+        }
+    }
+
+    private long revisionAt(Target target, Path workDirectory) throws IOException {
+        try (Replay replay = replay(target, workDirectory)) {
+            return replay.view().revision();
+        }
     }
 }

@@ -21,6 +21,7 @@ public final class ChangeLog {
     private final Reader reader;
     private final Consumer<String> warnings;
     private long revision;
+    private boolean empty = true;
 
     /**
      * The change of a key.
@@ -66,6 +67,11 @@ public final class ChangeLog {
         }
     }
 
+    /** Whether no change of any key was read. */
+    boolean isEmpty() {
+        return empty;
+    }
+
     /** Returns false if nothing more is wanted. */
     private boolean readWindow(Target from, Target to, Path workDirectory) throws IOException {
         try (Replay replay = Replay.towards(files, from, workDirectory, warnings)) {
@@ -89,6 +95,7 @@ public final class ChangeLog {
         VersionCursor changes = replay.changes(revision + 1);
         revision = reached;
         while (changes.next() && changes.info().modRevision() <= lastRevision) {
+            empty = false;
             byte[] key = changes.key();
             boolean wanted = Arrays.equals(key, 0, Math.min(key.length, prefix.length), prefix, 0, prefix.length);
             if (wanted

@@ -56,7 +56,7 @@ record Points(ArchiveFiles files, Catalog catalog, Clock clock) {
         return windows.reversed().stream().filter(condition).findFirst().orElse(windows.getFirst());
     }
 
-    private long millis(PointInTime point) {
+    long millis(PointInTime point) {
         return switch (point) {
             case PointInTime.Time(Instant time) -> time.toEpochMilli();
             case PointInTime.Ago(Duration distance) -> clock.millis() - distance.toMillis();

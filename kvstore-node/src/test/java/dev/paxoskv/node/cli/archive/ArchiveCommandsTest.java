@@ -23,6 +23,7 @@ import dev.paxoskv.node.storage.StorageOptions;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -103,6 +104,19 @@ class ArchiveCommandsTest {
         assertThat(early.errors()).contains("warning: the archive has no changes before 2026-03-01T10:00:00Z");
         assertFails(run("log", "--from", "2999-01-01T00:00:00Z"), ExitCode.ERROR, "is in the future");
         assertThat(run("log", "--to", "3").text().lines()).hasSize(2);
+    }
+
+    @Test
+    void logRejectsPointsInTheWrongOrder() {
+        List<String> earlier = List.of("5", "2026-03-01T10:00:02.5Z");
+        for (String to : earlier) {
+            for (String from : List.of("6", "2026-03-01T10:00:03.5Z")) {
+                assertFails(run("log", "--from", from, "--to", to), ExitCode.ERROR, "--from is after --to");
+            }
+            for (String same : earlier) {
+                assertThat(run("log", "--from", same, "--to", to).exitCode()).isZero();
+            }
+        }
     }
 
     @Test
