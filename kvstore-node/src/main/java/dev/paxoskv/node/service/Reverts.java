@@ -9,8 +9,13 @@ import dev.paxoskv.node.revert.Step;
 import dev.paxoskv.node.service.lock.StoreException;
 import dev.paxoskv.node.statemachine.ReadView;
 import dev.paxoskv.node.statemachine.command.KeyValue;
+import dev.paxoskv.node.statemachine.command.Operation.Range;
+import dev.paxoskv.node.statemachine.command.Operation.Txn;
+import dev.paxoskv.node.statemachine.command.Operation.TxnOperation;
 import dev.paxoskv.node.statemachine.command.Reply.RangeReply;
 import dev.paxoskv.node.statemachine.command.Reply.TxnReply;
+import dev.paxoskv.node.statemachine.store.Keys;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
@@ -66,15 +71,21 @@ public final class Reverts {
      */
     public <T> CompletableFuture<T> diff(
             RequestContext request, Comparison comparison, int limit, Function<Comparison.Page, T> encoder) {
+        countAsRead(request, comparison);
         return access.readLong(request, Consistency.LINEARIZABLE, view -> encoder.apply(page(view, comparison, limit)));
     }
 
     /** Executes the next part of a revert. It is safe to repeat a part. */
     public CompletableFuture<PagedRevert.Result> revert(RequestContext request, PagedRevert revert) {
+        countAsRead(request, revert.plan()); // until it writes
         return threads.run(request, () -> {
-            Target target = new Target(access.store(request));
+            Target target = new Target(request);
             return revert.next(plan -> page(target.view(), plan, MAX_KEYS), target);
         });
+    }
+
+    private void countAsRead(RequestContext request, Comparison comparison) {
+        access.counts(request, Range.of(comparison.prefix(), Keys.prefixEnd(comparison.prefix())));
     }
 
     private static Comparison.Page page(ReadView view, Comparison comparison, int limit) {
@@ -82,13 +93,17 @@ public final class Reverts {
     }
 
     /** The store for one request. Its calls block. */
-    private static final class Target implements Batches.Store {
+    private final class Target implements Batches.Store {
+        private final RequestContext request;
         private final AuthorizedStore store;
+        /** The request counts as one transaction with all of its writes. */
+        private final List<TxnOperation> writes = new ArrayList<>();
         /** The state since the last write of this request. */
         private @Nullable ReadView view;
 
-        Target(AuthorizedStore store) {
-            this.store = store;
+        Target(RequestContext request) {
+            this.request = request;
+            this.store = access.store(request);
         }
 
         ReadView view() {
@@ -105,8 +120,10 @@ public final class Reverts {
                 return false;
             }
             view = null;
-            return StoreException.unlessFailed(
-                            store.write(Step.transaction(steps)).join(), TxnReply.class)
+            Txn txn = Step.transaction(steps);
+            writes.addAll(txn.success());
+            request.counts(access.meter(), new Txn(List.of(), writes, List.of()), true);
+            return StoreException.unlessFailed(store.write(txn).join(), TxnReply.class)
                     .succeeded();
         }
 

@@ -7,10 +7,13 @@ import dev.paxoskv.node.api.LocalClusterAdmin;
 import dev.paxoskv.node.api.LocalKeyValueService;
 import dev.paxoskv.node.api.rest.LocalServices;
 import dev.paxoskv.node.browse.Grouping;
+import dev.paxoskv.node.insight.Usage;
 import dev.paxoskv.node.paxos.model.Change;
 import dev.paxoskv.node.paxos.model.Member;
 import dev.paxoskv.node.paxos.model.MemberId;
 import dev.paxoskv.node.replica.peers.PeerReports;
+import dev.paxoskv.node.revert.Comparison;
+import dev.paxoskv.node.revert.PagedRevert;
 import dev.paxoskv.node.service.metrics.RequestMetrics;
 import dev.paxoskv.node.statemachine.command.Operation;
 import dev.paxoskv.node.statemachine.command.Principal;
@@ -89,6 +92,24 @@ class OverviewTest {
         apply(ENABLE, peerStore);
         apply(new Operation.RevokeRole("alice", "root"), ownStore);
         assertThat(load(ALICE).missing()).containsExactly("peer");
+    }
+
+    @Test
+    void aDiffCountsAsAReadAndARevertAsItsWrites() {
+        byte[] mistake = "undo/key".getBytes(UTF_8);
+        long before = peerStore.status().revision();
+        apply(Operation.Put.of(mistake, mistake), peerStore);
+        Comparison plan = Comparison.of(before, before + 1, "undo/".getBytes(UTF_8));
+
+        serve(request -> peer.reverts().diff(request, plan, 10, Comparison.Page::differences));
+        serve(request -> peer.reverts().revert(request, new PagedRevert(plan, false, false)));
+
+        Usage usage = load(Principal.ANONYMOUS).usage();
+        assertThat(usage.total().reads()).isPositive();
+        assertThat(usage.keys()).anySatisfy(row -> {
+            assertThat(row.of().bytes()).isEqualTo(mistake);
+            assertThat(row.rates().writes()).isPositive();
+        });
     }
 
     private Overview.Load load(Principal client) {
