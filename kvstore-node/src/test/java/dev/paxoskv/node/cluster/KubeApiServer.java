@@ -22,7 +22,7 @@ import java.util.concurrent.CancellationException;
 import java.util.stream.Stream;
 
 /** A real API server of Kubernetes on a loopback port, without controllers, that keeps its objects in a node. */
-final class KubeApiServer implements AutoCloseable {
+public final class KubeApiServer implements AutoCloseable {
     private static final String PROGRAM = Objects.requireNonNullElse(System.getenv("KUBE_APISERVER"), "kube-apiserver");
     private static final String TOKEN = "test";
 
@@ -31,12 +31,12 @@ final class KubeApiServer implements AutoCloseable {
     private final NodeProcess process;
 
     /** Whether the program is on the {@code PATH}, or named by {@code KUBE_APISERVER}. */
-    static boolean isInstalled() {
+    public static boolean isInstalled() {
         return Commands.succeeds(PROGRAM, "--version");
     }
 
     /** Starts the server without waiting for it. */
-    KubeApiServer(NodePorts store, Path directory) throws IOException {
+    public KubeApiServer(NodePorts store, Path directory) throws IOException {
         Path authority = Files.createDirectories(directory).resolve("ca.pem");
         Path certificate = directory.resolve("server.pem");
         Path key = directory.resolve("server-key.pem");
@@ -66,7 +66,7 @@ final class KubeApiServer implements AutoCloseable {
                 .start();
     }
 
-    void awaitReady() {
+    public void awaitReady() {
         Await.until(() -> "the API server is ready:\n" + process.output(), TestCluster.PATIENCE, () -> {
             assertThat(process.isAlive()).as(process::output).isTrue();
             try {
@@ -82,7 +82,7 @@ final class KubeApiServer implements AutoCloseable {
     }
 
     /** Sends a request that must succeed. */
-    JsonNode send(String method, String path, String body) throws IOException, InterruptedException {
+    public JsonNode send(String method, String path, String body) throws IOException, InterruptedException {
         HttpResponse<String> response = http.send(request(method, path, body), BodyHandlers.ofString());
         assertThat(response.statusCode()).as(response.body()).isBetween(200, 299);
         return Json.parse(response.body());
