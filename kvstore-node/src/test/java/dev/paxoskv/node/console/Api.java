@@ -29,11 +29,12 @@ record Api(Member node) {
         send("PUT", "kv/" + key, value);
     }
 
-    /** Writes so many keys, with the prefix and six digits. */
+    /** Writes so many keys, with the prefix and at least six digits. */
     void fill(String prefix, int keys) {
-        IntStream.range(0, keys / KEYS_PER_TRANSACTION).parallel().forEach(batch -> {
+        int batches = Math.ceilDiv(keys, KEYS_PER_TRANSACTION);
+        IntStream.range(0, batches).parallel().forEach(batch -> {
             JsonArray puts = new JsonArray();
-            for (int i = 0; i < KEYS_PER_TRANSACTION; i++) {
+            for (int i = 0; i < Math.min(KEYS_PER_TRANSACTION, keys - batch * KEYS_PER_TRANSACTION); i++) {
                 String key = prefix + "%06d".formatted(batch * KEYS_PER_TRANSACTION + i);
                 puts.add(JsonObject.of("put", JsonObject.of("key", key, "value", "v")));
             }
