@@ -14,14 +14,19 @@ import io.grpc.ManagedChannel;
 import io.grpc.Status.Code;
 import io.grpc.StatusRuntimeException;
 import io.grpc.netty.NettyChannelBuilder;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Consumer;
+import javax.net.ssl.SSLContext;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The HTTP port and the client gRPC port of a node with TLS make the same decisions about gRPC calls. */
+/** The HTTP port and the client gRPC port of a node with TLS make the same decisions about gRPC calls, and REST accepts the same certificates. */
 @Tag("full")
 class GrpcOverHttpsIT {
     private static final ClientTls ANONYMOUS =
@@ -63,6 +68,35 @@ class GrpcOverHttpsIT {
                         .isEqualTo(Code.OK);
             }
         }
+    }
+
+    /** The console asks this route who the user is, and shows no login form if it gets an answer. */
+    @Test
+    void aCertificateIsALoginForTheConsole() throws Exception {
+        SSLContext certificate = TestCertificates.ROOT.client().context();
+        try (NodeProcess node = node().with("PAXOSKV_TLS_CLIENT_CERT_AUTH", "true");
+                HttpClient root =
+                        HttpClient.newBuilder().sslContext(certificate).build()) {
+            start(node);
+            send(root, "POST", "auth/users", "{\"name\":\"root\",\"password\":\"secret\"}");
+            send(root, "PUT", "auth/users/root/roles/root", "");
+            send(root, "POST", "auth/enable", "");
+
+            assertThat(send(root, "GET", "auth/me", ""))
+                    .contains("\"auth_enabled\":true", "\"user\":\"root\"", "\"administrator\":true");
+        }
+    }
+
+    private String send(HttpClient client, String method, String route, String json) throws Exception {
+        URI uri = URI.create("https://" + ports.host() + ":" + ports.http() + "/api/v1/" + route);
+        HttpRequest request = HttpRequest.newBuilder(uri)
+                .header("Content-Type", "application/json")
+                .method(method, HttpRequest.BodyPublishers.ofString(json))
+                .timeout(TestCluster.PATIENCE)
+                .build();
+        HttpResponse<String> response = client.send(request, HttpResponse.BodyHandlers.ofString());
+        assertThat(response.statusCode()).as(response.body()).isEqualTo(200);
+        return response.body();
     }
 
     private NodeProcess node() {
