@@ -107,6 +107,8 @@
     <test.log.level>INFO</test.log.level>
     <!-- Seconds after which Maven ends tests that hang. Only long fuzzing needs more. 0 means no limit. -->
     <test.timeout>4500</test.timeout>
+    <!-- In the default tier, a single test that hangs fails after this time, with a dump of all threads. -->
+    <test.methodTimeout>10 m</test.methodTimeout>
     <!-- The tier of the tests: src-docs/contributing.md. Tests read it to choose their seeds and sizes. -->
     <test.tier>default</test.tier>
     <test.excludedTags>full</test.excludedTags>
@@ -515,6 +517,8 @@
               <java.util.logging.manager>org.jboss.logmanager.LogManager</java.util.logging.manager>
               <test.tier>${test.tier}</test.tier>
               <logging.initial-configurator.min-level>${test.log.level}</logging.initial-configurator.min-level>
+              <junit.jupiter.execution.timeout.default>${test.methodTimeout}</junit.jupiter.execution.timeout.default>
+              <junit.jupiter.execution.timeout.threaddump.enabled>true</junit.jupiter.execution.timeout.threaddump.enabled>
               <maven.home>${maven.home}</maven.home>
             </systemPropertyVariables>
           </configuration>
@@ -694,6 +698,7 @@
       <id>full</id>
       <properties>
         <test.tier>full</test.tier>
+        <test.methodTimeout>7 d</test.methodTimeout>
         <test.excludedTags/>
       </properties>
     </profile>
@@ -706,6 +711,7 @@
         </property>
       </activation>
       <properties>
+        <test.methodTimeout>7 d</test.methodTimeout>
         <test.excludedTags/>
       </properties>
     </profile>

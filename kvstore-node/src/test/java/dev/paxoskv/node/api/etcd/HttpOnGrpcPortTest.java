@@ -53,7 +53,7 @@ class HttpOnGrpcPortTest {
 
     @AfterEach
     void stop() {
-        client.close();
+        client.shutdownNow(); // close() would wait without a limit for the end of canceled streams
         etcd.close();
     }
 

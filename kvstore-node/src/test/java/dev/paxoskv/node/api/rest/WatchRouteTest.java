@@ -86,9 +86,9 @@ class WatchRouteTest extends HttpTestBase {
             put("k" + i, value);
         }
         URI uri = URI.create("http://localhost:" + port() + WATCH + "?prefix=k&prev");
-        try (HttpClient client = HttpClient.newHttpClient();
-                InputStream body = client.send(HttpRequest.newBuilder(uri).build(), BodyHandlers.ofInputStream())
-                        .body()) {
+        HttpClient client = HttpClient.newHttpClient();
+        try (InputStream body = client.send(HttpRequest.newBuilder(uri).build(), BodyHandlers.ofInputStream())
+                .body()) {
             Scanner lines = new Scanner(body, UTF_8).useDelimiter("\n+");
             assertThat(lines.next()).isEqualTo("event: progress");
             store.write(new DeleteRange("k".getBytes(UTF_8), "l".getBytes(UTF_8), false))
@@ -106,6 +106,8 @@ class WatchRouteTest extends HttpTestBase {
             assertThat(lines.next()).isEqualTo("id: 72");
             assertThat(changes).hasSize(keys).allMatch(change -> change.contains("\"value\":\"x\""));
             skipTo(lines, "id: 73");
+        } finally {
+            client.shutdownNow();
         }
     }
 
