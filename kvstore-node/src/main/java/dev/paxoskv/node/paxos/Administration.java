@@ -110,7 +110,7 @@ final class Administration {
     }
 
     /** Whether a change of the configuration is possible now. */
-    private boolean isFree() {
+    boolean isFree() {
         return change == null
                 && transfer == null
                 && learner.chosenUpTo() >= phaseOne.lastSlot()

@@ -30,6 +30,7 @@ final class DiskLatency {
     private final ArrayDeque<Write> waiting = new ArrayDeque<>();
     private long waitingBytes;
     private long now;
+    private long lastIssued;
     private double usualTicks;
     private double usualMicros;
 
@@ -51,6 +52,7 @@ final class DiskLatency {
         }
         waiting.addLast(new Write(id, bytes, now));
         waitingBytes += bytes;
+        lastIssued = now;
     }
 
     /** All writes up to this one are durable. The last took this number of microseconds, or 0 if it had no records. */
@@ -74,6 +76,11 @@ final class DiskLatency {
     /** Whether the oldest write has been pending for so long that requests should not wait for it. */
     boolean isHung(Tuning tuning) {
         return pendingTicks() > (long) HUNG_TIMEOUTS * tuning.electionTicks();
+    }
+
+    /** Whether no write is pending, and none was issued for a heartbeat interval. */
+    boolean isIdle(Tuning tuning) {
+        return waiting.isEmpty() && now - lastIssued >= tuning.heartbeatTicks();
     }
 
     private long pendingTicks() {

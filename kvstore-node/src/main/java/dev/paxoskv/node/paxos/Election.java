@@ -210,13 +210,31 @@ final class Election {
             disconnectedSince = now;
         }
         boolean isDue = configuration.isVoter(outbox.self()) && isElectionDue(configuration);
-        int pause = quorumConnected ? tuning.heartbeatTicks() : Math.min(HURRIED_TICKS, tuning.heartbeatTicks());
-        if (disconnectedSince == now
-                || askedAt.isEmpty()
-                || now - askedAt.lastEntry().getValue() >= pause) {
+        if (disconnectedSince == now || askedAt.isEmpty() || isRoundDue()) {
             ask(activeMembers);
         }
         return isDue;
+    }
+
+    /** A leader asks at the tick of its heartbeat, so that both messages share a frame, and so do their responses. */
+    private boolean isRoundDue() {
+        return quorumConnected
+                ? now % tuning.heartbeatTicks() == 0
+                : now - askedAt.lastEntry().getValue() >= Math.min(HURRIED_TICKS, tuning.heartbeatTicks());
+    }
+
+    /**
+     * Whether this node is quorum-connected, and still is after this number of ticks without a response.
+     *
+     * @param own the ballot that this node leads under
+     */
+    boolean staysConnected(Configuration configuration, Ballot own, int ticks) {
+        if (!quorumConnected) {
+            return false;
+        }
+        return leader.member().equals(outbox.self())
+                ? leader.equals(own) && configuration.isMajority(heard(now + ticks))
+                : now + ticks - servedAt <= tuning.electionTicks();
     }
 
     private boolean hearsLeader() {
@@ -226,11 +244,11 @@ final class Election {
     /** A new leader, or a leader with new voters, gets an election timeout to hear a majority. */
     private boolean servesMajority(Configuration configuration) {
         boolean isNew = now - Math.max(servedAt, inForceSince) <= tuning.electionTicks();
-        return isNew || configuration.isMajority(heard());
+        return isNew || configuration.isMajority(heard(now));
     }
 
     private boolean isElectionDue(Configuration configuration) {
-        List<MemberId> heard = heard();
+        List<MemberId> heard = heard(now);
         if (quorumConnected || !configuration.isMajority(heard) || !isLeaderLostToAll(heard)) {
             yieldsSince = NEVER;
             return false;
@@ -276,12 +294,12 @@ final class Election {
         }
     }
 
-    /** The reachable members, including this one. */
-    private List<MemberId> heard() {
+    /** The members that count as reachable at this time, including this one. */
+    private List<MemberId> heard(long time) {
         List<MemberId> heard = new ArrayList<>();
         heard.add(outbox.self());
         peers.forEach((member, peer) -> {
-            if (now - peer.heardAt <= patience(peer)) {
+            if (time - peer.heardAt <= patience(peer)) {
                 heard.add(member);
             }
         });

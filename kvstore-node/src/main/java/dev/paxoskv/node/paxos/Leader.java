@@ -193,6 +193,15 @@ final class Leader {
         continueTransfer(now);
     }
 
+    /** Whether it waits for nothing but the next heartbeat. */
+    boolean isIdle() {
+        return replicator.slotsInFlight() == 0
+                && commands.isEmpty()
+                && administration.isFree()
+                && !slowDisk.isSlow()
+                && !lacksPromises();
+    }
+
     private void heartbeat() {
         announced = learner.chosenUpTo();
         long round = reads.startRound();

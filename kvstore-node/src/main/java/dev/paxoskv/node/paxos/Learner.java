@@ -340,6 +340,11 @@ final class Learner {
         return !installing && isBehind() && behindSince != NEVER && now - behindSince > patience();
     }
 
+    /** Whether there is nothing to fetch. */
+    boolean isIdle() {
+        return repairs.isEmpty() && !isBehind();
+    }
+
     private boolean isBehind() {
         return chosenAnywhere() > chosenUpTo;
     }

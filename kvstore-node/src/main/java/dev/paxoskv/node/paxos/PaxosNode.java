@@ -300,6 +300,19 @@ public final class PaxosNode {
         }
     }
 
+    /**
+     * The number of coming ticks that have no effect unless another input arrives first. A driver can sleep through them, and
+     * pass them on before the next input.
+     */
+    public int quietTicks() {
+        int untilHeartbeat = tuning.heartbeatTicks() - 1 - (int) (now % tuning.heartbeatTicks());
+        boolean isQuiet = outbox.disk().isIdle(tuning)
+                && learner.isIdle()
+                && proposer.isIdle()
+                && election.staysConnected(governing(), proposer.ballot(), untilHeartbeat);
+        return isQuiet ? untilHeartbeat : 0;
+    }
+
     private void elect() {
         boolean isActive = proposer.role() != Effect.Role.FOLLOWER;
         boolean wasFollowed = isActive && election.leader().equals(proposer.ballot());

@@ -284,6 +284,11 @@ final class Proposer {
 
     // status
 
+    /** Whether it waits for nothing but the next heartbeat. */
+    boolean isIdle() {
+        return candidate == null || (leader != null && leader.isIdle());
+    }
+
     /** Whether Phase 1 has waited too long. */
     boolean isStuck(long now) {
         return candidate != null && leader == null && candidate.isStuck(now);

@@ -57,10 +57,6 @@ final class Replicator {
         return inFlight.size();
     }
 
-    long bytesInFlight() {
-        return bytesInFlight;
-    }
-
     boolean hasRoom() {
         return inFlight.size() < Math.min(tuning.windowSlots(), configurations.alpha())
                 && bytesInFlight < tuning.windowBytes();

@@ -32,6 +32,11 @@ final class SlowDiskDetector {
         this.progress = progress;
     }
 
+    /** Whether the time until a transfer is running. */
+    boolean isSlow() {
+        return slowSince != NEVER;
+    }
+
     /** Returns the voter that should lead instead; null if there is none. */
     @Nullable MemberId successor(Collection<MemberId> voters, long now) {
         MemberId fastest = progress.fastest(voters, now);

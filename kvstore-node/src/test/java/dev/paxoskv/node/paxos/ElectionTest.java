@@ -69,6 +69,7 @@ class ElectionTest {
         electLeader();
         elections = 0;
 
+        run(TUNING.heartbeatTicks() - 1); // so that the next questions wait for the whole silence
         silence(13);
         run(5);
         silence(50);

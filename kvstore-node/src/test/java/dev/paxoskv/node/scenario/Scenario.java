@@ -245,7 +245,10 @@ final class Scenario {
 
     private boolean holds(String[] words) {
         return switch (words[0]) {
-            case "leader" -> words.length == 1 ? cluster.leader() >= 0 : cluster.leader() == node(words[1]);
+            case "leader" ->
+                words.length == 1
+                        ? cluster.leader() >= 0
+                        : Arrays.stream(words).skip(1).anyMatch(name -> cluster.leader() == node(name));
             case "claims" -> cluster.believesToLead(node(words[1]));
             case "level" -> cluster.isLevel();
             case "behind" -> cluster.chosen() - cluster.applied(node(words[1])) >= integer(words[2]);

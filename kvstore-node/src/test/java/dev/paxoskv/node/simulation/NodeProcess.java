@@ -54,6 +54,7 @@ public final class NodeProcess {
     private Effect.Role role = Effect.Role.FOLLOWER;
     private int leadershipChanges;
     private int leaderships;
+    private int quietTicks;
 
     /** A caller that waits for the result of a request. */
     public interface Requester {
@@ -213,13 +214,24 @@ public final class NodeProcess {
 
     private List<SessionEffect<Reply>> stepCore(SessionInput<Reply> input) {
         try {
-            return tamper.step(input, core::step);
+            return tamper.step(input, this::stepAndCheckQuiet);
         } catch (AssertionError | RuntimeException broken) {
             throw new Violation(
                     "invariant of the core",
                     node.name() + " on " + world.describe().input(input) + ": " + broken,
                     broken);
         }
+    }
+
+    /** The real driver sleeps through quiet ticks, so an effect of one would be late. */
+    private List<SessionEffect<Reply>> stepAndCheckQuiet(SessionInput<Reply> input) {
+        List<SessionEffect<Reply>> effects = core.step(input);
+        boolean isQuiet = input instanceof SessionInput.Tick && quietTicks > 0;
+        if (isQuiet && !effects.isEmpty()) {
+            throw new AssertionError("a quiet tick has the effects " + effects);
+        }
+        quietTicks = isQuiet ? quietTicks - 1 : core.quietTicks();
+        return effects;
     }
 
     private void execute(SessionEffect<Reply> effect) {

@@ -40,6 +40,11 @@ final class ClientReads<R> {
         return size;
     }
 
+    /** Whether nothing waits. A request for an index can outlast its reads. */
+    boolean isIdle() {
+        return size == 0 && underWay == null;
+    }
+
     void add(List<Read> reads, long now, List<SessionEffect<R>> effects) {
         for (Read read : reads) {
             if (size >= tuning.pendingReads()) {

@@ -338,6 +338,12 @@ public final class SessionNode<R> {
         effects.add(new SessionEffect.Protocol<>(new Effect.Send(envelope)));
     }
 
+    /** See {@link PaxosNode#quietTicks}. There are none while a request is open. */
+    public int quietTicks() {
+        boolean isIdle = writes.isOpen() && writes.size() == 0 && reads.isIdle() && changes.isEmpty();
+        return isIdle ? node.quietTicks() : 0;
+    }
+
     /** The session of this node's writes; it changes when a new one has to be opened. */
     public long session() {
         return writes.session();
