@@ -20,7 +20,6 @@ import dev.paxoskv.node.replica.peers.RenewalBackup;
 import dev.paxoskv.node.replica.space.SpaceQuota;
 import dev.paxoskv.node.storage.NodeStorage;
 import dev.paxoskv.node.storage.StorageEngines;
-import dev.paxoskv.node.tls.NodeTls;
 import dev.paxoskv.node.transport.AddressBook;
 import dev.paxoskv.node.transport.LocalMember;
 import dev.paxoskv.node.transport.PeerChannels;
@@ -74,14 +73,14 @@ final class ClusterMember implements RenewalBackup {
             StartupGate service,
             PeerEndpoint endpoint,
             Watches watches,
-            NodeTls tls,
+            PeerChannels channels,
             NodeMetrics metrics,
             Consumer<String> onFailure) {
         this.config = config;
         this.service = service;
         this.endpoint = endpoint;
         this.watches = watches;
-        this.channels = new PeerChannels(tls);
+        this.channels = channels;
         this.identify = new PeerIdentify(channels);
         this.metrics = metrics;
         this.onFailure = onFailure;
@@ -287,7 +286,6 @@ final class ClusterMember implements RenewalBackup {
         if (transport != null) {
             transport.stop(Duration.ofMillis(500));
         }
-        channels.close();
         if (storage != null) {
             storage.close();
         }

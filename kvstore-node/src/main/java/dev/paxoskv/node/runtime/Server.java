@@ -13,6 +13,7 @@ import dev.paxoskv.node.service.auth.Authenticator;
 import dev.paxoskv.node.service.metrics.EtcdMetrics;
 import dev.paxoskv.node.service.metrics.RequestMetrics;
 import dev.paxoskv.node.tls.NodeTls;
+import dev.paxoskv.node.transport.PeerChannels;
 import dev.paxoskv.node.transport.PeerEndpoint;
 import dev.paxoskv.node.transport.PeerServer;
 import dev.paxoskv.node.watch.Watches;
@@ -51,6 +52,7 @@ public final class Server {
     private final KnownHosts knownHosts;
     private final Services services;
     private final EtcdServer etcd;
+    private final PeerChannels channels;
     private final PeerServer peers;
     private final ClusterMember node;
     private final PeriodicGc gc = new PeriodicGc();
@@ -69,7 +71,8 @@ public final class Server {
         NodeMetrics metrics = new NodeMetrics(registry, etcdMetrics);
         CertificateMetrics.register(registry, tls);
         openAccess = new OpenAccessWarning(config, service);
-        node = new ClusterMember(config, service, endpoint, watches, tls, metrics, this::fail);
+        channels = new PeerChannels(tls);
+        node = new ClusterMember(config, service, endpoint, watches, channels, metrics, this::fail);
         leases = new LeaseKeeper(service, node, System::nanoTime);
         metrics.leases(leases);
         endpoint.serveRenewals(leases);
@@ -90,7 +93,7 @@ public final class Server {
                 config.peerBind().port(),
                 endpoint,
                 config.transport().maxFrameBytes(),
-                tls);
+                channels);
     }
 
     /**
@@ -208,6 +211,7 @@ public final class Server {
         authenticator.close();
         node.stop(PATIENCE);
         peers.stop(PATIENCE);
+        channels.close();
         tls.close();
         audit.close();
     }

@@ -26,6 +26,10 @@ public final class PeerChannels implements AutoCloseable {
         this.tls = tls;
     }
 
+    NodeTls tls() {
+        return tls;
+    }
+
     /** The thread, for tasks that run now or later. */
     EventLoop loop() {
         return loop;

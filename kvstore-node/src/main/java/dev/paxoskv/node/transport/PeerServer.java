@@ -3,23 +3,23 @@ package dev.paxoskv.node.transport;
 import dev.paxoskv.node.memory.MemoryPlan;
 import dev.paxoskv.node.network.FastRetransmission;
 import dev.paxoskv.node.network.Sockets;
-import dev.paxoskv.node.tls.NodeTls;
 import io.grpc.Server;
 import io.grpc.ServerInterceptors;
 import io.grpc.netty.NettyServerBuilder;
-import io.netty.channel.EventLoopGroup;
 import io.netty.channel.ServerChannel;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 
-/** The gRPC server for peers, with its own port and threads. With TLS, peers need certificates. */
+/**
+ * The gRPC server for peers, with its own port. With TLS, peers need certificates.
+ *
+ * <p>It runs on the thread of the outgoing connections, so that a message and its response need one wake-up.
+ */
 public final class PeerServer {
     /** The concurrent calls of a connection. */
     static final int MAX_CALLS = 16;
-
-    private static final int THREADS = 2;
 
     /** A caller that sends nothing for this time must answer a ping. */
     private static final int SILENCE_SECONDS = 10;
@@ -28,7 +28,6 @@ public final class PeerServer {
     private static final int MAX_RESETS = 200;
     private static final int RESETS_SECONDS = 30;
 
-    private final EventLoopGroup threads = Sockets.eventLoops(THREADS, "peer-server");
     private final Server server;
 
     /**
@@ -38,21 +37,34 @@ public final class PeerServer {
      * @param port the port
      * @param endpoint the service
      * @param maxFrameBytes the maximum size of a message
-     * @param tls secures the port
+     * @param channels has the thread and the TLS settings; the caller closes it after {@link #stop}
      */
-    public PeerServer(String host, int port, PeerEndpoint endpoint, int maxFrameBytes, NodeTls tls) {
-        this(host, port, endpoint, maxFrameBytes, tls, MemoryPlan.ofProcess().firstMessageBytes());
+    public PeerServer(String host, int port, PeerEndpoint endpoint, int maxFrameBytes, PeerChannels channels) {
+        this(
+                host,
+                port,
+                endpoint,
+                maxFrameBytes,
+                channels,
+                MemoryPlan.ofProcess().firstMessageBytes());
     }
 
     /** @param firstMessageBytes the memory limit for the incomplete first messages of all calls */
-    PeerServer(String host, int port, PeerEndpoint endpoint, int maxFrameBytes, NodeTls tls, int firstMessageBytes) {
+    PeerServer(
+            String host,
+            int port,
+            PeerEndpoint endpoint,
+            int maxFrameBytes,
+            PeerChannels channels,
+            int firstMessageBytes) {
         PeerConnections connections = new PeerConnections(endpoint::isMember);
         NettyServerBuilder builder = NettyServerBuilder.forAddress(new InetSocketAddress(host, port));
         FastRetransmission.forAccepted().forEach(builder::withChildOption);
-        server = tls.secure(builder)
+        server = channels.tls()
+                .secure(builder)
                 .channelFactory(() -> port(connections))
-                .bossEventLoopGroup(threads)
-                .workerEventLoopGroup(threads)
+                .bossEventLoopGroup(channels.loop())
+                .workerEventLoopGroup(channels.loop())
                 .directExecutor()
                 .maxInboundMessageSize(maxFrameBytes)
                 .keepAliveTime(SILENCE_SECONDS, TimeUnit.SECONDS)
@@ -88,6 +100,5 @@ public final class PeerServer {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
-        var _ = threads.shutdownGracefully(0, 1, TimeUnit.SECONDS);
     }
 }

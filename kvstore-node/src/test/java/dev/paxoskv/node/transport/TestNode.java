@@ -50,7 +50,6 @@ final class TestNode implements AutoCloseable {
     static final int FIRST_MESSAGE_BYTES = 500_000;
 
     private final TransportOptions options;
-    private final NodeTls tls;
     private PeerServer server;
     private PeerTransport transport;
 
@@ -64,7 +63,6 @@ final class TestNode implements AutoCloseable {
 
     TestNode(ClusterId cluster, long member, TransportOptions options, NodeTls tls) {
         this.options = options;
-        this.tls = tls;
         this.channels = new PeerChannels(tls);
         listen(0);
         this.self = new LocalMember(cluster, new MemberId(member), "n" + member, address());
@@ -73,7 +71,8 @@ final class TestNode implements AutoCloseable {
 
     private void listen(int port) {
         try {
-            server = new PeerServer("127.0.0.1", port, endpoint, options.maxFrameBytes(), tls, FIRST_MESSAGE_BYTES);
+            server =
+                    new PeerServer("127.0.0.1", port, endpoint, options.maxFrameBytes(), channels, FIRST_MESSAGE_BYTES);
             server.start();
         } catch (IOException e) {
             throw new IllegalStateException(e);
