@@ -8,7 +8,7 @@ import java.util.Locale;
 import java.util.stream.Collectors;
 import org.jboss.logging.Logger;
 
-/** Reports changes of a node's role in its cluster to the log and to the listener. Runs on the core's thread. */
+/** Reports changes of a node's role in its cluster to the log and to the listener. Runs in a round of the core. */
 final class Announcer {
     private static final Logger LOG = Logger.getLogger(Replica.class);
 

@@ -50,6 +50,9 @@ final class Applier implements Worker.Task {
     private static final int GROUP_BYTES = 1 << 20;
     private static final int COMPACTION_SLICE = 2_000;
 
+    /** More answers than these are worth waking the core's thread, so that this one can apply the next entries meanwhile. */
+    private static final int FEW_RESULTS = 16;
+
     /** The members compare their digests at multiples of this slot. */
     static final int DIGEST_EVERY = 1024;
 
@@ -359,7 +362,11 @@ final class Applier implements Worker.Task {
         List<CommandResult<Reply>> group = results;
         results = new ArrayList<>();
         listener.applied(applied);
-        core.report(new SessionInput.Applied<>(applied, group));
+        if (group.size() <= FEW_RESULTS) {
+            core.reportAndRun(new SessionInput.Applied<>(applied, group));
+        } else {
+            core.report(new SessionInput.Applied<>(applied, group));
+        }
         if (applied % DIGEST_EVERY == 0) {
             core.report(new Input.Digest(applied, machine.chainHash()));
         }

@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The state that the core's thread last published.
+ * The state that the core last published.
  *
  * @param protocol the state of the protocol
  * @param sessionOpen whether the node can send writes

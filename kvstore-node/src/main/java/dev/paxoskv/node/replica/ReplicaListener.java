@@ -27,7 +27,7 @@ public interface ReplicaListener {
     default void applied(long slot) {}
 
     /**
-     * The configurations that this node uses have changed. Also called at the start. Runs on the core's thread; must not
+     * The configurations that this node uses have changed. Also called at the start. Runs in a round of the core; must not
      * block.
      *
      * @param lastSettled the last settled one, whose members are still needed

@@ -73,6 +73,7 @@ final class ReplicaThreads {
     private final LogHold hold;
     private final SnapshotFetcher fetcher;
     private final StateRepair repair;
+    private final VolumeMonitor volume;
     private final Worker coreWorker;
     private final Worker diskWorker;
     private final Worker applierWorker;
@@ -172,12 +173,13 @@ final class ReplicaThreads {
         this.snapshots.madeBy(applier::capture);
         this.fetcher = new SnapshotFetcher(
                 genesis, around.network(), around.directory(), System::nanoTime, installRoom, applier);
+        this.volume = spaceKeeper();
         this.coreWorker = new Worker("paxos-core", core, this::fail);
         this.diskWorker = new Worker("paxos-disk", disk, this::fail);
         this.applierWorker = new Worker("paxos-apply", applier, this::fail);
         this.pagesWorker = new Worker("paxos-pages", pages, this::fail);
         this.fetchWorker = new Worker("paxos-fetch", fetcher, this::fail);
-        this.spaceWorker = new Worker("paxos-space", spaceKeeper(), this::fail);
+        this.spaceWorker = new Worker("paxos-space", volume, this::fail);
     }
 
     private Checkpointer checkpointer(StateMachine machine) {
@@ -332,6 +334,7 @@ final class ReplicaThreads {
         @Override
         public void persist(List<Effect.Persist> requests) {
             disk.write(requests);
+            volume.writing();
         }
 
         @Override

@@ -94,6 +94,11 @@ final class SnapshotFetcher implements Worker.Task {
     }
 
     @Override
+    public boolean polls() {
+        return rejected || (complete != null && !complete.isClosed());
+    }
+
+    @Override
     public void wake() {
         mailbox.wake();
     }

@@ -13,14 +13,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /**
- * The space thread: measures the volume and the memory several times per second, and keeps the reserve filled. Transfers the leadership to
- * a voter with space if this member has no space, or a damaged state. With a damaged state, a leader could not let leases
- * expire.
+ * The space thread: measures the volume and the memory several times per second while there are writes, and keeps the
+ * reserve filled. Transfers the leadership to a voter with space if this member has no space, or a damaged state. With a
+ * damaged state, a leader could not let leases expire.
  */
 final class VolumeMonitor implements Worker.Task {
     /** The pause before another transfer, after a failed one or after this member was elected again. */
@@ -28,6 +29,9 @@ final class VolumeMonitor implements Worker.Task {
 
     /** The number of measurements per usual interval while the volume is nearly full. */
     private static final int OFTEN = 10;
+
+    /** The number of usual intervals between two measurements while nothing is written. */
+    private static final int RARELY = 5;
 
     private final SpaceQuota guard;
     private final StateRepair repair;
@@ -38,6 +42,9 @@ final class VolumeMonitor implements Worker.Task {
     private final LongSupplier nanoTime;
     /** Always empty: only for the pause between two measurements, which {@link #wake} ends. */
     private final Mailbox<Void> pause = new Mailbox<>(0);
+
+    /** The number of measurements since the last write, up to {@link #RARELY}. */
+    private final AtomicInteger sinceWrite = new AtomicInteger();
 
     private long nextTransfer;
 
@@ -80,7 +87,22 @@ final class VolumeMonitor implements Worker.Task {
             leaveLeadership(now);
         }
         guard.keepReserve();
-        var _ = pause.take(guard.status().isNearlyFull() ? waitNanos / OFTEN : waitNanos);
+        var _ = pause.take(pauseNanos(waitNanos));
+    }
+
+    private long pauseNanos(long usual) {
+        if (guard.status().isNearlyFull()) {
+            return usual / OFTEN;
+        }
+        boolean isIdle = sinceWrite.updateAndGet(count -> Math.min(RARELY, count + 1)) == RARELY;
+        return isIdle && guard.status().fullMembers().isEmpty() ? usual * RARELY : usual;
+    }
+
+    /** This member writes to its log, which ends a long pause. Thread-safe. */
+    void writing() {
+        if (sinceWrite.getAndSet(0) == RARELY) {
+            wake();
+        }
     }
 
     @Override

@@ -59,7 +59,7 @@ final class NodeMetrics implements StorageListener, TransportListener, ReplicaLi
     private final Counter messagesReceived;
     private final Counter bytesReceived;
 
-    /** The ballot of the last change of the leadership. Only the core's thread uses it. */
+    /** The ballot of the last change of the leadership. Only the rounds of the core use it. */
     private Ballot lastBallot = Ballot.ZERO;
 
     private volatile Vitals vitals = new Vitals(System::nanoTime);

@@ -20,13 +20,18 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
- * The core's thread: passes inputs to the pure node and executes its effects in order. Messages are sent immediately.
+ * Passes inputs to the pure node and executes its effects in order. Messages are sent immediately.
  * Writes, chosen entries and responses to clients follow at the end of a round, in this order. So an entry is in the queue
  * of the disk before the applier sees it, and callbacks of clients do not delay the protocol.
+ *
+ * <p>One thread at a time runs a round. While the core's own thread sleeps, that is the thread which brings a message, a
+ * completed write or an applied slot. The threads of clients never do: they hold locks, and their callbacks may read the disk.
  */
 public final class CoreLoop implements Worker.Task {
     private static final int CAPACITY = 1 << 17;
@@ -40,7 +45,7 @@ public final class CoreLoop implements Worker.Task {
     private final Outlets outlets;
     private final LongSupplier nanoTime;
     private final WallClock wallClock;
-    private final long tickNanos;
+    private final TickSchedule ticks;
     private final int deadlineTicks;
     private final OpenRequests requests;
     private final QueueDelay queueDelay = new QueueDelay();
@@ -53,7 +58,7 @@ public final class CoreLoop implements Worker.Task {
     private final Deque<Committed> committed = new ArrayDeque<>();
 
     private List<CoreInput> round = List.of();
-    private long nextTick;
+    private @Nullable Throwable failedElsewhere;
     private volatile long ownSession;
     private volatile Stamp time = new Stamp(0, 0);
 
@@ -99,7 +104,7 @@ public final class CoreLoop implements Worker.Task {
     /**
      * Creates a loop for a node.
      *
-     * @param node the node; this loop's thread owns it from now on
+     * @param node the node; this loop owns it from now on
      * @param self its member id
      * @param outlets the receivers of the effects
      * @param state the published state, for readers
@@ -123,9 +128,8 @@ public final class CoreLoop implements Worker.Task {
         this.requests = new OpenRequests(state, nanoTime);
         this.nanoTime = nanoTime;
         this.wallClock = wallClock;
-        this.tickNanos = tickNanos;
+        this.ticks = new TickSchedule(tickNanos, nanoTime.getAsLong());
         this.deadlineTicks = deadlineTicks;
-        this.nextTick = nanoTime.getAsLong();
         this.ownSession = node.session();
     }
 
@@ -133,12 +137,13 @@ public final class CoreLoop implements Worker.Task {
 
     /** Passes on messages. Drops them if the node is overloaded, because messages may be lost. */
     public void received(List<Envelope> envelopes) {
-        mailbox.offer(new CoreInput.Messages(envelopes));
+        mailbox.offerQuietly(new CoreInput.Messages(envelopes));
+        runIfAsleep();
     }
 
     /**
-     * Sends a message. A message for this node itself goes to the mailbox. Called by the core's thread, and by the disk
-     * thread just before it reports the write that the message waited for. That report wakes the core for both.
+     * Sends a message. A message for this node itself goes to the mailbox. Called in a round, and by the disk
+     * thread just before it reports the write that the message waited for. That report starts a round for both.
      */
     void release(Envelope envelope) {
         if (envelope.to().equals(self)) {
@@ -156,6 +161,27 @@ public final class CoreLoop implements Worker.Task {
     /** Passes on an event of another thread that concerns only the protocol. */
     public void report(Input.Report what) {
         report(new SessionInput.Protocol<>(what));
+    }
+
+    /** Passes on an event, and may run a round on this thread, which must not hold a lock. */
+    public void reportAndRun(SessionInput<Reply> what) {
+        mailbox.putQuietly(new CoreInput.Report(what));
+        runIfAsleep();
+    }
+
+    private void runIfAsleep() {
+        List<CoreInput> inputs = mailbox.borrow();
+        if (inputs.isEmpty()) {
+            return;
+        }
+        try {
+            run(inputs);
+        } catch (RuntimeException | Error failure) {
+            failedElsewhere = failure;
+            mailbox.wake();
+        } finally {
+            mailbox.giveBack(ticks.due());
+        }
     }
 
     /** Completes when no client request is open, or when the loop has ended. */
@@ -192,20 +218,32 @@ public final class CoreLoop implements Worker.Task {
         mailbox.wake();
     }
 
-    // the core's thread
+    // one thread at a time
 
     @Override
     public void runOnce(long waitNanos) {
-        long untilTick = nextTick - nanoTime.getAsLong();
-        round = mailbox.take(Math.clamp(untilTick, 0, waitNanos));
-        readClock();
-        takeAll(round);
+        boolean isTickFirst = waitNanos > 0 && ticks.due() - nanoTime.getAsLong() < waitNanos;
+        List<CoreInput> inputs = isTickFirst ? mailbox.takeBy(ticks.due()) : mailbox.take(waitNanos);
+        if (failedElsewhere != null) {
+            inputs.forEach(CoreLoop::end);
+            throw new CompletionException(failedElsewhere);
+        }
+        run(inputs);
+    }
+
+    private void run(List<CoreInput> inputs) {
+        round = inputs;
         long now = nanoTime.getAsLong();
-        if (now >= nextTick) {
-            nextTick = now - nextTick > tickNanos ? now + tickNanos : nextTick + tickNanos; // never two at once
+        while (ticks.takeQuiet(now)) {
+            step(new SessionInput.Tick<>());
+        }
+        readClock();
+        takeAll(inputs, now);
+        if (ticks.take(nanoTime.getAsLong())) {
             step(new SessionInput.Tick<>());
             outlets.statusDue(node);
         }
+        ticks.quiet(node.quietTicks());
         finishRound();
     }
 
@@ -217,8 +255,7 @@ public final class CoreLoop implements Worker.Task {
         }
     }
 
-    private void takeAll(List<CoreInput> inputs) {
-        long now = nanoTime.getAsLong();
+    private void takeAll(List<CoreInput> inputs, long now) {
         startReads(inputs, now);
         List<SessionInput.Write> clientWrites = new ArrayList<>();
         for (CoreInput input : inputs) {

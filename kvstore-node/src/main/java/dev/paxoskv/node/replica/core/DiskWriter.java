@@ -3,6 +3,7 @@ package dev.paxoskv.node.replica.core;
 import dev.paxoskv.node.paxos.Effect.Persist;
 import dev.paxoskv.node.paxos.Input;
 import dev.paxoskv.node.paxos.model.LogRecord;
+import dev.paxoskv.node.paxos.session.SessionInput;
 import dev.paxoskv.node.replica.thread.Mailbox;
 import dev.paxoskv.node.replica.thread.Worker;
 import dev.paxoskv.node.storage.NodeStorage;
@@ -72,6 +73,11 @@ public final class DiskWriter implements Worker.Task {
     }
 
     @Override
+    public boolean polls() {
+        return false;
+    }
+
+    @Override
     public void wake() {
         mailbox.wake();
     }
@@ -109,6 +115,7 @@ public final class DiskWriter implements Worker.Task {
         for (Persist request : requests) {
             request.sendAfterSync().forEach(core::release);
         }
-        core.report(new Input.Persisted(requests.getLast().id(), micros));
+        core.reportAndRun(new SessionInput.Protocol<>(
+                new Input.Persisted(requests.getLast().id(), micros)));
     }
 }

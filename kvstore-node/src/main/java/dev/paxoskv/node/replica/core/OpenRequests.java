@@ -17,8 +17,8 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /**
- * The unanswered requests of this node's clients and administrators, by the number that the core has for them. Runs on the
- * core's thread.
+ * The unanswered requests of this node's clients and administrators, by the number that the core has for them. Runs in the
+ * rounds of the core.
  *
  * <p>Collects the responses and sends them together, so that a client's callback does not run between two effects.
  */

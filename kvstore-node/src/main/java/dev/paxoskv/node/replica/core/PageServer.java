@@ -51,6 +51,11 @@ public final class PageServer implements Worker.Task {
     }
 
     @Override
+    public boolean polls() {
+        return false;
+    }
+
+    @Override
     public void wake() {
         mailbox.wake();
     }

@@ -14,7 +14,7 @@ final class QueueDelay {
     private long longSince = NEVER;
     private volatile long rejectUntil = NEVER;
 
-    /** The core takes a request that has waited for this time. Called on the core's thread. */
+    /** The core takes a request that has waited for this time. Called in its rounds. */
     void took(long waitedNanos, long now) {
         if (waitedNanos < LONG_NANOS) {
             longSince = NEVER;

@@ -10,7 +10,8 @@ public interface InboundHandler {
 
     /**
      * Receives messages of a peer that arrived together, in the order in which they were sent. Runs on a network thread, one
-     * at a time for each peer. Must not block: nothing more is read from this peer until the call returns.
+     * at a time for each peer. Must not block: nothing more is read until the call returns. The caller must hold no lock,
+     * because the receiver may process the messages, and send others, on this thread.
      */
     void received(List<Envelope> envelopes);
 

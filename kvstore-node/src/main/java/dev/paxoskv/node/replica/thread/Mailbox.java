@@ -8,6 +8,10 @@ import java.util.concurrent.locks.ReentrantLock;
 /**
  * A queue for one thread: any thread adds items, and the owner takes all of them at once.
  *
+ * <p>While the owner waits, a sender can {@linkplain #borrow borrow} the mailbox and do the owner's work, which costs less than
+ * waking it. The owner stays in {@link #take} until it has the mailbox back, so only one thread works at a time, and each sees
+ * what the one before has written.
+ *
  * @param <T> the type of the items
  */
 public final class Mailbox<T> {
@@ -16,6 +20,8 @@ public final class Mailbox<T> {
     private final int capacity;
     private List<T> items = new ArrayList<>();
     private boolean ownerWaits;
+    private long ownerWaitsUntil;
+    private boolean lent;
     private boolean woken;
     private boolean closed;
 
@@ -61,13 +67,60 @@ public final class Mailbox<T> {
 
     /**
      * Adds an item even if the mailbox is full, without waking the owner. Use it if the caller is the owner, or adds another
-     * item next.
+     * item or calls {@link #borrow} next.
      */
     public void putQuietly(T item) {
         lock.lock();
         try {
             if (!closed) {
                 items.add(item);
+            }
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    /** The same, unless the mailbox is full. */
+    public void offerQuietly(T item) {
+        lock.lock();
+        try {
+            if (items.size() < capacity) {
+                putQuietly(item);
+            }
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    /**
+     * Takes all items in place of the waiting owner. If there are any, the caller must call {@link #giveBack} after its work.
+     * There are none if another thread is at work, and then that one or the owner takes them.
+     */
+    public List<T> borrow() {
+        lock.lock();
+        try {
+            if (!ownerWaits || lent || items.isEmpty()) {
+                return List.of();
+            }
+            lent = true;
+            return takeItems();
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    /**
+     * Ends a loan, and wakes the owner if it has work.
+     *
+     * @param due when the owner must work again even without items, as a value of {@link System#nanoTime}
+     */
+    public void giveBack(long due) {
+        lock.lock();
+        try {
+            lent = false;
+            woken |= due - ownerWaitsUntil < 0;
+            if (woken || !items.isEmpty()) {
+                signal();
             }
         } finally {
             lock.unlock();
@@ -104,7 +157,7 @@ public final class Mailbox<T> {
     }
 
     private void signal() {
-        if (ownerWaits) {
+        if (ownerWaits && !lent) {
             ownerWaits = false;
             filled.signal();
         }
@@ -116,22 +169,41 @@ public final class Mailbox<T> {
      * @param nanos the maximum time to wait; the result may be empty then, and after {@link #wake}
      */
     public List<T> take(long nanos) {
+        return takeBy(System.nanoTime() + nanos);
+    }
+
+    /** The same with the end of the wait as a value of {@link System#nanoTime}. */
+    public List<T> takeBy(long end) {
         lock.lock();
         try {
-            long end = System.nanoTime() + nanos;
+            ownerWaitsUntil = end;
+            awaitWork(end);
+            while (lent) {
+                woken = true;
+                filled.awaitUninterruptibly();
+            }
+            ownerWaits = false;
+            woken = false;
+            return takeItems();
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    private void awaitWork(long end) {
+        try {
             while (items.isEmpty() && !woken && end - System.nanoTime() > 0) {
                 ownerWaits = true;
                 filled.awaitNanos(end - System.nanoTime());
             }
-            ownerWaits = false;
-            woken = false;
-            List<T> taken = items;
-            items = new ArrayList<>(Math.min(taken.size(), 64));
-            return taken;
         } catch (InterruptedException ignored) {
-            return List.of(); // clear the interrupt, because the owner may use a file next
-        } finally {
-            lock.unlock();
+            // clear the interrupt, because the owner may use a file next
         }
+    }
+
+    private List<T> takeItems() {
+        List<T> taken = items;
+        items = new ArrayList<>(Math.min(taken.size(), 64));
+        return taken;
     }
 }

@@ -11,7 +11,8 @@ import java.util.function.Consumer;
  * <p>The thread is never interrupted, because that would close a file that it uses.
  */
 public final class Worker {
-    private static final long IDLE_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
+    private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
+    private static final long SLEEP_NANOS = TimeUnit.MINUTES.toNanos(1);
 
     private final Task task;
     private final Thread thread;
@@ -26,6 +27,11 @@ public final class Worker {
         /** Ends the current or the next wait of {@link #runOnce}. Thread-safe. */
         void wake();
 
+        /** Whether work can become due without anything that ends the wait. */
+        default boolean polls() {
+            return true;
+        }
+
         /** Runs at the end of the thread. */
         default void ended() {}
     }
@@ -38,7 +44,7 @@ public final class Worker {
     private void run(Consumer<Throwable> onFailure) {
         try {
             while (!stopping) {
-                task.runOnce(IDLE_NANOS);
+                task.runOnce(task.polls() ? POLL_NANOS : SLEEP_NANOS);
             }
         } catch (RuntimeException | Error failure) {
             onFailure.accept(failure);

@@ -3,6 +3,7 @@ package dev.paxoskv.node.replica.core;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.paxoskv.node.paxos.Effect;
 import dev.paxoskv.node.paxos.Input;
@@ -32,6 +33,8 @@ import dev.paxoskv.node.storage.memory.MemoryStateStore;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
@@ -44,9 +47,10 @@ class CoreLoopTest {
 
     private final Outlets outlets = new Outlets();
     private final StateMachine machine = new StateMachine(new MemoryStateStore(), Limits.DEFAULT);
+    private final SessionNode<Reply> only = node(1);
     private long now;
     private final CoreLoop loop =
-            new CoreLoop(node(1), SELF, outlets, machine::view, () -> now, new WallClock(() -> 0, () -> 0), TICK, 250);
+            new CoreLoop(only, SELF, outlets, machine::view, () -> now, new WallClock(() -> 0, () -> 0), TICK, 250);
 
     private static SessionNode<Reply> node(int clusterSize) {
         List<Member> members = LongStream.rangeClosed(1, clusterSize)
@@ -173,6 +177,46 @@ class CoreLoopTest {
         assertThat(requests)
                 .hasSize(3)
                 .allSatisfy(request -> assertThat(request).isCompletedExceptionally());
+    }
+
+    @Test
+    void anIdleNodeHasQuietTicksUntilItsHeartbeat() {
+        runTicks(39); // after the one at the start
+        assertThat(only.quietTicks()).isEqualTo(4);
+        runTicks(3);
+        assertThat(only.quietTicks()).isEqualTo(1);
+        var _ = write("work");
+        loop.runOnce(0);
+        assertThat(only.quietTicks()).isZero();
+    }
+
+    @Test
+    void aFailureOnTheThreadOfASenderEndsTheCore() {
+        long hour = TimeUnit.HOURS.toNanos(1);
+        List<Thread> senders = new ArrayList<>();
+        Outlets broken = new Outlets() {
+            @Override
+            public void send(Envelope envelope) {
+                if (envelope.message() instanceof Message.ElectionReply) {
+                    senders.add(Thread.currentThread());
+                    super.send(envelope);
+                }
+            }
+        };
+        CoreLoop follower = new CoreLoop(
+                node(3), SELF, broken, machine::view, System::nanoTime, new WallClock(() -> 0, () -> 0), hour, 250);
+        follower.runOnce(0);
+        FutureTask<Boolean> round = new FutureTask<>(() -> follower.runOnce(hour), true);
+        Thread core = Thread.ofPlatform().daemon().start(round);
+        while (core.isAlive() && core.getState() != Thread.State.TIMED_WAITING) {
+            Thread.onSpinWait();
+        }
+
+        follower.received(fromLeader(new Message.ElectionRequest(1)));
+        follower.received(fromLeader(new Message.ElectionRequest(2)));
+
+        assertThatThrownBy(round::get).hasRootCauseMessage("cannot send");
+        assertThat(senders).containsExactly(Thread.currentThread());
     }
 
     private RequestFuture<Reply> write(String payload) {

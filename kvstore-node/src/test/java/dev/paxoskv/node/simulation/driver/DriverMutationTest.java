@@ -55,6 +55,10 @@ class DriverMutationTest {
                                         + "long micros = records.isEmpty()"),
                         1),
                 new Defect(
+                        "two threads run the core at once",
+                        new Patch("replica/thread/Mailbox.java", "!ownerWaits || lent ||", "!ownerWaits ||"),
+                        1),
+                new Defect(
                         "the journal is not synced",
                         new Patch(
                                 "storage/mvstore/journal/Journal.java",
