@@ -125,6 +125,12 @@ class LauncherTest {
     }
 
     @Test
+    void oneRatioOfTheUserReplacesBothOfTheLauncher() throws Exception {
+        assertThat(inTheImage("", "node")).contains("-XX:MaxHeapFreeRatio=40");
+        assertThat(inTheImage("-XX:MinHeapFreeRatio=50", "node")).doesNotContain("-XX:MaxHeapFreeRatio=40");
+    }
+
+    @Test
     void theUsersOptionsAreSplitAtSpacesOnlyAndComeLast() throws Exception {
         List<String> options = inTheImage("-Xmx300m  -Da=*", "log", "dump", "/a b");
 
