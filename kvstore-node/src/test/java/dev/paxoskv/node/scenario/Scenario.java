@@ -44,6 +44,7 @@ import java.util.function.Predicate;
  * mark                        starts to count new leaders
  * expect [within 30] ...      a condition holds now, or within this number of ticks:
  *     leader A | leader       A leads and a majority follows it; the same for any node
+ *     leader A B              the same for one of these
  *     claims A                A believes that it leads
  *     w1 done | w1 open       a request is answered or not
  *     c1 is done              a change or transfer is done, or unknown, open, or rejected for this reason

@@ -58,6 +58,7 @@ public final class CoreLoop implements Worker.Task {
     private final Deque<Committed> committed = new ArrayDeque<>();
 
     private List<CoreInput> round = List.of();
+    private boolean inRound;
     private @Nullable Throwable failedElsewhere;
     private volatile long ownSession;
     private volatile Stamp time = new Stamp(0, 0);
@@ -232,6 +233,8 @@ public final class CoreLoop implements Worker.Task {
     }
 
     private void run(List<CoreInput> inputs) {
+        assert !inRound : "two threads run the core";
+        inRound = true;
         round = inputs;
         long now = nanoTime.getAsLong();
         while (ticks.takeQuiet(now)) {
@@ -245,6 +248,7 @@ public final class CoreLoop implements Worker.Task {
         }
         ticks.quiet(node.quietTicks());
         finishRound();
+        inRound = false;
     }
 
     private void readClock() {

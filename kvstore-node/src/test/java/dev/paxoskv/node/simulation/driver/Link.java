@@ -55,6 +55,10 @@ final class Link {
             draining = true;
             scheduler.after(dice.between(1_000L, latencyNanos / 4), this::drain);
         }
+        if (dice.chance(0.02)) {
+            // The woken network thread takes the processor. Otherwise no input would arrive during a round of the core.
+            scheduler.sleep(dice.between(1_000L, 1_000_000L));
+        }
     }
 
     private void drain() {

@@ -30,6 +30,11 @@ final class PeaceDefects {
                         "election",
                         List.of(
                                 new Patch("paxos/Election.java", "Math.max(servedAt, inForceSince)", "servedAt"),
+                                // questions that travel with the heartbeats would hide the defect
+                                new Patch(
+                                        "paxos/Election.java",
+                                        "now % tuning.heartbeatTicks() == 0",
+                                        "now - askedAt.lastEntry().getValue() >= tuning.heartbeatTicks()"),
                                 // the time that a leader allows for lost packets would hide the defect
                                 new Patch(
                                         "paxos/Election.java",
