@@ -232,6 +232,20 @@ class OpenApiTest extends HttpTestBase {
         request().get("/q/swagger-ui/").then().statusCode(200);
     }
 
+    @Test
+    void isServedInTheFormatThatTheClientAsksFor() {
+        String yaml = request().get("/q/openapi").asString();
+        var json = request().get("/q/openapi.json");
+        assertThat(json.contentType()).startsWith("application/json");
+        assertThat(json.asString()).startsWith("{").contains("\"/api/v1/cluster\"");
+        assertThat(request().get("/q/openapi?format=JSON").asString()).isEqualTo(json.asString());
+        assertThat(request().accept("application/json").get("/q/openapi").asString())
+                .isEqualTo(json.asString());
+        assertThat(request().accept("application/json").get("/q/openapi.yaml").asString())
+                .isEqualTo(yaml);
+        assertThat(request().get("/q/openapi.yml").asString()).isEqualTo(yaml);
+    }
+
     private String detail(String route, String query) {
         store.reset();
         cluster.reset();
