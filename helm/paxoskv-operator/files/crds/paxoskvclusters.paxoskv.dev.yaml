@@ -1300,7 +1300,7 @@ spec:
                 - message: "replicas must be odd: an even number tolerates no more failures than the odd one below it"
                   rule: self % 2 == 1
               resources:
-                description: "CPU and memory of a member. The default requests half a CPU and 1 GiB, with a limit of 1.5 GiB in new clusters and a heap of 512 MiB."
+                description: "CPU and memory of a member. In new clusters, the default requests a quarter of a CPU and 512 MiB, with a limit of 1.5 GiB and a heap of 512 MiB."
                 properties:
                   claims:
                     items:

@@ -242,7 +242,10 @@ public class PaxosKVClusterReconciler implements Reconciler<PaxosKVCluster> {
                 spec.rejection() != null,
                 defaults,
                 new MemberOptions(
-                        TlsStage.next(seen.observation()), tls.checks(), current == null || current.headroom()));
+                        TlsStage.next(seen.observation()),
+                        tls.checks(),
+                        current == null || current.headroom(),
+                        current == null ? seen.observation().isNew() : current.smallRequests()));
     }
 
     private void recordOutcome(PaxosKVCluster cluster, Observed seen, Action action, Outcome outcome) {

@@ -15,10 +15,13 @@ import java.util.Objects;
  * @param clients how the members check clients, as far as this stage of TLS permits
  * @param headroom whether the default memory limit has room for commands that users run in the container. Clusters that were
  *     created without it keep their limit, because a quota might reject their pods
+ * @param smallRequests whether the default requests are those for a light load. Clusters that were created without them keep
+ *     their requests, because their load may need them
  */
-public record MemberOptions(TlsStage tls, ClientChecks clients, boolean headroom) {
+public record MemberOptions(TlsStage tls, ClientChecks clients, boolean headroom, boolean smallRequests) {
 
     private static final String HEADROOM = "paxoskv.dev/memory-headroom";
+    private static final String SMALL_REQUESTS = "paxoskv.dev/small-requests";
     private static final String CLIENT_CA = "paxoskv.dev/client-ca";
     private static final String CLIENT_CERT_AUTH = "paxoskv.dev/client-cert-auth";
     private static final String CRL = "paxoskv.dev/crl";
@@ -39,7 +42,11 @@ public record MemberOptions(TlsStage tls, ClientChecks clients, boolean headroom
                 annotations.containsKey(CLIENT_CA),
                 annotations.containsKey(CLIENT_CERT_AUTH),
                 annotations.containsKey(CRL));
-        return new MemberOptions(TlsStage.of(Names.tls(metadata)), clients, annotations.containsKey(HEADROOM));
+        return new MemberOptions(
+                TlsStage.of(Names.tls(metadata)),
+                clients,
+                annotations.containsKey(HEADROOM),
+                annotations.containsKey(SMALL_REQUESTS));
     }
 
     Map<String, String> annotations() {
@@ -48,6 +55,7 @@ public record MemberOptions(TlsStage tls, ClientChecks clients, boolean headroom
             annotations.put(Names.TLS, tls.text());
         }
         mark(annotations, HEADROOM, headroom);
+        mark(annotations, SMALL_REQUESTS, smallRequests);
         mark(annotations, CLIENT_CA, clients.ownAuthorities());
         mark(annotations, CLIENT_CERT_AUTH, clients.requiresCertificate());
         mark(annotations, CRL, clients.revocations());

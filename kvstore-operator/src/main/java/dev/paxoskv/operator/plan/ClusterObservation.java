@@ -41,6 +41,12 @@ public record ClusterObservation(
         foreignClaims = List.copyOf(foreignClaims);
     }
 
+    /** Whether neither the status nor a claim shows that members have run. A restore creates its claim before they do. */
+    public boolean isNew() {
+        return memory.clusterId() == null
+                && (claims.isEmpty() || (forming instanceof RestoreRecord && claims.size() == 1));
+    }
+
     /** Returns a copy with the given foreign claims. */
     public ClusterObservation withForeignClaims(List<Integer> found) {
         return new ClusterObservation(intent, forming, restoreJob, memory, set, claims, pods, membership, found);

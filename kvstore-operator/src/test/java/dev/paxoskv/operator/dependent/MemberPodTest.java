@@ -25,7 +25,7 @@ class MemberPodTest {
     }
 
     private static PodSpec pod(String more, PodDefaults defaults, TlsStage tls) {
-        return template(more, defaults, new MemberOptions(tls, ClientChecks.NONE, true))
+        return template(more, defaults, new MemberOptions(tls, ClientChecks.NONE, true, true))
                 .getSpec();
     }
 
@@ -155,15 +155,22 @@ class MemberPodTest {
 
     @Test
     void defaultLimitOfNewClustersHasRoomForCommands() {
-        MemberOptions roomy = new MemberOptions(TlsStage.OFF, ClientChecks.NONE, true);
+        MemberOptions roomy = new MemberOptions(TlsStage.OFF, ClientChecks.NONE, true, true);
         assertThat(memory("", roomy)).isEqualTo("1536Mi -XX:MaxRAMPercentage=33.4");
         assertThat(memory("resources: {limits: {memory: 4Gi}}", roomy)).isEqualTo("4Gi -XX:MaxRAMPercentage=50");
-        assertThat(memory("", new MemberOptions(TlsStage.OFF, ClientChecks.NONE, false)))
+        assertThat(memory("", new MemberOptions(TlsStage.OFF, ClientChecks.NONE, false, false)))
                 .isEqualTo("1Gi -XX:MaxRAMPercentage=50");
     }
 
+    /** Kubernetes then requests as much as the limit. */
+    @Test
+    void addsNoRequestsToGivenLimit() {
+        PodSpec pod = pod("resources: {limits: {memory: 4Gi}}", PLAIN);
+        assertThat(pod.getContainers().getFirst().getResources().getRequests()).isNullOrEmpty();
+    }
+
     private static List<String> clientChecks(TlsStage tls, ClientChecks checks) {
-        MemberOptions options = new MemberOptions(tls, checks, true);
+        MemberOptions options = new MemberOptions(tls, checks, true, true);
         PodTemplateSpec template = template("", PLAIN, options);
         assertThat(MemberOptions.of(template.getMetadata())).isEqualTo(options);
         return Stream.of("CLIENT_CA_FILE", "CLIENT_CERT_AUTH", "CRL_FILE")

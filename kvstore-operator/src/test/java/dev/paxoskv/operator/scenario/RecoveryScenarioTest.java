@@ -5,9 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.paxoskv.operator.api.v1alpha1.RecoveryStatus;
 import dev.paxoskv.operator.api.v1alpha1.RecoveryStatus.Phase;
 import io.fabric8.kubernetes.api.model.Event;
+import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -75,6 +77,10 @@ class RecoveryScenarioTest {
                 .anySatisfy(command -> assertThat(command)
                         .containsSequence("--acknowledge-data-loss", old, "--cluster-id", clusterId()));
         assertThat(jobs()).as("finished jobs would keep the volumes in use").isEmpty();
+        assertThat(world.jobs.pods)
+                .as("the jobs must fit where the members did")
+                .map(pod -> pod.getContainers().getFirst().getResources().getRequests())
+                .containsOnly(Map.of("cpu", new Quantity("250m"), "memory", new Quantity("512Mi")));
         assertThat(world.nodes.formed).isOne();
     }
 

@@ -107,6 +107,14 @@ class RestoreScenarioTest {
         world.apply(RESTORED.replace("claimName: backups", "s3: {bucket: backups, credentialsSecret: keys}"));
         world.until("three members", () -> world.isStable(3));
         assertThat(world.jobs.commands.getFirst()).contains("s3://backups/daily/one.snapshot");
+        Pod member = world.client
+                .pods()
+                .inNamespace(world.namespace)
+                .withName("demo-0")
+                .get();
+        assertThat(member.getSpec().getContainers().getFirst().getResources().getRequests())
+                .as("a restored cluster is new")
+                .containsEntry("memory", new Quantity("512Mi"));
         assertThat(world.jobs.pods.getFirst().getContainers().getFirst().getEnvFrom())
                 .extracting(source -> source.getSecretRef().getName())
                 .containsExactly("keys");

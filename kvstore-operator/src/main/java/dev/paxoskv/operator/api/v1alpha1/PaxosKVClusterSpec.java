@@ -67,8 +67,8 @@ public record PaxosKVClusterSpec(
         @Nullable RecoverySpec recovery,
 
         @JsonPropertyDescription(
-                "CPU and memory of a member. The default requests half a CPU and 1 GiB, with a limit of 1.5 GiB in new"
-                        + " clusters and a heap of 512 MiB.")
+                "CPU and memory of a member. In new clusters, the default requests a quarter of a CPU and 512 MiB,"
+                        + " with a limit of 1.5 GiB and a heap of 512 MiB.")
         @Nullable ResourceRequirements resources,
 
         @JsonPropertyDescription(

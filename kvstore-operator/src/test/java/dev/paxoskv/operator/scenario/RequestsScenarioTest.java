@@ -1,0 +1,107 @@
+package dev.paxoskv.operator.scenario;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.paxoskv.operator.dependent.Applier;
+import dev.paxoskv.operator.dependent.ClientChecks;
+import dev.paxoskv.operator.dependent.MemberOptions;
+import dev.paxoskv.operator.dependent.MemberSet;
+import dev.paxoskv.operator.dependent.SetChange;
+import dev.paxoskv.operator.job.PodDefaults;
+import dev.paxoskv.operator.plan.Action;
+import dev.paxoskv.operator.plan.TlsStage;
+import io.fabric8.kubernetes.api.model.DeletionPropagation;
+import io.fabric8.kubernetes.api.model.PodSpec;
+import io.fabric8.kubernetes.api.model.PodTemplateSpec;
+import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import io.fabric8.kubernetes.client.dsl.Resource;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Tests the default resource requests of new and existing clusters. */
+class RequestsScenarioTest {
+
+    private static final String SPEC = OperatorHarness.THREE + "tls: {mode: Disabled}\n";
+    private static final String SMALL = "250m 512Mi";
+    private static final String LARGE = "500m 1Gi";
+
+    private final OperatorHarness<SimulatedNodes> world = OperatorHarness.simulated();
+
+    @AfterEach
+    void stop() {
+        world.close();
+    }
+
+    private Resource<StatefulSet> set() {
+        return world.client.apps().statefulSets().inNamespace(world.namespace).withName("demo");
+    }
+
+    private PodTemplateSpec template() {
+        return set().get().getSpec().getTemplate();
+    }
+
+    private static String requests(PodSpec pod) {
+        var requests = pod.getContainers().getFirst().getResources().getRequests();
+        return requests.get("cpu") + " " + requests.get("memory");
+    }
+
+    /** Creates the StatefulSet as an earlier operator did, and returns its template. Then the current operator starts. */
+    private PodTemplateSpec createEarlierCluster(boolean headroom) {
+        world.stopOperator();
+        world.apply(SPEC);
+        MemberOptions options = new MemberOptions(TlsStage.OFF, ClientChecks.NONE, headroom, false);
+        SetChange creation = new SetChange(
+                new Action.CreateSet(1), null, false, new PodDefaults("example.org/paxoskv", false), options);
+        MemberSet sets = new MemberSet(new Applier(world.client));
+        assertThat(sets.apply(world.resource(), creation)).isTrue();
+        PodTemplateSpec created = template();
+        world.restartOperator();
+        world.until("three members", () -> world.isStable(3));
+        return created;
+    }
+
+    /** Changes the version, and deletes the StatefulSet without its pods, as the growth of volumes does. */
+    private void assertKeepsRequests(String expected) {
+        assertThat(requests(template().getSpec())).isEqualTo(expected);
+        world.patch("{\"spec\":{\"version\":\"1.1.0\"}}");
+        world.until("the new version in all pods", () -> world.isStable(3));
+        assertThat(requests(template().getSpec())).isEqualTo(expected);
+        String uid = set().get().getMetadata().getUid();
+        // Without a garbage collector, no objects are orphaned.
+        var _ = set().withPropagationPolicy(
+                        world.controllers == null ? DeletionPropagation.ORPHAN : DeletionPropagation.BACKGROUND)
+                .delete();
+        world.until("a new StatefulSet", () -> {
+            StatefulSet found = set().get();
+            return found != null && !found.getMetadata().getUid().equals(uid);
+        });
+        assertThat(requests(template().getSpec())).isEqualTo(expected);
+    }
+
+    @Test
+    void newClusterKeepsSmallRequests() {
+        world.apply(SPEC);
+        world.until("three members", () -> world.isStable(3));
+        assertKeepsRequests(SMALL);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void existingClusterKeepsTemplateAndRequests(boolean headroom) {
+        PodTemplateSpec before = createEarlierCluster(headroom);
+        assertThat(template()).isEqualTo(before);
+        assertThat(world.events("RestartPod")).isEmpty();
+        assertKeepsRequests(LARGE);
+    }
+
+    @Test
+    void clusterOnRetainedVolumesIsNotNew() {
+        PodTemplateSpec before = createEarlierCluster(true);
+        world.deleteWithOwnedObjects();
+        world.apply(SPEC);
+        world.until("three members", () -> world.isStable(3));
+        assertThat(template()).isEqualTo(before);
+    }
+}
