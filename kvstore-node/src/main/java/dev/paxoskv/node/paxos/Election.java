@@ -6,6 +6,7 @@ import dev.paxoskv.node.paxos.model.Ballot;
 import dev.paxoskv.node.paxos.model.Configuration;
 import dev.paxoskv.node.paxos.model.MemberId;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedSet;
@@ -21,6 +22,8 @@ import org.jspecify.annotations.Nullable;
  * is quorum-connected while it hears from its leader, and a leader while it hears from a majority. A node starts an election
  * only if it hears from a majority and neither it nor any of these members is quorum-connected. So a node that lost the
  * connection to a leader that still serves other members stays a follower.
+ *
+ * <p>While all is calm, a follower asks only its leader, together with its response to the leader's question.
  *
  * <p>A peer counts as reachable for an election timeout after its last response, and longer if its responses have been slow.
  * So a lost packet or a slow link does not look like a dead peer. A leader whose host refuses connections is lost at once.
@@ -55,6 +58,9 @@ final class Election {
      */
     private static final int HURRIED_TICKS = 2;
 
+    /** A calm follower asks all members after this number of election timeouts, before their silence looks like an outage. */
+    private static final int CALM_TIMEOUTS = MOST_TIMEOUTS - 1;
+
     private final Tuning tuning;
     private final Outbox outbox;
     private final Map<MemberId, Peer> peers = new TreeMap<>();
@@ -63,6 +69,7 @@ final class Election {
     private Ballot highestSeen = Ballot.ZERO;
     private long now;
     private long round;
+    private long askedAllAt;
     private boolean quorumConnected;
 
     /** When the leader was last known to be serving, or became the leader. */
@@ -148,6 +155,10 @@ final class Election {
 
     void onRequest(MemberId from, ElectionRequest request, long chosenUpTo) {
         outbox.send(from, new ElectionReply(request.round(), highestSeen, leader, quorumConnected, chosenUpTo));
+        // at most once in a tick: two members can take each other for the leader
+        if (from.equals(leader.member()) && isCalm() && askedAt.lastEntry().getValue() < now) {
+            ask(List.of(from));
+        }
     }
 
     /**
@@ -211,6 +222,7 @@ final class Election {
         }
         boolean isDue = configuration.isVoter(outbox.self()) && isElectionDue(configuration);
         if (disconnectedSince == now || askedAt.isEmpty() || isRoundDue()) {
+            askedAllAt = now;
             ask(activeMembers);
         }
         return isDue;
@@ -218,11 +230,26 @@ final class Election {
 
     /** A leader asks at the tick of its heartbeat, so that both messages share a frame, and so do their responses. */
     private boolean isRoundDue() {
-        return quorumConnected
-                ? now % tuning.heartbeatTicks() == 0
-                : now - askedAt.lastEntry().getValue() >= Math.min(HURRIED_TICKS, tuning.heartbeatTicks());
+        if (!quorumConnected) {
+            return now - askedAllAt >= Math.min(HURRIED_TICKS, tuning.heartbeatTicks());
+        }
+        return now % tuning.heartbeatTicks() == 0
+                && (!isCalm() || now - askedAllAt >= (long) CALM_TIMEOUTS * tuning.electionTicks());
     }
 
+    /**
+     * Whether this node follows a leader that responds fast and in each round. If the leader stops to ask, the next round of
+     * this node must still have its responses before the timeout.
+     */
+    private boolean isCalm() {
+        Peer peer = peers.get(leader.member());
+        if (!quorumConnected || peer == null || peer.roundTrip > USUAL_TICKS) {
+            return false;
+        }
+        long silence = now - Math.min(servedAt, peer.heardAt);
+        return silence <= tuning.heartbeatTicks() + 1
+                && silence + tuning.heartbeatTicks() + USUAL_TICKS < tuning.electionTicks();
+    }
     /**
      * Whether this node is quorum-connected, and still is after this number of ticks without a response.
      *
@@ -282,12 +309,12 @@ final class Election {
         return leader;
     }
 
-    private void ask(SortedSet<MemberId> activeMembers) {
+    private void ask(Collection<MemberId> members) {
         askedAt.put(++round, now);
         if (askedAt.size() > ROUNDS_KEPT) {
             askedAt.pollFirstEntry();
         }
-        for (MemberId member : activeMembers) {
+        for (MemberId member : members) {
             if (!member.equals(outbox.self())) {
                 outbox.send(member, new ElectionRequest(round));
             }

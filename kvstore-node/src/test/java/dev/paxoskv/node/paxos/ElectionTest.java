@@ -3,6 +3,7 @@ package dev.paxoskv.node.paxos;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.paxoskv.node.paxos.message.Envelope;
+import dev.paxoskv.node.paxos.message.Message;
 import dev.paxoskv.node.paxos.model.ClusterId;
 import dev.paxoskv.node.paxos.model.Configuration;
 import dev.paxoskv.node.paxos.model.Genesis;
@@ -37,6 +38,7 @@ class ElectionTest {
     private long now;
     private long silentUntil;
     private int elections;
+    private final Map<Stream, Integer> questions = new TreeMap<>();
 
     /** A connection delivers its messages in order, so a lost packet delays all later ones. */
     private record Stream(MemberId from, MemberId to) implements Comparable<Stream> {
@@ -76,6 +78,30 @@ class ElectionTest {
         run(100);
 
         assertThat(elections).isZero();
+    }
+
+    @Test
+    void calmFollowersRarelyAskEachOther() {
+        electLeader();
+        MemberId leader = node(new MemberId(1)).status().leader().member();
+        questions.clear();
+
+        run(90 * TUNING.heartbeatTicks());
+
+        assertThat(questions)
+                .hasSize(6)
+                .allSatisfy((stream, asked) ->
+                        assertThat(asked).isEqualTo(stream.from.equals(leader) || stream.to.equals(leader) ? 90 : 10));
+    }
+
+    @Test
+    void followersAskEachOtherBeforeASilentLeaderTimesOut() {
+        electLeader();
+        questions.clear();
+
+        silence(TUNING.electionTicks() - TUNING.heartbeatTicks());
+
+        assertThat(questions).hasSize(6);
     }
 
     private void electLeader() {
@@ -152,6 +178,9 @@ class ElectionTest {
         if (envelope.to().equals(envelope.from())) {
             toSelf.addLast(envelope);
             return;
+        }
+        if (envelope.message() instanceof Message.ElectionRequest) {
+            questions.merge(new Stream(envelope.from(), envelope.to()), 1, Integer::sum);
         }
         Deque<Sent> stream =
                 streams.computeIfAbsent(new Stream(envelope.from(), envelope.to()), empty -> new ArrayDeque<>());
