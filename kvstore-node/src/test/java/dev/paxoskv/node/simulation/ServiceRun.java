@@ -44,6 +44,9 @@ final class ServiceRun {
     /** The number of ticks for which all disks are slow. */
     private static final int SLOW_TICKS = 100;
 
+    /** Within this time a member notices that the log is slow, and answers a renewal without it. */
+    private static final int ANSWER_TICKS = 5;
+
     /** Until then, another member has renewed the leases whose renewals only it remembers. */
     private static final int QUIET_TICKS = 250;
 
@@ -239,7 +242,7 @@ final class ServiceRun {
     /** The holders renew their leases at this leader for the last time. It ends before the renewals are in the log. */
     private void endAfterRenewals(Node leader) {
         holders.forEach(holder -> holder.endAfterRenewal(port(leader.index())));
-        world.after(2 * World.TICK, () -> {
+        world.after(ANSWER_TICKS * World.TICK, () -> {
             if (!calm) { // without faults, all members run
                 leader.crash();
             }

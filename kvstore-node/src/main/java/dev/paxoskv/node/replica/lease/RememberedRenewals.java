@@ -26,7 +26,7 @@ final class RememberedRenewals {
     private final LongConsumer renew;
     private final Timer timer;
 
-    /** The leases, each with the number of renewals in the log when the newest of these renewals had arrived. */
+    /** The leases, each with the number of renewals in the log after the newest of these renewals had arrived. */
     private final Map<Long, Long> renewalsBefore = new HashMap<>();
 
     private boolean checking;

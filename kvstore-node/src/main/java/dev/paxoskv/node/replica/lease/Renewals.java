@@ -25,9 +25,9 @@ import org.jspecify.annotations.Nullable;
  * Renews the leases of this node's clients. All renewals that arrive within 10 ms share a command, so the number of commands in
  * the log does not depend on the number of leases.
  *
- * <p>A client does not wait for the log: it gets its response as soon as a majority has confirmed the leader, and this
- * node and a quorum of the voters remember the renewal. Each of them makes sure that the log gets it. A client waits
- * for the log only if no quorum remembers the renewal, or if the lease is about to expire: it may already have expired
+ * <p>A client usually gets its response from the log. If the log is slow, it gets it as soon as a majority has confirmed the
+ * leader, and this node and a quorum of the voters remember the renewal. Each of them makes sure that the log gets it. A client
+ * waits for a slow log only if no quorum remembers the renewal, or if the lease is about to expire: it may already have expired
  * in the log.
  *
  * <p>Thread-safe.
@@ -41,6 +41,9 @@ final class Renewals {
 
     private static final long PAUSE_MILLIS = 10;
     private static final long PAUSE_AFTER_FAILURE_MILLIS = 500;
+
+    /** After this time the log counts as slow. A response without it takes more messages than the command itself. */
+    private static final long PATIENCE_MILLIS = 50;
 
     /** A lease with more time left than this can be renewed in the log before it expires. */
     private static final long SAFE_SECONDS = 5;
@@ -101,28 +104,24 @@ final class Renewals {
             return;
         }
         timer.after(PAUSE_MILLIS, this::endPause);
-        var _ = service.read(Consistency.LINEARIZABLE).whenComplete((view, failure) -> {
-            if (view == null) {
-                end(batch, null, failure);
-            } else {
-                send(batch, view.leases());
-            }
-        });
+        CompletableFuture<Reply> logged = service.write(new KeepLeases(List.copyOf(batch.keySet())));
+        var _ = logged.whenComplete((reply, failure) -> end(batch, reply, failure));
+        timer.after(PATIENCE_MILLIS, () -> bypassLog(batch, logged));
     }
 
-    /**
-     * Sends a command.
-     *
-     * @param leases a state that is not older than the renewals
-     */
-    private void send(Map<Long, CompletableFuture<Long>> batch, LeaseTable leases) {
-        long renewalsBefore = leases.renewals();
-        var _ = service.write(new KeepLeases(List.copyOf(batch.keySet())))
-                .whenComplete((reply, failure) -> end(batch, reply, failure));
-        Map<Long, Long> ttls = ttlsOfSafeLeases(batch.keySet(), leases);
-        if (!ttls.isEmpty()) {
-            respondEarly(batch, ttls, renewalsBefore);
+    /** Tries to respond to the clients of a command that is still not in the log. If that fails, they wait for the log. */
+    private void bypassLog(Map<Long, CompletableFuture<Long>> batch, CompletableFuture<Reply> logged) {
+        if (logged.isDone()) {
+            return;
         }
+        var _ = service.read(Consistency.LINEARIZABLE).thenAccept(view -> {
+            LeaseTable leases = view.leases();
+            long renewalsBefore = leases.renewals();
+            Map<Long, Long> ttls = ttlsOfSafeLeases(batch.keySet(), leases);
+            if (!logged.isDone() && !ttls.isEmpty()) {
+                respondEarly(batch, ttls, renewalsBefore);
+            }
+        });
     }
 
     /** Returns the leases that can be renewed in the log before they expire, each with its TTL. */
@@ -162,12 +161,18 @@ final class Renewals {
     /** Ends a command: responds to the clients that still wait. */
     private void end(Map<Long, CompletableFuture<Long>> batch, @Nullable Reply reply, @Nullable Throwable failure) {
         respond(batch, reply, failure);
-        timer.after(reply instanceof LeaseReply ? PAUSE_MILLIS : PAUSE_AFTER_FAILURE_MILLIS, () -> {
-            synchronized (this) {
-                commands--;
-            }
-            send();
-        });
+        if (reply instanceof LeaseReply) {
+            makeRoom();
+        } else {
+            timer.after(PAUSE_AFTER_FAILURE_MILLIS, this::makeRoom);
+        }
+    }
+
+    private void makeRoom() {
+        synchronized (this) {
+            commands--;
+        }
+        send();
     }
 
     private synchronized Map<Long, CompletableFuture<Long>> take() {

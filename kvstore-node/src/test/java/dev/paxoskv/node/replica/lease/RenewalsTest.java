@@ -49,12 +49,25 @@ class RenewalsTest {
     }
 
     @Test
+    void aFastLogNeedsNoOtherMember() {
+        store.holdAnswers();
+        CompletableFuture<Long> renewal = renewals.renew(7);
+        assertThat(renewal).isNotDone();
+
+        store.answer();
+        assertThat(renewal).isCompletedWithValue(60L);
+        timer.endPauses();
+
+        assertThat(remembered).isEmpty();
+    }
+
+    @Test
     void answersWhileTheLogIsStuck() {
         store.holdAnswers();
         for (int i = 0; i < MAX_COMMANDS; i++) {
             CompletableFuture<Long> renewal = renewals.renew(7);
-            assertThat(renewal).isCompletedWithValue(60L);
             timer.endPauses();
+            assertThat(renewal).isCompletedWithValue(60L);
         }
         assertThat(remembered).hasSize(MAX_COMMANDS).containsOnly(7L);
         CompletableFuture<Long> next = renewals.renew(7);
@@ -70,6 +83,7 @@ class RenewalsTest {
     void leaseThatIsAboutToExpireWaitsForTheLog() {
         store.holdAnswers();
         CompletableFuture<Long> renewal = renewals.renew(8);
+        timer.endPauses();
         assertThat(renewal).isNotDone();
         store.answer();
         assertThat(renewal).isCompletedWithValue(5L);
@@ -79,7 +93,9 @@ class RenewalsTest {
     void waitsForTheLogIfNoOtherMemberRemembersTheRenewal() {
         isRemembered = false;
         store.holdAnswers();
+
         CompletableFuture<Long> renewal = renewals.renew(7);
+        timer.endPauses();
         assertThat(renewal).isNotDone();
         store.answer();
         assertThat(renewal).isCompletedWithValue(60L);
@@ -88,7 +104,9 @@ class RenewalsTest {
     @Test
     void renewsAgainIfAnAnsweredRenewalIsNotInTheLog() {
         Renewals unlucky = new Renewals(new LosingWrites(), otherMember, Lease::ttl, timer);
-        assertThat(unlucky.renew(7)).isCompletedWithValue(60L);
+        CompletableFuture<Long> renewal = unlucky.renew(7);
+        timer.endPauses();
+        assertThat(renewal).isCompletedWithValue(60L);
         assertThat(lost).hasSize(1);
         lost.getFirst().completeExceptionally(new RequestException(Kind.UNKNOWN, "the leader has failed"));
         timer.endPauses();
