@@ -104,6 +104,17 @@ final class Renewals {
             return;
         }
         timer.after(PAUSE_MILLIS, this::endPause);
+        // Without a leader, a read fails with an error that makes clients try another member. A write has an unknown outcome.
+        var _ = service.read(Consistency.LINEARIZABLE).whenComplete((view, failure) -> {
+            if (view == null) {
+                end(batch, null, failure);
+            } else {
+                log(batch);
+            }
+        });
+    }
+
+    private void log(Map<Long, CompletableFuture<Long>> batch) {
         CompletableFuture<Reply> logged = service.write(new KeepLeases(List.copyOf(batch.keySet())));
         var _ = logged.whenComplete((reply, failure) -> end(batch, reply, failure));
         timer.after(PATIENCE_MILLIS, () -> bypassLog(batch, logged));

@@ -115,6 +115,15 @@ class RenewalsTest {
     }
 
     @Test
+    void withoutALeaderARenewalFailsWithoutEffect() {
+        Renewals cutOff = new Renewals(new LosingWrites(), otherMember, Lease::ttl, timer);
+        store.failWith(Kind.NO_LEADER);
+
+        assertThat(cutOff.renew(7)).isCompletedExceptionally();
+        assertThat(lost).isEmpty();
+    }
+
+    @Test
     void renewalsShareACommandAndFailedOnesAreReported() {
         store.failWith(Kind.OVERLOADED);
         assertThat(renewals.renew(7)).isCompletedExceptionally();
