@@ -1,5 +1,6 @@
 package dev.paxoskv.node.simulation.driver;
 
+import dev.paxoskv.node.replica.core.CoreLoop;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.paxoskv.node.simulation.mutation.PatchedCore;
@@ -9,6 +10,13 @@ import org.junit.jupiter.api.Test;
 
 /** Checks in the default tier that the defects of {@link DriverMutationTest} can be planted. */
 class DriverPatchesTest {
+
+    @Test
+    void simulatedNodesCheckTheirAssertions() throws ClassNotFoundException {
+        Class<?> simulated = new SimulatedClasses(List.of()).loadClass(CoreLoop.class.getName());
+
+        assertThat(simulated).isNotEqualTo(CoreLoop.class).matches(Class::desiredAssertionStatus);
+    }
 
     @Test
     void eachDefectFitsTheSource() {

@@ -94,7 +94,7 @@ class MutationTest {
                         "rule 3",
                         (g, s) -> new PhaseOneDefects.FirstChunkIsEnough()),
                 new Mutation("ballot raised without Phase 1", "rule 1", PhaseOneDefects.OwnPromiseIsEnough::new),
-                new Mutation("rejections ignored", "rule 2", (g, s) -> new ElectionDefects.IgnoresRejections(), 1208),
+                new Mutation("rejections ignored", "rule 2", (g, s) -> new ElectionDefects.IgnoresRejections(), 1875),
                 new Mutation(
                         "read index before a slot of the leader's ballot",
                         "rule 8 (i)",

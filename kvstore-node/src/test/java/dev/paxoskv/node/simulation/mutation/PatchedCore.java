@@ -68,6 +68,8 @@ public class PatchedCore extends ClassLoader {
      */
     protected PatchedCore(List<Patch> patches, List<String> reloaded) {
         super(PatchedCore.class.getClassLoader());
+        // As in a node. Surefire enables assertions only in its own class loader.
+        setPackageAssertionStatus("dev.paxoskv", true);
         this.reloaded = reloaded;
         patched = patches.isEmpty() ? Map.of() : compile(patches);
     }
