@@ -32,6 +32,7 @@ class LargeRevertIT {
     @Test
     void revertsMoreKeysThanFitIntoMemory() throws Exception {
         try (TestCluster cluster = new TestCluster(1, directory)) {
+            cluster.member(0).process().with("PAXOSKV_REQUEST_TIMEOUT", "5m"); // one request deletes all keys
             Member node = cluster.start().member(0);
             endpoint = node.ports().host() + ":" + node.ports().http();
             Path keys = writeKeys();
