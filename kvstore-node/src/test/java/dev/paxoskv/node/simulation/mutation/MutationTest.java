@@ -99,7 +99,7 @@ class MutationTest {
                         "read index before a slot of the leader's ballot",
                         "rule 8 (i)",
                         ReadDefects.BeforeOwnBallot::new,
-                        37),
+                        79),
                 new Mutation(
                         "read index of an earlier read", "rule 8 (ii)", (g, s) -> new ReadDefects.IndexOfEarlierRead()),
                 new Mutation("no heartbeat round", "rule 8 (iii)", ReadDefects.NoRound::new, 46),
@@ -175,7 +175,8 @@ class MutationTest {
             String name, String source, long first, LongFunction<String> intact, LongFunction<?> run) {
         for (long seed = first; seed < first + SEEDS; seed++) {
             Object oracle = run.apply(seed);
-            if (!"".equals(oracle) && "".equals(intact.apply(seed))) {
+            // "simulator" is a run that lost too many disks to continue, which says nothing about the defect
+            if (!"".equals(oracle) && !"simulator".equals(oracle) && "".equals(intact.apply(seed))) {
                 System.out.printf("%-58s %-20s found by \"%s\" with seed %d%n", name, source, oracle, seed);
                 return;
             }
