@@ -104,7 +104,8 @@ final class Renewals {
             return;
         }
         timer.after(PAUSE_MILLIS, this::endPause);
-        // Without a leader, a read fails with an error that makes clients try another member. A write has an unknown outcome.
+        // Without a leader, a read fails with an error that makes clients try another member. A write has an unknown
+        // outcome.
         var _ = service.read(Consistency.LINEARIZABLE).whenComplete((view, failure) -> {
             if (view == null) {
                 end(batch, null, failure);

@@ -1,8 +1,8 @@
 package dev.paxoskv.node.simulation.driver;
 
-import dev.paxoskv.node.replica.core.CoreLoop;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.paxoskv.node.replica.core.CoreLoop;
 import dev.paxoskv.node.simulation.mutation.PatchedCore;
 import java.util.List;
 import java.util.stream.Stream;

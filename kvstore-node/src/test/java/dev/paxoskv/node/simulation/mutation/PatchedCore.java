@@ -57,6 +57,7 @@ public class PatchedCore extends ClassLoader {
      *
      * @throws IllegalStateException if a patch does not match the source or does not compile
      */
+    @SuppressWarnings("this-escape") // see the other constructor
     public PatchedCore(List<Patch> patches) {
         this(patches, RELOADED);
     }
@@ -66,6 +67,7 @@ public class PatchedCore extends ClassLoader {
      *
      * @param reloaded name prefixes of the classes to load again
      */
+    @SuppressWarnings("this-escape") // no subclass overrides the setter
     protected PatchedCore(List<Patch> patches, List<String> reloaded) {
         super(PatchedCore.class.getClassLoader());
         // As in a node. Surefire enables assertions only in its own class loader.
