@@ -14,7 +14,7 @@ from test_paxoskv import Answer, WithNode
 
 EXPORTED = """
     Change Client Compacted ConditionFailed Entry KVError KVStore Lock LockTimeout OutcomeUnknown TokenConflict
-    Unavailable
+    Unavailable Compare Delete Get Lease Member OperationResult Put Status TxnResult
 """.split()
 
 OTHER_NAMES = """
@@ -62,6 +62,30 @@ SIGNATURES = {
         KVStore.popitem(self)
         KVStore.clear(self)
         KVStore.setdefault(self, key, default=None)
+    """,
+    "2a2e3c3f": """
+        Change(revision, raw_key, entry, time=None)
+        Client(endpoints=..., timeout=30.0, *, idle_connections=8)
+        Client.close(self)
+        Client.from_env()
+        Client.get(self, key, *, at=None)
+        Client.entries(self, prefix="", *, at=None, limit=None, stale=False)
+        Client.snapshot(self, prefix="", *, limit=None)
+        Client.history(self, key, *, limit=None, stale=False, page_size=100)
+        Client.revision_at(self, point)
+        Client.get_lease(self, lease)
+        Client.leases(self)
+        Client.status(self, *, confirmed=False)
+        Client.txn(self, compare=..., success=..., failure=...)
+        Compare(key, field, operator, operand)
+        Get(key=None, prefix=None, start=None, end=None, limit=1000, keys_only=False)
+        Put(key, value, lease=None)
+        Delete(key=None, prefix=None, start=None, end=None)
+        OperationResult(revision=0, deleted=0, entries=..., more=False)
+        TxnResult(succeeded, revision, results)
+        Lease(id, ttl, remaining, raw_keys)
+        Member(member_id, name, role, peer_address, http_address, grpc_address)
+        Status(cluster_id, member_id, name, role, leader, ready, revision, version, members, raw)
     """,
 }
 

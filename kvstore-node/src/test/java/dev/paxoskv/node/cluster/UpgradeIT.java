@@ -44,6 +44,11 @@ class UpgradeIT {
         upgradeFrom(PreviousBuild.LATEST, this::assertCommandLineWorks);
     }
 
+    @Test
+    void noRequestFailsDuringAnUpgradeFromTheSecondRelease() throws Exception {
+        upgradeFrom(PreviousBuild.SECOND, this::assertCommandLineWorks);
+    }
+
     /** This release has an older format of the data directory. */
     @Test
     void noRequestFailsDuringAnUpgradeFromTheFirstRelease() throws Exception {

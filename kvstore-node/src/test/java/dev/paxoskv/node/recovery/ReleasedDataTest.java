@@ -28,6 +28,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
@@ -104,6 +105,25 @@ class ReleasedDataTest {
                 .allSatisfy(field -> assertThat(status.get(field.getKey()))
                         .as(field.getKey())
                         .isEqualTo(field.getValue()));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"2a2e3c3f, snapshot, saved-snapshot, snapshot.json", "2a2e3c3f, archive, archive, data.json"})
+    void newerFormatsRestoreWhole(String commit, String command, String source, String content) throws Exception {
+        new Release(commit).unpackData(directory);
+        Path restored = directory.resolve("restored");
+        CommandLineRun run = CommandLineRun.of(
+                command,
+                "restore",
+                directory.resolve(source).toString(),
+                "--data-dir=" + restored,
+                "--bump-revision=0",
+                "--name=n",
+                "--peer=h:3000",
+                "--http=h:4000",
+                "--grpc=h:5000");
+        assertThat(run.exitCode()).as(run.errors()).isZero();
+        assertWritableAfterRestart(restored, recorded(content));
     }
 
     private JsonNode recorded(String file) throws IOException {

@@ -19,7 +19,7 @@ public record Release(String commit) {
 
     /** Returns all releases. */
     public static Stream<Release> all() {
-        return Stream.of("6ede42f", "e026921").map(Release::new);
+        return Stream.of("6ede42f", "e026921", "2a2e3c3f").map(Release::new);
     }
 
     /** Returns the lines of one of its lists, such as {@code rest}. */
@@ -32,7 +32,7 @@ public record Release(String commit) {
         return names;
     }
 
-    /** Unpacks the data directory, the snapshot and the descriptions of their content. */
+    /** Unpacks the data directory, the snapshots, the archive and the descriptions of their content. */
     public void unpackData(Path directory) throws IOException {
         try (ZipInputStream zip =
                 new ZipInputStream(Files.newInputStream(RECORDS.resolve(commit).resolve("data.zip")))) {

@@ -122,6 +122,14 @@ class OperatorMetricsTest {
         metrics.reconciled(new Action.CreateSet(1), Outcome.rejected("no"));
         begin(DEMO);
         metrics.cluster(DEMO, List.of(condition("Ready", "True")));
+        metrics.archive(
+                DEMO,
+                List.of(condition("Archived", "False")
+                        .edit()
+                        .withReason("ArchiverDown")
+                        .withLastTransitionTime(CREATED)
+                        .build()),
+                null);
         metrics.backup(true);
         metrics.reconciliationSubmitted(
                 resource(DEMO), null, Map.of(Constants.CONTROLLER_NAME, OperatorMetrics.SCHEDULES));

@@ -10,7 +10,7 @@ import java.util.Set;
 
 /** The names that programs use, for each release. Never remove a line from its lists: add an alias to the product. */
 public final class Releases {
-    private static final List<String> COMMITS = List.of("6ede42f", "e026921");
+    private static final List<String> COMMITS = List.of("6ede42f", "e026921", "2a2e3c3f");
 
     private Releases() {}
 
