@@ -7,7 +7,6 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.LocalTime;
-import java.time.OffsetDateTime;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.List;
@@ -70,7 +69,9 @@ public sealed interface PointInTime {
 
         private static final Pattern REVISION = Pattern.compile("\\d+");
         private static final Pattern TIME = Pattern.compile("(?:(?<date>\\d{4}-\\d\\d-\\d\\d)[T ])?"
-                + "(?<hour>\\d\\d?)(?<rest>:\\d\\d(?::\\d\\d(?:\\.\\d{1,9})?)?)(?<offset>Z|[+-]\\d\\d:\\d\\d)?");
+                + "(?<hour>\\d\\d?)(?<rest>:\\d\\d(?::\\d\\d(?:[.,]\\d{1,9})?)?)"
+                + "(?: ?(?<offset>Z|UTC|[+-]\\d\\d:?\\d\\d))?(?: \\([\\w ]+ (?:AGO|FROM NOW)\\))?");
+        private static final String AGO = " AGO";
 
         private Parser() {}
 
@@ -81,6 +82,10 @@ public sealed interface PointInTime {
             }
             if (value.startsWith("-")) {
                 return new Ago(Durations.parse(text.strip().substring(1)));
+            }
+            if (value.endsWith(AGO)) {
+                return new Ago(Durations.parse(
+                        value.substring(0, value.length() - AGO.length()).toLowerCase(Locale.ROOT)));
             }
             Matcher time = TIME.matcher(value);
             if (!time.matches()) {
@@ -111,17 +116,17 @@ public sealed interface PointInTime {
 
         private static Instant instant(String text, Matcher parts, @Nullable Clock clock) {
             String hour = parts.group("hour");
-            LocalTime time = LocalTime.parse((hour.length() == 1 ? "0" : "") + hour + parts.group("rest"));
+            LocalTime time = LocalTime.parse(
+                    (hour.length() == 1 ? "0" : "") + hour + parts.group("rest").replace(',', '.'));
             String date = parts.group("date");
             String offset = parts.group("offset");
             if (date != null && offset != null) {
-                return OffsetDateTime.of(LocalDate.parse(date), time, ZoneOffset.of(offset))
-                        .toInstant();
+                return inZone(text, LocalDateTime.of(LocalDate.parse(date), time), ZoneId.of(offset));
             }
             if (clock == null) {
                 throw invalid(text, "needs a date and a time zone, as in 2026-03-01T10:42:00Z");
             }
-            ZoneId zone = offset == null ? clock.getZone() : ZoneOffset.of(offset);
+            ZoneId zone = offset == null ? clock.getZone() : ZoneId.of(offset);
             LocalDate day = date == null ? LocalDate.now(clock.withZone(zone)) : LocalDate.parse(date);
             return inZone(text, LocalDateTime.of(day, time), zone);
         }

@@ -1,9 +1,8 @@
 package dev.paxoskv.node.cli.keys;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.paxoskv.node.input.Times;
 import java.time.Instant;
-import java.time.ZoneId;
-import java.time.format.DateTimeFormatter;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
@@ -22,10 +21,7 @@ final class TimeColumn {
             return "";
         }
         String time = dated.path("time").asText("");
-        return time.isEmpty()
-                ? "-\t"
-                : DateTimeFormatter.ISO_OFFSET_DATE_TIME.format(
-                                Instant.parse(time).atZone(ZoneId.systemDefault())) + "\t";
+        return time.isEmpty() ? "-\t" : Times.local(Instant.parse(time).toEpochMilli()) + "\t";
     }
 
     @SuppressWarnings("SystemConsoleNull") // it is null without a terminal since Java 25
