@@ -705,7 +705,11 @@ paths:
         - Ranges
       operationId: getDiff
       summary: List the keys that differ between two points in time
-      description: A point is a revision, a time in RFC 3339, or a distance such as `-5m`. A page may be empty although more follow.
+      description: |
+        A point is a revision, a time in RFC 3339, or a distance such as `-5m`. A page may be empty although more follow.
+
+        The parameters `key`, `only_deleted`, `undo` and `include_leased` are those of a revert. `undo` replaces `from`.
+      x-described-parameters: [key, only_deleted, undo, include_leased]
       parameters:
         - $ref: '#/components/parameters/Prefix'
         - name: from
@@ -763,6 +767,10 @@ paths:
       description: |
         Undoes the differences between `to` and `plan_revision` with new writes, and leaves keys alone that changed after
         `plan_revision`. Each request executes a part, and is safe to repeat. Continue while the answer has a cursor.
+
+        The parameter `key` selects one key instead of a prefix, and `only_deleted=true` only the missing keys.
+        `undo=REVISION` replaces `to`, selects what this revision changed, and keeps later changes. It needs no other parameter.
+      x-described-parameters: [key, only_deleted, undo]
       parameters:
         - name: prefix
           in: query
@@ -3134,6 +3142,9 @@ components:
                   - created
                   - changed
                   - deleted
+              action:
+                type: string
+                description: "What a revert would do: `restore`, `reset`, `delete`, `skip` for a lease, or `keep` for a later change"
               key:
                 type: string
               key_base64:

@@ -33,7 +33,7 @@ public final class Batches {
 
     /** Why a key was left alone. */
     public enum Reason {
-        /** It changed after the plan. */
+        /** It changed after the plan, or after the revision that is undone. */
         CHANGED,
         /** Its value and a condition on it do not fit into one request. */
         TOO_LARGE

@@ -1,9 +1,11 @@
 package dev.paxoskv.node.revert;
 
+import dev.paxoskv.node.statemachine.ReadView;
 import dev.paxoskv.node.statemachine.command.KeyValue;
 import dev.paxoskv.node.statemachine.command.Operation.Range;
 import dev.paxoskv.node.statemachine.command.Reply.RangeReply;
 import dev.paxoskv.node.statemachine.store.Keys;
+import dev.paxoskv.node.statemachine.store.VersionCursor;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -11,12 +13,10 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The rest of a comparison of a prefix at two revisions of the store. A node reads it page by page, and keeps nothing in
+ * The rest of a comparison of some keys at two revisions of the store. A node reads it page by page, and keeps nothing in
  * between. Immutable.
  */
 public final class Comparison {
-    /** The smallest key, and as an end of a range, no end. */
-    private static final byte[] ZERO = {0};
     /** A page takes no more keys of a state that has reached this size. */
     private static final int ENOUGH_BYTES = 2 << 20;
 
@@ -24,30 +24,30 @@ public final class Comparison {
 
     private final long older;
     private final long newer;
-    private final byte[] prefix;
+    private final Selection selection;
     private final byte[] start;
     private final byte[] end;
 
-    private Comparison(long older, long newer, byte[] prefix, byte[] start) {
+    private Comparison(long older, long newer, Selection selection, byte[] start) {
         this.older = older;
         this.newer = newer;
-        this.prefix = prefix;
+        this.selection = selection;
         this.start = start;
-        this.end = Keys.prefixEnd(prefix);
+        this.end = selection.end();
     }
 
-    /** Compares all keys with a prefix. */
-    public static Comparison of(long older, long newer, byte[] prefix) {
-        return new Comparison(older, newer, prefix, prefix.length == 0 ? ZERO : prefix);
+    /** Compares all selected keys. */
+    public static Comparison of(long older, long newer, Selection selection) {
+        return new Comparison(older, newer, selection, selection.start());
     }
 
     /** The same comparison without the keys before this one. */
     public Comparison from(byte[] key) {
-        return Keys.compare(key, start) > 0 ? new Comparison(older, newer, prefix, key) : this;
+        return Keys.compare(key, start) > 0 ? new Comparison(older, newer, selection, key) : this;
     }
 
-    public byte[] prefix() {
-        return prefix;
+    public Selection selection() {
+        return selection;
     }
 
     public long older() {
@@ -72,13 +72,27 @@ public final class Comparison {
     public record Page(
             List<Difference> differences, @Nullable Comparison rest) {}
 
+    /** The history of keys. */
+    public interface History {
+        /** Returns the revision that last wrote or deleted a key, up to this revision; 0 if none is known. */
+        long lastChange(byte[] key, long revision);
+
+        /** Reads a view, which the caller holds. */
+        static History of(ReadView view) {
+            return (key, revision) -> {
+                VersionCursor versions = view.history(key, revision);
+                return versions.next() ? versions.info().modRevision() : 0;
+            };
+        }
+    }
+
     /**
      * Compares the next keys.
      *
      * @param store answers reads, or throws
      * @param limit the most keys to read of each state
      */
-    public Page page(Function<Range, RangeReply> store, int limit) {
+    public Page page(Function<Range, RangeReply> store, History history, int limit) {
         // A read of an old state passes over all keys that it lacks. So the current keys, which are cheap, limit the
         // page.
         RangeReply current = store.apply(Range.of(start, end).withKeysOnly().withLimit(limit));
@@ -92,7 +106,18 @@ public final class Comparison {
             before.removeLast();
         }
         List<Difference> differences = new ArrayList<>();
-        Difference.between(before.iterator(), after.iterator(), differences::add);
+        Difference.between(before.iterator(), after.iterator(), each -> {
+            if (!selection.admits(each)) {
+                return;
+            }
+            long undone = older + 1;
+            if (!selection.oneRevision()) {
+                differences.add(each);
+            } else if (history.lastChange(each.key(), undone) == undone) {
+                differences.add(
+                        new Difference(each.before(), each.after(), history.lastChange(each.key(), newer) != undone));
+            }
+        });
         return new Page(differences, last ? null : from(pageEnd));
     }
 

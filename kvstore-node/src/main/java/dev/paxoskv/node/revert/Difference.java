@@ -4,6 +4,7 @@ import dev.paxoskv.node.statemachine.command.KeyValue;
 import dev.paxoskv.node.statemachine.store.Keys;
 import java.util.Arrays;
 import java.util.Iterator;
+import java.util.Locale;
 import java.util.Objects;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -13,15 +14,36 @@ import org.jspecify.annotations.Nullable;
  *
  * @param before the key in the older state; null if it did not exist
  * @param after the key in the newer state; null if it does not exist
+ * @param superseded whether one revision is undone, and a later one has written or deleted this key again
  */
 public record Difference(
-        @Nullable KeyValue before, @Nullable KeyValue after) {
+        @Nullable KeyValue before, @Nullable KeyValue after, boolean superseded) {
 
     /** What happened to the key since the older state. */
     public enum Kind {
         CREATED,
         CHANGED,
         DELETED
+    }
+
+    /** What a revert does with a key. */
+    public enum Action {
+        RESTORE,
+        RESET,
+        DELETE,
+        /** Nothing, because of a lease. */
+        SKIP,
+        /** Nothing, because of a later write. */
+        KEEP;
+
+        public boolean writes() {
+            return this != SKIP && this != KEEP;
+        }
+
+        /** The name in plans and in the REST API. */
+        public String text() {
+            return name().toLowerCase(Locale.ROOT);
+        }
     }
 
     /**
@@ -36,7 +58,7 @@ public record Difference(
         while (before != null || after != null) {
             int order = before == null ? 1 : after == null ? -1 : Keys.compare(before.key(), after.key());
             if (order != 0 || !isSame(before, after)) {
-                receiver.accept(new Difference(order <= 0 ? before : null, order >= 0 ? after : null));
+                receiver.accept(new Difference(order <= 0 ? before : null, order >= 0 ? after : null, false));
             }
             before = order <= 0 ? next(older) : before;
             after = order >= 0 ? next(newer) : after;
@@ -59,8 +81,23 @@ public record Difference(
         return before == null ? Kind.CREATED : after == null ? Kind.DELETED : Kind.CHANGED;
     }
 
+    /** Decides for the command line, the REST API and the console. */
+    public Action action(boolean includeLeased) {
+        if (superseded) {
+            return Action.KEEP;
+        }
+        if (hasLease() && !includeLeased) {
+            return Action.SKIP;
+        }
+        return switch (kind()) {
+            case CREATED -> Action.DELETE;
+            case CHANGED -> Action.RESET;
+            case DELETED -> Action.RESTORE;
+        };
+    }
+
     /** Whether the key has a lease in either state. A revert of it could revive a lock, or take one from its owner. */
-    public boolean hasLease() {
+    private boolean hasLease() {
         return (before != null && before.lease() != 0) || (after != null && after.lease() != 0);
     }
 

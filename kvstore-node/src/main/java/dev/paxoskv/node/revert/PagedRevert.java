@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param plan the remaining keys of this pass; the newer revision is the state that the user has seen
  * @param growing whether this is the second pass
- * @param includeLeased whether keys that {@linkplain Difference#hasLease have a lease} are reverted too
+ * @param includeLeased whether keys that had or have a lease are reverted too
  */
 public record PagedRevert(Comparison plan, boolean growing, boolean includeLeased) {
 
@@ -57,7 +57,7 @@ public record PagedRevert(Comparison plan, boolean growing, boolean includeLease
     }
 
     private boolean skips(Difference difference) {
-        return difference.hasLease() && !includeLeased;
+        return !difference.action(includeLeased).writes();
     }
 
     private PagedRevert from(byte[] key) {
@@ -70,7 +70,7 @@ public record PagedRevert(Comparison plan, boolean growing, boolean includeLease
         }
         return growing
                 ? null
-                : new PagedRevert(Comparison.of(plan.older(), plan.newer(), plan.prefix()), true, includeLeased);
+                : new PagedRevert(Comparison.of(plan.older(), plan.newer(), plan.selection()), true, includeLeased);
     }
 
     /** Keeps the counts and the rest in step, so that they are true whenever a request of the store fails. */
@@ -119,7 +119,9 @@ public record PagedRevert(Comparison plan, boolean growing, boolean includeLease
         /** Passes this number of steps, and the skipped keys around them. */
         private void advance(int steps) {
             for (int open = steps; done < due.size(); done++) {
-                if (pass.skips(due.get(done))) {
+                if (due.get(done).superseded()) {
+                    left.add(new Left(due.get(done).key(), Batches.Reason.CHANGED));
+                } else if (pass.skips(due.get(done))) {
                     skipped++;
                 } else if (open-- == 0) {
                     rest = pass.from(due.get(done).key());

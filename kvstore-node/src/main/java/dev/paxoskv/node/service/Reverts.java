@@ -5,16 +5,17 @@ import dev.paxoskv.node.replica.KeyValueService.Consistency;
 import dev.paxoskv.node.revert.Batches;
 import dev.paxoskv.node.revert.Comparison;
 import dev.paxoskv.node.revert.PagedRevert;
+import dev.paxoskv.node.revert.Selection;
 import dev.paxoskv.node.revert.Step;
 import dev.paxoskv.node.service.lock.StoreException;
 import dev.paxoskv.node.statemachine.ReadView;
+import dev.paxoskv.node.statemachine.command.ErrorCode;
 import dev.paxoskv.node.statemachine.command.KeyValue;
 import dev.paxoskv.node.statemachine.command.Operation.Range;
 import dev.paxoskv.node.statemachine.command.Operation.Txn;
 import dev.paxoskv.node.statemachine.command.Operation.TxnOperation;
 import dev.paxoskv.node.statemachine.command.Reply.RangeReply;
 import dev.paxoskv.node.statemachine.command.Reply.TxnReply;
-import dev.paxoskv.node.statemachine.store.Keys;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -45,15 +46,18 @@ public final class Reverts {
      * @param newer null for the current state
      */
     public CompletableFuture<Comparison> compare(
-            RequestContext request, byte[] prefix, PointInTime older, @Nullable PointInTime newer) {
+            RequestContext request, Selection selection, PointInTime older, @Nullable PointInTime newer) {
         return revision(request, older)
                 .thenCompose(from -> revision(request, newer).thenApply(to -> {
+                    if (selection.oneRevision() && from.equals(to)) {
+                        throw new StoreException(ErrorCode.FUTURE_REVISION, to);
+                    }
                     if (from > to) {
                         throw new TimeException(
                                 TimeException.Kind.BACKWARDS,
                                 "the older point is revision " + from + ", which is after the newer one, " + to);
                     }
-                    return Comparison.of(from, to, prefix);
+                    return Comparison.of(from, to, selection);
                 }));
     }
 
@@ -85,11 +89,18 @@ public final class Reverts {
     }
 
     private void countAsRead(RequestContext request, Comparison comparison) {
-        access.counts(request, Range.of(comparison.prefix(), Keys.prefixEnd(comparison.prefix())));
+        access.counts(
+                request,
+                Range.of(comparison.selection().prefix(), comparison.selection().end()));
     }
 
     private static Comparison.Page page(ReadView view, Comparison comparison, int limit) {
-        return comparison.page(range -> StoreException.unlessFailed(view.page(range), RangeReply.class), limit);
+        try (ReadView.Hold _ = view.hold()) {
+            return comparison.page(
+                    range -> StoreException.unlessFailed(view.page(range), RangeReply.class),
+                    Comparison.History.of(view),
+                    limit);
+        }
     }
 
     /** The store for one request. Its calls block. */

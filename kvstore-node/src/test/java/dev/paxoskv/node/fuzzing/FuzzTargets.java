@@ -4,6 +4,7 @@ import dev.paxoskv.node.api.etcd.http.GatewayTargets;
 import dev.paxoskv.node.api.rest.v1.RestTargets;
 import dev.paxoskv.node.codec.CodecTargets;
 import dev.paxoskv.node.config.ConfigTargets;
+import dev.paxoskv.node.revert.PlanTargets;
 import dev.paxoskv.node.service.auth.AuthTargets;
 import dev.paxoskv.node.snapshot.SnapshotTargets;
 import dev.paxoskv.node.snapshot.etcd.EtcdTargets;
@@ -26,6 +27,7 @@ final class FuzzTargets {
                         EtcdTargets.all(),
                         TableTargets.all(),
                         RestTargets.all(),
+                        PlanTargets.all(),
                         GatewayTargets.all(),
                         AuthTargets.all(),
                         ConfigTargets.all(),

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.paxoskv.node.statemachine.ReadView;
 import dev.paxoskv.node.statemachine.StateMachine;
 import dev.paxoskv.node.statemachine.command.KeyValue;
 import dev.paxoskv.node.statemachine.command.Limits;
@@ -132,7 +133,14 @@ class RevertModelTest {
 
         Comparison.Page page(Comparison plan, int limit) {
             mayBreak();
-            return plan.page(range -> (Reply.RangeReply) machine.view().page(range), limit);
+            return compare(plan, limit);
+        }
+
+        private Comparison.Page compare(Comparison plan, int limit) {
+            ReadView view = machine.view();
+            try (ReadView.Hold _ = view.hold()) {
+                return plan.page(range -> (Reply.RangeReply) view.page(range), Comparison.History.of(view), limit);
+            }
         }
 
         @Override
@@ -209,7 +217,8 @@ class RevertModelTest {
                 expected.put(key, "");
             }
             Map<String, String> planned = cluster.contents();
-            Comparison plan = Comparison.of(older, cluster.machine.view().revision(), new byte[] {'k'});
+            Comparison plan =
+                    Comparison.of(older, cluster.machine.view().revision(), Selection.below(new byte[] {'k'}));
             Set<String> steps = new HashSet<>(past.keySet());
             steps.addAll(planned.keySet());
             steps.removeIf(key -> leased.contains(key) || Objects.equals(past.get(key), planned.get(key)));
@@ -244,11 +253,11 @@ class RevertModelTest {
             Difference.between(cluster.at(older).iterator(), cluster.at(newer).iterator(), expected::add);
 
             List<Difference> paged = new ArrayList<>();
-            Comparison rest = Comparison.of(older, newer, seed % 2 == 0 ? new byte[0] : new byte[] {'k'});
+            Comparison rest =
+                    Comparison.of(older, newer, Selection.below(seed % 2 == 0 ? new byte[0] : new byte[] {'k'}));
             while (rest != null) {
                 cluster.change(3);
-                Comparison.Page page = rest.page(
-                        range -> (Reply.RangeReply) cluster.machine.view().page(range), 1 + seed);
+                Comparison.Page page = cluster.compare(rest, 1 + seed);
                 paged.addAll(page.differences());
                 rest = page.rest();
             }
@@ -299,6 +308,48 @@ class RevertModelTest {
                 Files.write(file, damaged);
                 assertThatThrownBy(() -> PlanFile.open(file).close()).isInstanceOf(IOException.class);
             }
+        }
+    }
+
+    @Test
+    void undoOfARevisionKeepsEveryLaterChange() {
+        for (int seed = 0; seed < 40; seed++) {
+            Cluster cluster = new Cluster(seed);
+            cluster.change(300);
+            Map<String, String> past = cluster.contents();
+            long older = cluster.machine.view().revision();
+            Set<String> mistaken = new HashSet<>();
+            List<Operation.TxnOperation> mistake = new ArrayList<>();
+            while (mistake.size() < 100) {
+                String key = cluster.someKey();
+                if (mistaken.add(key)) {
+                    byte[] bytes = key.getBytes(ISO_8859_1);
+                    mistake.add(
+                            cluster.random.nextBoolean()
+                                    ? Operation.DeleteRange.of(bytes)
+                                    : Operation.Put.of(bytes, bytes));
+                }
+            }
+            cluster.apply(new Operation.Txn(List.of(), mistake, List.of()));
+            for (int i = 0; i < 5 * seed; i++) {
+                String key = cluster.someKey();
+                mistaken.remove(key);
+                cluster.put(key, "later");
+                if (i % 2 == 0) {
+                    cluster.apply(Operation.DeleteRange.of(key.getBytes(ISO_8859_1)));
+                }
+            }
+            cluster.apply(new Operation.Compact(older));
+            boolean onlyDeleted = seed % 3 == 0;
+            Map<String, String> expected = cluster.contents();
+            mistaken.forEach(
+                    key -> expected.compute(key, (_, now) -> onlyDeleted && now != null ? now : past.get(key)));
+
+            Comparison plan = Comparison.of(
+                    older, cluster.machine.view().revision(), new Selection(new byte[0], false, onlyDeleted, true));
+            cluster.inParts(new PagedRevert(plan, false, false), 1 + seed * seed);
+
+            assertThat(cluster.contents()).as("seed %d", seed).isEqualTo(expected);
         }
     }
 }

@@ -14,6 +14,7 @@ import dev.paxoskv.node.paxos.model.MemberId;
 import dev.paxoskv.node.replica.peers.PeerReports;
 import dev.paxoskv.node.revert.Comparison;
 import dev.paxoskv.node.revert.PagedRevert;
+import dev.paxoskv.node.revert.Selection;
 import dev.paxoskv.node.service.metrics.RequestMetrics;
 import dev.paxoskv.node.statemachine.command.Operation;
 import dev.paxoskv.node.statemachine.command.Principal;
@@ -99,7 +100,7 @@ class OverviewTest {
         byte[] mistake = "undo/key".getBytes(UTF_8);
         long before = peerStore.status().revision();
         apply(Operation.Put.of(mistake, mistake), peerStore);
-        Comparison plan = Comparison.of(before, before + 1, "undo/".getBytes(UTF_8));
+        Comparison plan = Comparison.of(before, before + 1, Selection.below("undo/".getBytes(UTF_8)));
 
         serve(request -> peer.reverts().diff(request, plan, 10, Comparison.Page::differences));
         serve(request -> peer.reverts().revert(request, new PagedRevert(plan, false, false)));

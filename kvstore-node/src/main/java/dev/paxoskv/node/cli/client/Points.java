@@ -4,7 +4,10 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.paxoskv.node.cli.console.CommandFailure;
 import dev.paxoskv.node.cli.console.ExitCode;
 import dev.paxoskv.node.input.PointInTime;
+import dev.paxoskv.node.input.Times;
 import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
 import java.time.ZoneId;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ITypeConverter;
@@ -29,6 +32,17 @@ public final class Points {
                 throw new TypeConversionException(invalid.getMessage());
             }
         }
+    }
+
+    /** Names the state that a point has selected. The age shows a wrong day or time zone. */
+    public static String describe(PointInTime point, long revision) {
+        String name = "revision " + revision;
+        return switch (point) {
+            case PointInTime.Revision _ -> name;
+            case PointInTime.Time(Instant time) -> name + ", the state at " + Times.withAge(time.toEpochMilli());
+            case PointInTime.Ago(Duration distance) ->
+                describe(new PointInTime.Time(Instant.now().minus(distance)), revision);
+        };
     }
 
     /** Returns the revision of a point. Ask once for a command, because a distance means a later time each time. */

@@ -88,11 +88,12 @@ public final class ExportCommand extends ClientCommand {
 
     private void export(OutputStream out) {
         try (RestClient client = endpoints.connect()) {
-            RestPaths.Query counted = read.query(client).with("prefix", prefix).with("count_only", true);
+            RestPaths.Query counted =
+                    read.query(client, console).with("prefix", prefix).with("count_only", true);
             JsonNode count = Json.objectOf(client.read(RestPaths.ofRange() + counted));
             try (ProgressBar bar =
                     new ProgressBar(console, "keys", count.path("count").asLong())) {
-                KeyPages.read(client, read.query(client), prefix, false, Long.MAX_VALUE, item -> {
+                KeyPages.read(client, read.query(client, console), prefix, false, Long.MAX_VALUE, item -> {
                     write(out, entry(item));
                     bar.show(++exported);
                     return !hasFailed(out);

@@ -53,10 +53,10 @@ public final class GetCommand extends ClientCommand {
     public Integer call() {
         try (RestClient client = endpoints.connect()) {
             if (prefix) {
-                KeyPages.read(client, read.query(client), key, false, Long.MAX_VALUE, this::print);
+                KeyPages.read(client, read.query(client, console), key, false, Long.MAX_VALUE, this::print);
                 return ExitCode.OK;
             }
-            Answer answer = client.read(RestPaths.ofKey(key) + read.query(client));
+            Answer answer = client.read(RestPaths.ofKey(key) + read.query(client, console));
             if (output.isRaw() || (output.isText() && !output.isWide())) {
                 console.out().writeBytes(answer.body());
             } else {

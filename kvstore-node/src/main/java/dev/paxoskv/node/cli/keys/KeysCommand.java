@@ -81,12 +81,14 @@ public final class KeysCommand extends ClientCommand {
         String prefix = option == null ? argument : PrefixOption.prefix(argument, option);
         try (RestClient client = endpoints.connect()) {
             if (delimiter == null) {
-                KeyPages.read(client, read.query(client), prefix, true, limit, this::print);
+                KeyPages.read(client, read.query(client, console), prefix, true, limit, this::print);
             } else {
                 KeyPages.browse(
                         client,
                         RestPaths.ofRange()
-                                + read.query(client).with("prefix", prefix).with("delimiter", delimiter),
+                                + read.query(client, console)
+                                        .with("prefix", prefix)
+                                        .with("delimiter", delimiter),
                         limit,
                         this::print);
             }

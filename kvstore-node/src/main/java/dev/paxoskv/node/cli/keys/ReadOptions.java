@@ -4,6 +4,7 @@ import dev.paxoskv.node.cli.client.Points;
 import dev.paxoskv.node.cli.client.RestClient;
 import dev.paxoskv.node.cli.client.RestPaths;
 import dev.paxoskv.node.cli.console.CommandFailure;
+import dev.paxoskv.node.cli.console.Console;
 import dev.paxoskv.node.cli.console.ExitCode;
 import dev.paxoskv.node.input.PointInTime;
 import org.jspecify.annotations.Nullable;
@@ -33,13 +34,16 @@ final class ReadOptions {
     private Consistency consistency = Consistency.LINEARIZABLE;
 
     /** Returns the parameters of a read. The first call asks for the revision of a time, and later ones keep it. */
-    RestPaths.Query query(RestClient client) {
+    RestPaths.Query query(RestClient client, Console console) {
         Consistency unusual = consistency == Consistency.LINEARIZABLE ? null : consistency;
         if (at != null) {
             if (revision != null) {
                 throw new CommandFailure(ExitCode.USAGE, "give either --revision or --at");
             }
             revision = Points.resolve(client, at, unusual);
+            if (!(at instanceof PointInTime.Revision)) {
+                console.err().println("reading " + Points.describe(at, revision));
+            }
             at = null;
         }
         return new RestPaths.Query().with("revision", revision).with("consistency", unusual);

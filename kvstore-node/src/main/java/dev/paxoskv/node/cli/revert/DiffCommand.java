@@ -12,7 +12,6 @@ import dev.paxoskv.node.input.PointInTime;
 import dev.paxoskv.node.revert.Difference;
 import dev.paxoskv.node.statemachine.command.KeyValue;
 import java.util.Locale;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -30,12 +29,11 @@ import picocli.CommandLine.Option;
             "  paxoskv diff --prefix app/ --from 10:42 --archive s3://backups/archive"
         })
 public final class DiffCommand extends ClientCommand {
-    @Option(names = "--prefix", paramLabel = "TEXT", description = "Compare only keys with this prefix.")
-    private String prefix = "";
+    @Mixin
+    private SelectionOptions keys = new SelectionOptions();
 
     @Option(
             names = "--from",
-            required = true,
             paramLabel = "POINT",
             converter = Points.Converter.class,
             description = "The state to compare with: " + Points.FORMS + ".")
@@ -53,8 +51,12 @@ public final class DiffCommand extends ClientCommand {
 
     @Override
     public Integer call() {
+        PointInTime point = keys.point("--from", from);
         try (RevertClient client = new RevertClient(endpoints, console)) {
-            past.compare(console, client, prefix, Objects.requireNonNull(from, "picocli sets it"), this::print);
+            Differences differences = new Differences(console, client, keys.selection(), point, this::print);
+            past.compare(console, client, differences);
+            console.out().flush();
+            console.err().println("compared with " + differences.description());
         }
         return ExitCode.OK;
     }

@@ -1,5 +1,7 @@
 package dev.paxoskv.node.cli.revert;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -14,19 +16,25 @@ import dev.paxoskv.node.cli.console.CommandFailure;
 import dev.paxoskv.node.cli.console.Console;
 import dev.paxoskv.node.input.PointInTime;
 import dev.paxoskv.node.revert.Batches;
+import dev.paxoskv.node.revert.Difference;
+import dev.paxoskv.node.revert.Selection;
 import dev.paxoskv.node.revert.Step;
 import dev.paxoskv.node.statemachine.command.KeyValue;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Base64;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.Set;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** The requests of {@code diff} and {@code revert}. They need permissions only for the prefix. Used by one thread. */
 final class RevertClient implements Batches.Store, AutoCloseable {
     private static final Duration PATIENCE = Duration.ofMinutes(2);
+    private static final String DIFF = "/api/v1/diff";
     private static final Set<String> NO_HISTORY = Set.of("compacted", "time_unknown");
 
     private final RestClient client;
@@ -66,18 +74,58 @@ final class RevertClient implements Batches.Store, AutoCloseable {
                         .asLong();
     }
 
+    /** Returns when a revision was written. Empty if the cluster does not know that, or is too old to say it. */
+    OptionalLong timeOf(long revision) {
+        RestClient.Attempt attempt = client.repeat(
+                "GET", RestPaths.REVISION + new RestPaths.Query().with("at", revision), new byte[0], Map.of());
+        String time = attempt instanceof RestClient.Attempt.Answered(Answer answer) && answer.isSuccess()
+                ? Json.objectOf(answer).path("time").asText("")
+                : "";
+        return time.isEmpty()
+                ? OptionalLong.empty()
+                : OptionalLong.of(Instant.parse(time).toEpochMilli());
+    }
+
+    /** Reports what differs of the keys that a revision changed, or throws a {@link NoHistoryException}. */
+    void changesOf(long revision, Selection selection, Consumer<Difference> receiver) {
+        RestPaths.Query query = new RestPaths.Query()
+                .with("undo", revision)
+                .with(selection.oneKey() ? "key" : "prefix", new String(selection.prefix(), UTF_8));
+        while (query != null) {
+            JsonNode page = readHistory(DIFF + query);
+            for (JsonNode item : page.path("items")) {
+                receiver.accept(new Difference(
+                        item.has("before") ? entry(item, item.get("before")) : null,
+                        item.has("after") ? entry(item, item.get("after")) : null,
+                        item.path("action").asText().equals(Difference.Action.KEEP.text())));
+            }
+            query = next(page);
+        }
+    }
+
+    private static RestPaths.@Nullable Query next(JsonNode page) {
+        String cursor = page.path("cursor").asText("");
+        return cursor.isEmpty() ? null : new RestPaths.Query().with("cursor", cursor);
+    }
+
     /**
-     * Returns the keys of a prefix in their order. It and they can throw a {@link NoHistoryException}.
+     * Returns the keys of a selection in their order. It and they can throw a {@link NoHistoryException}.
      *
      * @param revision null for the current one
      */
-    Iterator<KeyValue> keys(String prefix, @Nullable Long revision) {
-        return new Pages<>(new RestPaths.Query().with("prefix", prefix).with("revision", revision), query -> {
+    Iterator<KeyValue> keys(Selection selection, @Nullable Long revision) {
+        String start = new String(selection.prefix(), UTF_8);
+        RestPaths.Query range = selection.oneKey()
+                ? new RestPaths.Query().with("start", start).with("end", start + '\0')
+                : new RestPaths.Query().with("prefix", start);
+        return new Pages<>(range.with("revision", revision), query -> {
             JsonNode page = readHistory(RestPaths.ofRange() + query);
-            String cursor = page.path("cursor").asText("");
             return new Pages.Page<>(
-                    page.path("items").valueStream().map(RevertClient::entry).toList(),
-                    cursor.isEmpty() ? null : new RestPaths.Query().with("cursor", cursor));
+                    page.path("items")
+                            .valueStream()
+                            .map(item -> entry(item, item))
+                            .toList(),
+                    next(page));
         });
     }
 
@@ -91,9 +139,9 @@ final class RevertClient implements Batches.Store, AutoCloseable {
         return Json.objectOf(RestClient.successOf(attempt));
     }
 
-    private static KeyValue entry(JsonNode item) {
+    private static KeyValue entry(JsonNode named, JsonNode item) {
         return new KeyValue(
-                Json.bytesOf(item, "key"),
+                Json.bytesOf(named, "key"),
                 Json.bytesOf(item, "value"),
                 item.path("create_revision").asLong(),
                 item.path("mod_revision").asLong(),
@@ -123,7 +171,7 @@ final class RevertClient implements Batches.Store, AutoCloseable {
         ObjectNode transaction = Json.object();
         put(transaction.putArray("success").addObject().putObject("get"), "key", key);
         JsonNode items = send(transaction).path("results").path(0).path("items");
-        return items.isEmpty() ? null : entry(items.get(0));
+        return items.isEmpty() ? null : entry(items.get(0), items.get(0));
     }
 
     private static ObjectNode put(ObjectNode target, String name, byte[] bytes) {

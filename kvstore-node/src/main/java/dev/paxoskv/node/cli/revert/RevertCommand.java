@@ -13,8 +13,10 @@ import dev.paxoskv.node.cli.console.ProgressBar;
 import dev.paxoskv.node.input.PointInTime;
 import dev.paxoskv.node.revert.Batches;
 import dev.paxoskv.node.revert.Difference;
+import dev.paxoskv.node.revert.Difference.Action;
 import dev.paxoskv.node.revert.PlanFile;
 import dev.paxoskv.node.revert.PlanFile.Progress;
+import dev.paxoskv.node.revert.Selection;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -32,13 +34,15 @@ import picocli.CommandLine.Option;
 /** {@code paxoskv revert}: writes a plan to a file, shows it, asks, and executes it. */
 @Command(
         name = "revert",
-        description = "Put the keys of a prefix back as they were at a point in time. Shows the plan and asks first.",
+        description = "Put keys back as they were, or undo one revision. Shows the plan and asks first.",
         footer = {
             "",
             "Keys that change after the plan are left alone; the exit code is 4 then.",
             "",
             "Examples:",
-            "  paxoskv revert --prefix app/ --to 41",
+            "  paxoskv revert --undo 42   # only this revision; keep later writes",
+            "  paxoskv revert app/mode --to 41",
+            "  paxoskv revert --prefix app/ --to 41 --only-deleted",
             "  paxoskv revert --prefix app/ --to -2m --dry-run   # only show the plan",
             "  paxoskv revert --prefix app/ --to 10:42 --archive s3://backups/archive",
             "  paxoskv revert --resume /tmp/paxoskv-revert-1.plan"
@@ -49,8 +53,8 @@ public final class RevertCommand extends ClientCommand {
 
     private static final int LONGEST_ANSWER = 100;
 
-    @Option(names = "--prefix", paramLabel = "TEXT", description = "Revert the keys with this prefix; '' for all.")
-    private @Nullable String prefix;
+    @Mixin
+    private SelectionOptions keys = new SelectionOptions();
 
     @Option(
             names = "--to",
@@ -76,8 +80,7 @@ public final class RevertCommand extends ClientCommand {
     @Option(names = "--resume", paramLabel = "FILE", description = "Continue the plan of an interrupted revert.")
     private @Nullable Path resume;
 
-    private final Map<Difference.Kind, Long> planned = new EnumMap<>(Difference.Kind.class);
-    private long skipped;
+    private final Map<Action, Long> planned = new EnumMap<>(Action.class);
     private long seen;
 
     public RevertCommand(Console console) {
@@ -86,13 +89,13 @@ public final class RevertCommand extends ClientCommand {
 
     @Override
     public Integer call() {
-        if (resume != null && (prefix != null || to != null || past.isGiven() || dryRun || includeLeased)) {
+        if (resume != null && (keys.isGiven() || to != null || past.isGiven() || dryRun || includeLeased)) {
             throw new CommandFailure(
                     ExitCode.USAGE,
-                    "--resume continues a plan: omit --prefix, --to, --archive, --dry-run and --include-leased");
+                    "--resume continues a plan: omit the keys, the point, --archive, --dry-run and --include-leased");
         }
-        if (resume == null && (prefix == null || to == null)) {
-            throw new CommandFailure(ExitCode.USAGE, "give --prefix and --to; use --prefix '' for all keys");
+        if (resume == null && !keys.namesKeys()) {
+            throw new CommandFailure(ExitCode.USAGE, "give a KEY, --prefix or --undo; use --prefix '' for all keys");
         }
         try (RevertClient client = new RevertClient(endpoints, console)) {
             return resume != null ? execute(client, resume) : planAndExecute(client);
@@ -114,8 +117,9 @@ public final class RevertCommand extends ClientCommand {
         Runtime.getRuntime().addShutdownHook(discard);
         boolean confirmed = false;
         try {
-            plan(client, file);
-            confirmed = !dryRun && seen > skipped && confirm();
+            String point = plan(client, file);
+            console.err().println("the plan goes back to " + point);
+            confirmed = !dryRun && writes() > 0 && confirm();
         } finally {
             if (!confirmed) {
                 Files.deleteIfExists(file);
@@ -129,54 +133,56 @@ public final class RevertCommand extends ClientCommand {
         return execute(client, file);
     }
 
-    private void plan(RevertClient client, Path file) throws IOException {
-        long revision;
+    /** Writes and shows the plan, and returns the description of its point. */
+    private String plan(RevertClient client, Path file) throws IOException {
+        Selection selection = keys.selection();
+        PointInTime point = keys.point("--to", to);
+        Differences differences;
         try (PlanFile.Writer plan = new PlanFile.Writer(file, client.clusterId())) {
-            revision = past.compare(
-                    console,
-                    client,
-                    Objects.requireNonNull(prefix),
-                    Objects.requireNonNull(to),
-                    each -> add(plan, each));
+            differences = new Differences(console, client, selection, point, each -> add(plan, each));
+            past.compare(console, client, differences);
             plan.finish();
         }
         if (!dryRun && seen > SHOWN_KEYS) {
             console.out().println("... and " + (seen - SHOWN_KEYS) + " more; --dry-run shows all");
         }
+        long revision = differences.revision();
         console.out()
-                .println("back to revision " + revision + ": " + planned.getOrDefault(Difference.Kind.DELETED, 0L)
-                        + " to restore, "
-                        + planned.getOrDefault(Difference.Kind.CHANGED, 0L) + " to reset, "
-                        + planned.getOrDefault(Difference.Kind.CREATED, 0L) + " to delete"
-                        + (skipped == 0 ? "" : ", " + skipped + " with a lease to skip (see --include-leased)"));
+                .println((selection.oneRevision() ? "undo revision " + (revision + 1) : "back to revision " + revision)
+                        + ": "
+                        + planned(Action.RESTORE) + " to restore, " + planned(Action.RESET) + " to reset, "
+                        + planned(Action.DELETE) + " to delete"
+                        + ifAny(Action.KEEP, " with a later change to keep")
+                        + ifAny(Action.SKIP, " with a lease to skip (see --include-leased)"));
         console.out().flush();
+        return differences.description();
+    }
+
+    private long planned(Action action) {
+        return planned.getOrDefault(action, 0L);
+    }
+
+    private String ifAny(Action action, String text) {
+        return planned(action) == 0 ? "" : ", " + planned(action) + text;
+    }
+
+    private long writes() {
+        return seen - planned(Action.KEEP) - planned(Action.SKIP);
     }
 
     private void add(PlanFile.Writer plan, Difference difference) {
-        boolean skip = difference.hasLease() && !includeLeased;
+        Action action = difference.action(includeLeased);
         if (++seen <= SHOWN_KEYS || dryRun) {
-            console.out().println((skip ? "skip" : action(difference)) + "\t" + oneLine(difference.key()));
+            console.out().println(action.text() + "\t" + oneLine(difference.key()));
         }
-        if (skip) {
-            skipped++;
-            return;
-        }
-        planned.merge(difference.kind(), 1L, Long::sum);
+        planned.merge(action, 1L, Long::sum);
         try {
-            if (!dryRun) {
+            if (action.writes() && !dryRun) {
                 plan.add(difference.undo());
             }
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-    }
-
-    private static String action(Difference difference) {
-        return switch (difference.kind()) {
-            case CREATED -> "delete";
-            case CHANGED -> "reset";
-            case DELETED -> "restore";
-        };
     }
 
     private static String oneLine(byte[] key) {
@@ -190,7 +196,7 @@ public final class RevertCommand extends ClientCommand {
         if (yes) {
             return true;
         }
-        console.err().print("Revert " + (seen - skipped) + " keys? [y/N] ");
+        console.err().print("Revert " + writes() + " keys? [y/N] ");
         console.err().flush();
         StringBuilder answer = new StringBuilder();
         // byte by byte, because the rest of the input may belong to the shell

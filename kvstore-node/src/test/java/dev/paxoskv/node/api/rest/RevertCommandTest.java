@@ -10,6 +10,7 @@ import dev.paxoskv.node.archive.Archiving;
 import dev.paxoskv.node.cli.CommandLineRun;
 import dev.paxoskv.node.cli.console.ExitCode;
 import dev.paxoskv.node.cli.location.ArchiveLocation;
+import dev.paxoskv.node.input.Times;
 import dev.paxoskv.node.statemachine.command.Operation;
 import io.quarkus.test.junit.QuarkusTest;
 import io.quarkus.test.junit.TestProfile;
@@ -21,6 +22,8 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** {@code paxoskv diff} and {@code paxoskv revert} against the REST API. */
 @QuarkusTest
@@ -226,6 +229,10 @@ class RevertCommandTest extends HttpTestBase {
         assertThat(paxoskv("revert --prefix app/ --to 3 --yes").errors()).contains("compacted", "Add --archive");
         assertThat(paxoskv("revert --prefix app/ --to 99 --yes").errors()).contains("HTTP 400");
         for (String options : List.of(
+                "--undo 1",
+                "--undo 5 --to 4",
+                "a --prefix a --to 4",
+                "--resume x --only-deleted",
                 "--to 4",
                 "--prefix app/",
                 "--prefix app/ --to 0",
@@ -238,5 +245,70 @@ class RevertCommandTest extends HttpTestBase {
                     .isEqualTo(ExitCode.USAGE);
         }
         assertThat(request().get("/api/v1/kv/app/a").asString()).isEqualTo("wrong");
+    }
+
+    @Test
+    void revertsOneKeyOrOnlyTheDeletedOnes() {
+        makeMistakes();
+        put("app/ab", "good");
+
+        done("revert --prefix app/ --to 3 --only-deleted --yes");
+        assertThat(done("diff --from 8")).isEqualTo("created\tapp/b\n");
+        done("revert app/a --to 3 --yes");
+        assertThat(done("diff --from 9 -o wide")).isEqualTo("changed\tapp/a\twrong\t1\n");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void undoesOneRevisionAndKeepsLaterChanges(boolean compacted) throws IOException {
+        Path location = directory.resolve("archive");
+        try (ArchiveStore files = new ArchiveLocation.InDirectory(location).open()) {
+            Archiving archiving = new Archiving(ArchivedCluster.withId(LocalKeyValueService.CLUSTER.value()), files);
+            archiving.step();
+            for (Operation operation : List.of(
+                    ArchivedCluster.put("a", "1"),
+                    ArchivedCluster.put("b", "2"),
+                    ArchivedCluster.put("c", "3"),
+                    new Operation.DeleteRange(new byte[1], new byte[1], false),
+                    ArchivedCluster.put("c", "later"),
+                    Operation.DeleteRange.of(new byte[] {'c'}),
+                    ArchivedCluster.put("d", "later"))) {
+                archiving.write(operation);
+                store.write(operation).join();
+            }
+        }
+        put("b", "unarchived");
+        done("compact " + (compacted ? 9 : 4));
+        String undo = "revert --undo 5 --yes --archive " + location + " --work-dir " + directory;
+
+        assertThat(done(undo)).startsWith("restore\ta\nkeep\tb\nkeep\tc\nundo revision 5: 1 to restore");
+        assertThat(done(undo)).contains("0 to restore, 0 to reset, 0 to delete, 2 with a later change");
+        assertThat(done("diff --from 9 -o wide")).isEqualTo("created\ta\t-\t1\n");
+    }
+
+    @Test
+    void saysWhichTimeItHasChosenAndThatNoKeyMatches() {
+        long written = Instant.parse("2026-03-01T10:40:00Z").toEpochMilli();
+        store.dateWrites(written);
+        makeMistakes();
+
+        assertThat(answering("n\n", "revert --prefix app/ --to 3").errors())
+                .containsSubsequence("revision 3, written at " + Times.local(written), " ago)", "[y/N]");
+        assertThat(paxoskv("revert --prefix /app/ --to 3").errors())
+                .contains("neither that state nor the current one has a key with the prefix \"/app/\"");
+    }
+
+    @Test
+    void prefersTheExactTimesOfTheArchiveWhereItHasThem() throws IOException {
+        String archive = archiveOf(LocalKeyValueService.CLUSTER.value());
+        store.dateWrites(Instant.parse("2026-03-01T09:00:00Z").toEpochMilli());
+        put("app/a", "1");
+        store.dateWrites(Instant.parse("2026-03-01T11:00:00Z").toEpochMilli());
+        put("app/a", "wrong");
+
+        assertThat(done("diff app/a -o wide --from 2026-03-01T10:00:02.5Z" + archive))
+                .contains("\tarchived\twrong");
+        assertThat(done("diff app/a -o wide --from 2026-03-01T10:30:00Z" + archive))
+                .contains("\t1\twrong");
     }
 }

@@ -50,12 +50,12 @@ class RevertResourcesTest extends HttpTestBase {
 
         assertThat(json(diff("prefix=app/&from=3"))).isEqualTo(new JsonObject("""
                 {"from_revision": "3", "revision": "6", "items": [
-                  {"change": "changed", "key": "app/a",
+                  {"change": "changed", "action": "reset", "key": "app/a",
                    "before": {"value": "1", "create_revision": "2", "mod_revision": "2", "version": "1"},
                    "after": {"value": "wrong", "create_revision": "2", "mod_revision": "4", "version": "2"}},
-                  {"change": "deleted", "key": "app/b",
+                  {"change": "deleted", "action": "restore", "key": "app/b",
                    "before": {"value": "2", "create_revision": "3", "mod_revision": "3", "version": "1"}},
-                  {"change": "created", "key": "app/c",
+                  {"change": "created", "action": "delete", "key": "app/c",
                    "after": {"value": "3", "create_revision": "6", "mod_revision": "6", "version": "1"}}]}"""));
         assertThat(json(diff("from=4&to=5")).getJsonArray("items")).hasSize(1);
     }
@@ -180,6 +180,10 @@ class RevertResourcesTest extends HttpTestBase {
             assertProblem(diff(query), 400, "bad_request");
         }
         for (String query : List.of(
+                "undo=1",
+                "undo=5&to=3",
+                "undo=5&key=",
+                "undo=5&key=a&prefix=a",
                 "to=3&plan_revision=6",
                 "prefix=app/&to=3",
                 "prefix=app/&plan_revision=6",
@@ -189,10 +193,45 @@ class RevertResourcesTest extends HttpTestBase {
             assertProblem(revert(query), 400, "bad_request");
         }
         assertProblem(revert("prefix=app/&to=3&plan_revision=7"), 400, "future_revision");
+        assertProblem(revert("undo=7"), 400, "future_revision");
         assertProblem(diff("from=2999-01-01T00:00:00Z"), 400, "future_time");
         store.write(new Operation.Compact(4)).join();
         assertProblem(diff("cursor=" + ofDiff), 410, "compacted");
         assertProblem(revert(ALL), 410, "compacted");
         assertThat(json(request().get("/api/v1/kv")).getString("revision")).isEqualTo("6");
+    }
+
+    @Test
+    void cursorsKeepTheSelection() {
+        makeMistakes();
+        put("app/ab", "4");
+
+        assertThat(actions("from=3&only_deleted=true")).containsExactly("restore app/b");
+        assertThat(actions("from=3&key=app/a")).containsExactly("reset app/a");
+        assertThat(actions("undo=6")).containsExactly("delete app/c");
+        assertThat(actions("undo=2")).containsExactly("keep app/a");
+    }
+
+    private static List<String> actions(String first) {
+        List<String> actions = new ArrayList<>();
+        for (String query = first; query != null; ) {
+            JsonObject page = json(diff(query + "&limit=1"));
+            page.getJsonArray("items").stream()
+                    .map(JsonObject.class::cast)
+                    .forEach(item -> actions.add(item.getString("action") + " " + item.getString("key")));
+            query = page.containsKey("cursor") ? "cursor=" + page.getString("cursor") : null;
+        }
+        return actions;
+    }
+
+    @Test
+    void undoNamesTheKeysThatItKeeps() {
+        makeMistakes();
+        delete("app/");
+        put("app/a", "later");
+
+        assertThat(json(revert("undo=7"))).isEqualTo(new JsonObject("""
+                {"reverted": 1, "skipped": 0, "left": [{"key": "app/a", "reason": "changed"}]}"""));
+        assertThat(actions("from=8")).containsExactly("delete app/c");
     }
 }

@@ -9,6 +9,7 @@ import dev.paxoskv.node.api.rest.request.Utf8;
 import dev.paxoskv.node.input.PointInTime;
 import dev.paxoskv.node.revert.Comparison;
 import dev.paxoskv.node.revert.Difference;
+import dev.paxoskv.node.revert.PagedRevert;
 import dev.paxoskv.node.service.Reverts;
 import dev.paxoskv.node.service.Services;
 import dev.paxoskv.node.statemachine.command.KeyValue;
@@ -20,7 +21,6 @@ import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.MediaType;
 import java.util.List;
 import java.util.Locale;
-import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
@@ -45,6 +45,7 @@ public class DiffResource {
 
     record Item(
             String change,
+            String action,
             @Nullable String key,
             @Nullable String keyBase64,
             @Nullable State before,
@@ -63,38 +64,44 @@ public class DiffResource {
     @Measured("diff")
     public CompletionStage<Diff> diff(RoutingContext http) {
         Exchange exchange = Exchange.of(http).onlyReads();
-        RequestTarget target = exchange.target().requireOnly("prefix", "from", "to", "limit", "cursor");
+        RequestTarget target = exchange.target()
+                .requireOnly(
+                        "prefix", "key", "only_deleted", "undo", "include_leased", "from", "to", "limit", "cursor");
         long limit = target.positive("limit", Reverts.MAX_KEYS);
         if (limit > Reverts.MAX_KEYS) {
             throw Problem.invalid("invalid limit " + limit + ": expected at most " + Reverts.MAX_KEYS
                     + "; use the cursor of the response to read the next page");
         }
         return comparison(exchange, target)
-                .thenCompose(rest -> reverts.diff(exchange.context(), rest, (int) limit, page -> encode(rest, page)));
+                .thenCompose(
+                        rest -> reverts.diff(exchange.context(), rest.plan(), (int) limit, page -> encode(rest, page)));
     }
 
-    private CompletableFuture<Comparison> comparison(Exchange exchange, RequestTarget target) {
+    private CompletableFuture<PagedRevert> comparison(Exchange exchange, RequestTarget target) {
         String cursor = target.text("cursor");
         if (cursor != null) {
             return CompletableFuture.completedFuture(RevertCursor.diff(cursor));
         }
-        byte[] prefix = Parameters.key("the prefix", Objects.requireNonNullElse(target.bytes("prefix"), new byte[0]));
-        PointInTime from = RevisionResource.point("from", target);
         PointInTime to = target.text("to") == null ? null : RevisionResource.point("to", target);
-        return reverts.compare(exchange.context(), prefix, from, to);
+        return RevertParameters.plan(reverts, exchange, "from", to);
     }
 
-    private static Diff encode(Comparison comparison, Comparison.Page page) {
+    private static Diff encode(PagedRevert revert, Comparison.Page page) {
         return new Diff(
-                comparison.older(),
-                comparison.newer(),
-                page.differences().stream().map(DiffResource::item).toList(),
-                page.rest() == null ? null : RevertCursor.of(page.rest()));
+                revert.plan().older(),
+                revert.plan().newer(),
+                page.differences().stream()
+                        .map(each -> item(each, revert.includeLeased()))
+                        .toList(),
+                page.rest() == null
+                        ? null
+                        : RevertCursor.ofDiff(new PagedRevert(page.rest(), false, revert.includeLeased())));
     }
 
-    private static Item item(Difference difference) {
+    private static Item item(Difference difference, boolean includeLeased) {
         return new Item(
                 difference.kind().name().toLowerCase(Locale.ROOT),
+                difference.action(includeLeased).text(),
                 Utf8.textOrNull(difference.key()),
                 Utf8.base64OrNull(difference.key()),
                 state(difference.before()),

@@ -3,7 +3,6 @@ package dev.paxoskv.node.api.rest.v1;
 import com.fasterxml.jackson.annotation.JsonFormat;
 import dev.paxoskv.node.api.rest.request.Exchange;
 import dev.paxoskv.node.api.rest.request.Measured;
-import dev.paxoskv.node.api.rest.request.Parameters;
 import dev.paxoskv.node.api.rest.request.Problem;
 import dev.paxoskv.node.api.rest.request.RequestTarget;
 import dev.paxoskv.node.api.rest.request.Utf8;
@@ -54,26 +53,23 @@ public class RevertResource {
     }
 
     private CompletableFuture<PagedRevert> start(Exchange exchange) {
-        RequestTarget target =
-                exchange.target().requireOnly("prefix", "to", "plan_revision", "include_leased", "cursor");
+        RequestTarget target = exchange.target()
+                .requireOnly(
+                        "prefix", "key", "only_deleted", "undo", "to", "plan_revision", "include_leased", "cursor");
         String cursor = target.text("cursor");
         if (cursor != null) {
             return CompletableFuture.completedFuture(RevertCursor.revert(cursor));
         }
-        byte[] prefix = target.bytes("prefix");
-        if (prefix == null) {
+        boolean undo = target.text("undo") != null;
+        if (!undo && target.bytes("prefix") == null && target.bytes("key") == null) {
             throw Problem.invalid("the parameter prefix is missing; an empty one reverts all keys");
         }
-        PointInTime to = RevisionResource.point("to", target);
         long seen = target.positive("plan_revision", 0);
-        if (seen == 0) {
+        if (seen == 0 && !undo) {
             throw Problem.invalid("the parameter plan_revision is missing: give the revision of GET /api/v1/diff."
                     + " Keys that changed after it are left alone");
         }
-        boolean includeLeased = target.flag("include_leased");
-        return reverts.compare(
-                        exchange.context(), Parameters.key("the prefix", prefix), to, new PointInTime.Revision(seen))
-                .thenApply(plan -> new PagedRevert(plan, false, includeLeased));
+        return RevertParameters.plan(reverts, exchange, "to", seen == 0 ? null : new PointInTime.Revision(seen));
     }
 
     private static Reverted encode(PagedRevert.Result result) {

@@ -1,0 +1,63 @@
+package dev.paxoskv.node.cli.revert;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.paxoskv.node.cli.console.CommandFailure;
+import dev.paxoskv.node.cli.console.ExitCode;
+import dev.paxoskv.node.input.PointInTime;
+import dev.paxoskv.node.revert.Selection;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** The arguments with which {@code diff} and {@code revert} select keys. The key has no option, because {@code --key} belongs to TLS. */
+@SuppressWarnings("unused") // picocli sets the fields
+final class SelectionOptions {
+    @Parameters(arity = "0..1", paramLabel = "KEY", description = "Select only this key.")
+    private @Nullable String key;
+
+    @Option(names = "--prefix", paramLabel = "TEXT", description = "Select the keys with this prefix; '' for all.")
+    private @Nullable String prefix;
+
+    @Option(names = "--only-deleted", description = "Select only keys that existed then, and are missing now.")
+    private boolean onlyDeleted;
+
+    @Option(
+            names = "--undo",
+            paramLabel = "REVISION",
+            description = "Instead of a point: select only what this revision changed. Later writes are kept.")
+    private @Nullable Long undo;
+
+    /** Whether the arguments say which keys are meant. */
+    boolean namesKeys() {
+        return key != null || prefix != null || undo != null;
+    }
+
+    boolean isGiven() {
+        return namesKeys() || onlyDeleted;
+    }
+
+    Selection selection() {
+        if (key != null && (prefix != null || key.isEmpty())) {
+            throw new CommandFailure(ExitCode.USAGE, "give either a KEY that is not empty, or --prefix");
+        }
+        String start = key != null ? key : Objects.requireNonNullElse(prefix, "");
+        return new Selection(start.getBytes(UTF_8), key != null, onlyDeleted, undo != null);
+    }
+
+    /** Returns the older state: the value of the command's own option, or the state before the revision to undo. */
+    PointInTime point(String option, @Nullable PointInTime given) {
+        if (undo == null && given != null) {
+            return given;
+        }
+        if (undo == null || given != null) {
+            throw new CommandFailure(ExitCode.USAGE, "give either " + option + " POINT or --undo REVISION");
+        }
+        if (undo < 2) {
+            throw new CommandFailure(
+                    ExitCode.USAGE, "invalid --undo " + undo + ": the first revision with a change is 2");
+        }
+        return new PointInTime.Revision(undo - 1);
+    }
+}
