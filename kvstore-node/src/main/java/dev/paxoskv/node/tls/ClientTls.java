@@ -5,6 +5,7 @@ import io.grpc.netty.NettyChannelBuilder;
 import io.netty.handler.ssl.SslProvider;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
+import java.util.function.Consumer;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLException;
@@ -32,11 +33,18 @@ public record ClientTls(
      */
     public static ClientTls read(@Nullable Path authorities, @Nullable Path certificate, @Nullable Path key)
             throws TlsException {
+        return read(authorities, certificate, key, _ -> {});
+    }
+
+    /** The same, and warns of a truncated CA certificate, which is ignored. */
+    public static ClientTls read(
+            @Nullable Path authorities, @Nullable Path certificate, @Nullable Path key, Consumer<String> warnings)
+            throws TlsException {
         if ((certificate == null) != (key == null)) {
             throw new TlsException("a client certificate needs its private key, and a private key its certificate");
         }
         return new ClientTls(
-                authorities == null ? null : new CurrentTrustManager(Pem.certificates(authorities)),
+                authorities == null ? null : new CurrentTrustManager(Pem.certificates(authorities, warnings)),
                 certificate == null || key == null ? null : new CurrentKeyManager(Credentials.read(certificate, key)));
     }
 

@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.UUID;
+import java.util.concurrent.TimeUnit;
 
 /**
  * A certificate authority for clusters on this machine. It issues certificates with the JDK's keytool, as PEM files. Closing
@@ -123,9 +124,14 @@ public final class LocalAuthority implements AutoCloseable {
     private static void run(ProcessBuilder keytool) throws IOException {
         Process process = keytool.start();
         process.getOutputStream().close();
-        String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         try {
-            if (process.waitFor() != 0) {
+            // its few lines of output fit into the pipe
+            if (!process.waitFor(5, TimeUnit.MINUTES)) {
+                process.destroyForcibly();
+                throw new IOException("keytool did not end within 5 minutes");
+            }
+            String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+            if (process.exitValue() != 0) {
                 throw new IOException("keytool failed: " + output.strip());
             }
         } catch (InterruptedException stopped) {

@@ -21,6 +21,7 @@ import java.security.spec.PKCS8EncodedKeySpec;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -47,13 +48,18 @@ final class Pem {
     }
 
     /**
-     * Returns all certificates of a file, in order.
+     * Returns all complete certificates of a file, in order.
      *
      * @throws TlsException if it cannot be read or contains none
      */
     static List<X509Certificate> certificates(Path file) throws TlsException {
+        return certificates(file, _ -> {});
+    }
+
+    /** The same, and reports a truncated block. */
+    static List<X509Certificate> certificates(Path file, Consumer<String> truncated) throws TlsException {
         List<X509Certificate> certificates = new ArrayList<>();
-        for (Block block : blocks(content(file), file)) {
+        for (Block block : blocks(content(file), file, truncated)) {
             if (block.label().equals("CERTIFICATE")) {
                 certificates.add(certificate(block.bytes(file), file));
             }
@@ -62,6 +68,20 @@ final class Pem {
             throw new TlsException(file + " has no certificate: expected PEM with a line -----BEGIN CERTIFICATE-----");
         }
         return List.copyOf(certificates);
+    }
+
+    /**
+     * Reads a file again. A truncated file may be in the middle of a write, so it must not change the certificates.
+     *
+     * @throws TlsException if it cannot be read, or would change them although it is truncated
+     */
+    static List<X509Certificate> reload(Path file, List<X509Certificate> current) throws TlsException {
+        List<String> truncated = new ArrayList<>();
+        List<X509Certificate> next = certificates(file, truncated::add);
+        if (!truncated.isEmpty() && !next.equals(current)) {
+            throw new TlsException(truncated.getFirst());
+        }
+        return next;
     }
 
     private static X509Certificate certificate(byte[] der, Path file) throws TlsException {
@@ -81,10 +101,14 @@ final class Pem {
     static List<X509CRL> revocationLists(Path file) throws TlsException {
         byte[] content = content(file);
         List<X509CRL> lists = new ArrayList<>();
-        for (Block block : blocks(content, file)) {
+        List<String> truncated = new ArrayList<>();
+        for (Block block : blocks(content, file, truncated::add)) {
             if (block.label().equals("X509 CRL")) {
                 lists.add(revocationList(block.bytes(file), file));
             }
+        }
+        if (!truncated.isEmpty()) {
+            throw new TlsException(truncated.getFirst());
         }
         return lists.isEmpty() ? List.of(revocationList(content, file)) : List.copyOf(lists);
     }
@@ -110,7 +134,7 @@ final class Pem {
      * @throws TlsException if it cannot be read, is encrypted or has another algorithm
      */
     static PrivateKey key(Path file, PublicKey certified) throws TlsException {
-        for (Block block : blocks(content(file), file)) {
+        for (Block block : blocks(content(file), file, _ -> {})) {
             if (block.label().endsWith("PRIVATE KEY")) {
                 if (block.label().startsWith("ENCRYPTED") || block.text().contains("ENCRYPTED")) {
                     throw new TlsException(
@@ -139,7 +163,7 @@ final class Pem {
         return Der.sequence(Der.integer(0), algorithm, Der.octets(key));
     }
 
-    private static List<Block> blocks(byte[] content, Path file) throws TlsException {
+    private static List<Block> blocks(byte[] content, Path file, Consumer<String> truncated) throws TlsException {
         List<Block> blocks = new ArrayList<>();
         String text = text(content);
         Matcher matcher = BLOCK.matcher(text);
@@ -147,7 +171,11 @@ final class Pem {
             blocks.add(new Block(matcher.group(1), matcher.group(2)));
         }
         if (BEGIN.matcher(text).results().count() != blocks.size()) {
-            throw new TlsException(file + " is incomplete: a BEGIN line has no END line");
+            String problem = file + " is incomplete: a BEGIN line has no END line";
+            if (blocks.isEmpty()) {
+                throw new TlsException(problem);
+            }
+            truncated.accept(problem + "; complete or remove that block");
         }
         return blocks;
     }

@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import javax.net.ssl.X509ExtendedKeyManager;
 import javax.net.ssl.X509ExtendedTrustManager;
@@ -78,6 +79,16 @@ public final class TlsIdentity implements AutoCloseable {
         return NodeCertificate.missingClientUsage(certificate(), options.certificate());
     }
 
+    /** Reports each file of certificates that has a truncated block, which is ignored. */
+    public void findTruncatedFiles(Consumer<String> problems) throws TlsException {
+        Pem.certificates(options.certificate(), problems);
+        Pem.certificates(options.authorities(), problems);
+        Path clientAuthorities = options.clientAuthorities();
+        if (clientAuthorities != null) {
+            Pem.certificates(clientAuthorities, problems);
+        }
+    }
+
     TlsOptions options() {
         return options;
     }
@@ -131,9 +142,12 @@ public final class TlsIdentity implements AutoCloseable {
 
     private void reloadMember() throws TlsException {
         Credentials credentials = NodeCertificate.read(options);
-        List<X509Certificate> authorities = Pem.certificates(options.authorities());
+        List<X509Certificate> authorities = Pem.reload(options.authorities(), members.authorities());
         boolean isRenewed = !credentials.equals(keys.credentials());
         if (isRenewed) {
+            if (!Pem.reload(options.certificate(), keys.credentials().chain()).equals(credentials.chain())) {
+                throw new TlsException(options.certificate() + " changed while it was read");
+            }
             requireNoLossOfTrust(credentials, authorities);
         }
         boolean hasOtherAuthorities = trust(members, authorities, options.authorities());
@@ -190,7 +204,7 @@ public final class TlsIdentity implements AutoCloseable {
     private void reloadClients() throws TlsException {
         Path file = options.clientAuthorities();
         if (file != null) {
-            trust(clients, Pem.certificates(file), file);
+            trust(clients, Pem.reload(file, clients.authorities()), file);
         }
     }
 

@@ -40,6 +40,19 @@ class CertificateChecksTest {
         identity = new TlsIdentity(options);
     }
 
+    @Test
+    void aTruncatedBundleChangesNoAuthorityAndBlocksNoRenewal() throws IOException {
+        String whole = Files.readString(options.authorities());
+        String cut = whole.substring(0, 100);
+        String other = Files.readString(new TestAuthority(directory, "other").certificate());
+        Files.writeString(options.authorities(), whole + other + cut);
+        identity.reload();
+        assertThat(identity.trustManager().getAcceptedIssuers()).hasSize(1);
+
+        Files.writeString(options.authorities(), whole + cut);
+        assertThat(adopts(authority.node())).isTrue();
+    }
+
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
         LOOPBACK           | ONLY_CLIENT        | lacks the extended key usage serverAuth

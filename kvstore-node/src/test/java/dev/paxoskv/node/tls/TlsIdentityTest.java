@@ -54,14 +54,6 @@ class TlsIdentityTest {
         assertThat(Pem.certificates(saved)).isEqualTo(Pem.certificates(original));
     }
 
-    @Test
-    void rejectsATruncatedBundle() throws IOException {
-        TestCertificates node = TestCertificates.NODE;
-        String authority = Files.readString(node.authority());
-        Path bundle = Files.writeString(directory.resolve("ca.pem"), authority + authority.substring(0, 100));
-        rejects(node.certificate(), node.key(), bundle, "ca.pem is incomplete");
-    }
-
     private static void rejects(Path certificate, Path key, Path authorities, String reason) {
         TlsOptions options = new TlsOptions(certificate, key, authorities, Mode.REQUIRED, false, Duration.ofHours(1));
         assertThatExceptionOfType(TlsException.class)

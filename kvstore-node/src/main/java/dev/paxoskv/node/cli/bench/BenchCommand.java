@@ -6,6 +6,7 @@ import dev.paxoskv.node.cli.console.ExitCode;
 import dev.paxoskv.node.cli.console.Output;
 import dev.paxoskv.node.cli.console.Settings;
 import dev.paxoskv.node.cli.console.TlsClientOptions;
+import dev.paxoskv.node.cli.http.DefaultScheme;
 import dev.paxoskv.node.cli.http.Endpoints;
 import dev.paxoskv.node.cli.usage.Quantities;
 import dev.paxoskv.node.tls.ClientTls;
@@ -246,12 +247,13 @@ public final class BenchCommand implements Callable<Integer> {
         if (secure > 0 && secure < addresses.size()) {
             throw new CommandFailure(ExitCode.USAGE, "use https:// for all --endpoints or for none");
         }
-        return secure == 0 ? null : tls.read(Settings.read(null));
+        return secure == 0 ? null : tls.read(Settings.read(null, console));
     }
 
     private List<URI> addresses(TargetKind kind) {
         String given = endpoints.isEmpty() ? kind.defaultEndpoint() : String.join(",", endpoints);
-        return Endpoints.parseAll(given, () -> tls.isExplicit(Settings.read(null)));
+        Settings settings = Settings.read(null, console);
+        return DefaultScheme.apply(given, tls.isExplicit(settings), tls, settings);
     }
 
     private static BenchPlan.Endpoint endpoint(URI address) {

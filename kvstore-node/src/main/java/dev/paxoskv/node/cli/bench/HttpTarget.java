@@ -15,6 +15,7 @@ import io.vertx.core.net.KeyCertOptions;
 import io.vertx.core.net.TrustOptions;
 import java.net.ConnectException;
 import java.net.UnknownHostException;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import javax.net.ssl.SSLException;
 
@@ -57,8 +58,15 @@ final class HttpTarget implements Target {
         http.request(options(plan.endpointOf(client), request))
                 .compose(prepared -> transmit(prepared, request.body()))
                 .compose(response ->
-                        response.body().map(body -> dialect.errorIn(operation, response.statusCode(), body)))
+                        bodyOf(response).map(body -> dialect.errorIn(operation, response.statusCode(), body)))
                 .onComplete(result -> completion.done(result.succeeded() ? result.result() : kindOf(result.cause())));
+    }
+
+    /** The timeout of a request ends with the headers of its response. */
+    private Future<Buffer> bodyOf(HttpClientResponse response) {
+        return response.body()
+                .timeout(plan.timeout().toMillis(), TimeUnit.MILLISECONDS)
+                .onFailure(_ -> response.request().reset());
     }
 
     private static Future<HttpClientResponse> transmit(HttpClientRequest request, Buffer body) {

@@ -5,6 +5,7 @@ import dev.paxoskv.node.cli.console.Console;
 import dev.paxoskv.node.cli.console.ExitCode;
 import dev.paxoskv.node.cli.console.Settings;
 import dev.paxoskv.node.cli.console.TlsClientOptions;
+import dev.paxoskv.node.cli.http.DefaultScheme;
 import dev.paxoskv.node.cli.http.Endpoints;
 import dev.paxoskv.node.cli.http.Http;
 import dev.paxoskv.node.cli.login.Credentials;
@@ -57,6 +58,8 @@ public final class EndpointOptions {
     private final LoginOptions login;
 
     private @Nullable Settings settings;
+    private @Nullable Console console;
+    private volatile @Nullable List<URI> addresses;
 
     public EndpointOptions() {
         this(new LoginOptions());
@@ -76,8 +79,9 @@ public final class EndpointOptions {
         return Optional.empty();
     }
 
-    /** Sets the streams for {@code --password-file -}. */
+    /** Sets the streams for {@code --password-file -} and for warnings. */
     public void readFrom(Console console) {
+        this.console = console;
         login.readFrom(console);
     }
 
@@ -94,7 +98,7 @@ public final class EndpointOptions {
 
     private Settings settings() {
         if (settings == null) {
-            settings = Settings.read(context);
+            settings = Settings.read(context, console != null ? console : Console.ofProcess());
         }
         return settings;
     }
@@ -158,13 +162,15 @@ public final class EndpointOptions {
 
     /** Returns the endpoints, or fails if one is invalid. */
     public List<URI> addresses() {
-        if (!endpoints.isEmpty()) {
-            return Endpoints.parseAll(String.join(",", endpoints), () -> tls.isExplicit(settings()));
+        List<URI> known = addresses;
+        if (known == null) {
+            String list = endpoints.isEmpty() ? settings().endpointsOr(DEFAULT_ENDPOINT) : String.join(",", endpoints);
+            boolean isExplicit = !endpoints.isEmpty() || settings().isExplicit("endpoints");
+            known = DefaultScheme.apply(
+                    list, isExplicit ? tls.isExplicit(settings()) : tls.isSet(settings()), tls, settings());
+            addresses = known;
         }
-        String stored = settings().get("endpoints");
-        return Endpoints.parseAll(
-                stored == null ? DEFAULT_ENDPOINT : stored,
-                () -> settings().isExplicit("endpoints") ? tls.isExplicit(settings()) : tls.isSet(settings()));
+        return known;
     }
 
     public Duration timeout() {

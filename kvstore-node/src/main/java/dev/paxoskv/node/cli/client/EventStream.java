@@ -32,7 +32,6 @@ public final class EventStream implements AutoCloseable {
 
     private final Http http;
     private final List<URI> endpoints;
-    private final Duration timeout;
     private final Waiting waiting;
     private String lastId = "";
 
@@ -45,7 +44,6 @@ public final class EventStream implements AutoCloseable {
     public EventStream(EndpointOptions options, Waiting waiting) {
         this.http = options.http();
         this.endpoints = options.addresses();
-        this.timeout = options.timeout();
         this.waiting = waiting;
     }
 
@@ -76,14 +74,13 @@ public final class EventStream implements AutoCloseable {
 
     /** Returns false if the receiver wants no more events, and true if the stream has ended. */
     private boolean readFrom(URI endpoint, String path, Predicate<String> receiver) throws IOException {
-        http.setTimeout(timeout);
         Map<String, String> headers = lastId.isEmpty() ? Map.of() : Map.of("Last-Event-ID", lastId);
         HttpReply response = http.send(endpoint, "GET", path, NO_BODY, headers);
         try (InputStream body = response.body()) {
             if (response.status() != 200) {
                 reject(new Answer(endpoint, response.status(), response.headers(), body.readNBytes(LONGEST_PROBLEM)));
             }
-            http.setTimeout(LONGEST_SILENCE);
+            http.allowSilence(LONGEST_SILENCE);
             return readEvents(endpoint, response, receiver);
         }
     }

@@ -21,6 +21,7 @@ import java.util.Properties;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -82,24 +83,27 @@ public final class Contexts {
         return settings;
     }
 
-    /** Returns the current context for a connection, or null. Fails at a line that would be ignored. */
-    @Nullable String usableCurrent() {
+    /** Returns the current context for a connection, or null. Reports the name of each ignored line, and a message. */
+    @Nullable String usableCurrent(BiConsumer<String, String> ignored) {
         Properties all = read();
         for (String key : all.stringPropertyNames()) {
             if (!key.equals(CURRENT) && !key.startsWith(PREFIX)) {
-                throw unreadable("unknown setting " + key + "; expected current or context.NAME.SETTING");
+                ignored.accept(key, file + ": unknown setting " + key + "; expected current or context.NAME.SETTING");
             }
         }
         return all.getProperty(CURRENT);
     }
 
-    /** Returns the settings of a context for a connection. Fails at one that would be ignored. */
-    Map<String, String> usableSettings(String name) {
+    /** Returns the settings of a context for a connection. Reports ignored lines likewise. */
+    Map<String, String> usableSettings(String name, BiConsumer<String, String> ignored) {
+        read(key -> ignored.accept(key, file + ": " + key + " is set twice; remove the first line, which is ignored"));
         Map<String, String> settings = settings(name);
         for (String setting : settings.keySet()) {
             if (!Settings.NAMES.contains(setting)) {
-                throw unreadable("unknown setting " + PREFIX + name + "." + setting + "; expected one of "
-                        + String.join(", ", Settings.NAMES));
+                ignored.accept(
+                        setting,
+                        file + ": unknown setting " + PREFIX + name + "." + setting + "; expected one of "
+                                + String.join(", ", Settings.NAMES));
             }
         }
         settings.values().removeIf(String::isEmpty);
@@ -151,7 +155,19 @@ public final class Contexts {
     }
 
     private Properties read() {
-        Properties all = new UniqueProperties();
+        return read(_ -> {});
+    }
+
+    private Properties read(Consumer<String> duplicates) {
+        Properties all = new Properties() {
+            @Override
+            public synchronized @Nullable Object put(Object key, Object value) {
+                if (containsKey(key)) {
+                    duplicates.accept(key.toString());
+                }
+                return super.put(key, value);
+            }
+        };
         try {
             all.load(new StringReader(TextReader.readString(file, MAX_CHARS)));
         } catch (NoSuchFileException _) {
@@ -172,17 +188,6 @@ public final class Contexts {
 
     private CommandFailure unreadable(String cause) {
         return new CommandFailure(ExitCode.ERROR, "cannot read the contexts in " + file + ": " + cause);
-    }
-
-    /** Rejects a setting that is there twice, where {@link Properties} keeps the last one. */
-    private static final class UniqueProperties extends Properties {
-        @Override
-        public synchronized @Nullable Object put(Object key, Object value) {
-            if (super.put(key, value) != null) {
-                throw new IllegalArgumentException(key + " is set twice; remove one of the lines");
-            }
-            return null;
-        }
     }
 
     /** Replaces the file as a whole. Another command that changes it at the same time waits. */

@@ -50,6 +50,14 @@ public final class TlsClientOptions {
                 || settings.isExplicit("cert");
     }
 
+    /** Returns whether neither an option nor a context names a certificate. */
+    public boolean isOnlyFromVariables(Settings settings) {
+        return authorities == null
+                && certificate == null
+                && !settings.isFromContext("cacert")
+                && !settings.isFromContext("cert");
+    }
+
     /** Returns the TLS settings from the options, and for missing options from {@code settings}. */
     public ClientTls read(Settings settings) {
         boolean own = certificate != null || key != null; // a certificate and its key have the same source
@@ -57,7 +65,8 @@ public final class TlsClientOptions {
             return ClientTls.read(
                     authorities != null ? authorities : path(settings, "cacert"),
                     own ? certificate : path(settings, "cert"),
-                    own ? key : path(settings, "key"));
+                    own ? key : path(settings, "key"),
+                    settings::warn);
         } catch (TlsException unusable) {
             throw new CommandFailure(ExitCode.USAGE, "cannot use TLS: " + unusable.getMessage());
         }

@@ -24,7 +24,7 @@ public final class Http implements Closeable {
      * A client without a connection.
      *
      * @param tls makes the connections to https endpoints; null if there are none
-     * @param timeout the longest silence of a server
+     * @param timeout the time for a whole response, or for each 16 KiB of a larger one
      */
     public Http(@Nullable SSLSocketFactory tls, Duration timeout) {
         this.tls = tls;
@@ -52,7 +52,7 @@ public final class Http implements Closeable {
             used = HttpConnection.open(request.endpoint(), tls, timeout);
             connection = used;
         }
-        return used.exchange(request.method(), request.path(), request.body(), request.headers());
+        return used.exchange(request.method(), request.path(), request.body(), request.headers(), timeout);
     }
 
     /** Sends each request with this login. */
@@ -60,11 +60,15 @@ public final class Http implements Closeable {
         this.login = login;
     }
 
-    /** Changes the longest silence of a server, also for the response that is being read. */
+    /** Changes the timeout for the next requests. */
     public void setTimeout(Duration timeout) throws IOException {
         this.timeout = timeout;
+    }
+
+    /** Lets the response that is being read continue without an end, while the server is never silent for this time. */
+    public void allowSilence(Duration longest) {
         if (connection != null) {
-            connection.setTimeout(timeout);
+            connection.allowSilence(longest);
         }
     }
 

@@ -44,7 +44,7 @@ final class HttpConnection implements Closeable {
     private final URI endpoint;
     private final Socket socket;
     /** The TCP connection below TLS. Closing it also ends a write that waits for the server. */
-    private final Socket transport;
+    private final PacedSocket transport;
 
     private final InputStream in;
     private final OutputStream out;
@@ -52,7 +52,7 @@ final class HttpConnection implements Closeable {
     private boolean reusable;
     private long idleSince;
 
-    private HttpConnection(URI endpoint, Socket socket, Socket transport) throws IOException {
+    private HttpConnection(URI endpoint, Socket socket, PacedSocket transport) throws IOException {
         this.endpoint = endpoint;
         this.socket = socket;
         this.transport = transport;
@@ -66,10 +66,10 @@ final class HttpConnection implements Closeable {
         String name = Endpoints.host(endpoint);
         String host = name.startsWith("[") ? name.substring(1, name.length() - 1) : name; // an IPv6 address
         int port = Endpoints.port(endpoint);
-        Socket socket = connect(host, port, Math.min(CONNECT_MILLIS, millis(timeout)));
+        PacedSocket socket = connect(host, port, Math.min(CONNECT_MILLIS, millis(timeout)));
         try {
             socket.setTcpNoDelay(true);
-            socket.setSoTimeout(millis(timeout));
+            socket.expect(PacedSocket.PART_BYTES, timeout);
             return new HttpConnection(endpoint, secure ? secured(socket, host, port, tls) : socket, socket);
         } catch (IOException e) {
             socket.close();
@@ -81,14 +81,15 @@ final class HttpConnection implements Closeable {
         return Math.toIntExact(timeout.toMillis());
     }
 
-    void setTimeout(Duration timeout) throws IOException {
-        socket.setSoTimeout(millis(timeout));
+    void allowSilence(Duration longest) {
+        transport.expect(1, longest);
     }
 
-    private static Socket connect(String host, int port, int timeoutMillis) throws IOException {
+    static PacedSocket connect(String host, int port, int timeoutMillis) throws IOException {
         IOException failure = null;
         for (InetAddress address : addresses(host)) {
-            Socket socket = new Socket();
+            PacedSocket socket = new PacedSocket();
+            socket.expect(PacedSocket.PART_BYTES, Duration.ofMillis(timeoutMillis));
             try {
                 socket.connect(new InetSocketAddress(address, port), timeoutMillis);
                 return socket;
@@ -141,11 +142,13 @@ final class HttpConnection implements Closeable {
         return reusable && endpoint.equals(other) && System.nanoTime() - idleSince < MAX_IDLE_NANOS;
     }
 
-    HttpReply exchange(String method, String path, byte[] body, Map<String, String> headers) throws IOException {
+    HttpReply exchange(String method, String path, byte[] body, Map<String, String> headers, Duration timeout)
+            throws IOException {
         reusable = false;
+        transport.expect(PacedSocket.PART_BYTES, timeout);
         try {
-            write(head(method, path, body, headers));
-            write(body);
+            write(head(method, path, body, headers), timeout);
+            write(body, timeout);
             out.flush();
         } catch (IOException e) {
             return earlyReply(method, e);
@@ -154,17 +157,16 @@ final class HttpConnection implements Closeable {
     }
 
     /** Writes in parts. The server has the time of the timeout for each of them. */
-    private void write(byte[] bytes) throws IOException {
+    private void write(byte[] bytes, Duration timeout) throws IOException {
         int first = Math.min(bytes.length, PART_BYTES);
         out.write(bytes, 0, first);
         for (int start = first; start < bytes.length; start += PART_BYTES) {
             CompletableFuture<Void> taken = new CompletableFuture<>();
-            var _ = taken.orTimeout(socket.getSoTimeout(), TimeUnit.MILLISECONDS)
-                    .whenComplete((_, late) -> {
-                        if (late != null) {
-                            close(transport);
-                        }
-                    });
+            var _ = taken.orTimeout(timeout.toMillis(), TimeUnit.MILLISECONDS).whenComplete((_, late) -> {
+                if (late != null) {
+                    close(transport);
+                }
+            });
             out.write(bytes, start, Math.min(PART_BYTES, bytes.length - start));
             taken.complete(null);
         }

@@ -4,9 +4,20 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.paxoskv.node.cli.http.Login;
 import java.util.Base64;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
-/** A user name and a password. */
-public record Credentials(String user, String password) {
+/**
+ * A user name and a password.
+ *
+ * @param otherwise another reading of a name with a colon, which is tried if this one is rejected
+ */
+public record Credentials(
+        String user, String password, @Nullable Credentials otherwise) {
+
+    public Credentials(String user, String password) {
+        this(user, password, null);
+    }
 
     /** Reads {@code NAME:PASSWORD}. The first colon ends the name. */
     public static Credentials split(String pair) {
@@ -15,9 +26,9 @@ public record Credentials(String user, String password) {
     }
 
     /** Returns a new login with them. Basic authentication cannot carry a name with a colon (RFC 7617). */
-    public Login login() {
+    public Login login(Consumer<String> warnings) {
         if (user.contains(":")) {
-            return new TokenLogin(this, System::nanoTime);
+            return new TokenLogin(this, System::nanoTime, warnings);
         }
         return Login.withHeader("Basic " + Base64.getEncoder().encodeToString((user + ":" + password).getBytes(UTF_8)));
     }

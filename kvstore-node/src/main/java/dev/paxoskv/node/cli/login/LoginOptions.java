@@ -77,7 +77,7 @@ public final class LoginOptions {
             return Login.withHeader("Bearer " + checked(bearer));
         }
         Credentials credentials = passwordLogin(settings);
-        return credentials == null ? Login.NONE : credentials.login();
+        return credentials == null ? Login.NONE : credentials.login(settings::warn);
     }
 
     private static String checked(String bearer) {
@@ -115,27 +115,30 @@ public final class LoginOptions {
             throw new CommandFailure(ExitCode.USAGE, "no user: give one with --user NAME");
         }
         int colon = given.indexOf(':');
-        String separate = secret(password, passwordFile, "--password or --password-file");
+        if (password != null && passwordFile != null) {
+            throw new CommandFailure(ExitCode.USAGE, "give --password or --password-file, not both");
+        }
+        String separate = secret(password, passwordFile);
         if (separate == null && (colon < 0 || user == null)) { // NAME:PASSWORD in an option precedes the variables
-            separate = secret(
-                    settings.get("password"),
-                    settings.get("password-file"),
-                    "PAXOSKV_PASSWORD or PAXOSKV_PASSWORD_FILE");
+            separate = secret(settings.get("password"), settings.get("password-file"));
         }
         if (separate != null) {
-            return new Credentials(given, separate);
+            return new Credentials(given, separate, colon < 0 || passwordFile != null ? null : splitAnyway(given));
         }
         return colon < 0
                 ? new Credentials(given, terminal.apply("Password of " + given + ": "))
                 : Credentials.split(given);
     }
 
-    private @Nullable String secret(@Nullable String text, @Nullable String file, String names) {
-        if (file == null) {
+    /** Scripts for the release e026921 expect that a colon always ends the name. */
+    private Credentials splitAnyway(String given) {
+        Credentials split = Credentials.split(given);
+        return password == null ? split : new Credentials(split.user(), password);
+    }
+
+    private @Nullable String secret(@Nullable String text, @Nullable String file) {
+        if (text != null || file == null) {
             return text;
-        }
-        if (text != null) {
-            throw new CommandFailure(ExitCode.USAGE, "give " + names + ", not both");
         }
         return PasswordFile.read(new TextInput(console != null ? console : Console.ofProcess(), file));
     }

@@ -11,6 +11,7 @@ import java.net.ConnectException;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import javax.net.ssl.SSLHandshakeException;
 import org.jspecify.annotations.Nullable;
@@ -23,18 +24,21 @@ final class TokenLogin implements Login {
 
     private static final int LONGEST_REPLY = 64 << 10;
     private static final int OK = 200;
+    private static final int UNAUTHORIZED = 401;
     private static final int SERVER_ERRORS = 500;
     /** The answers to a login while authentication is disabled. A wrong password gets another code. */
     private static final Set<String> WITHOUT_AUTHENTICATION = Set.of("auth_not_enabled", "permission_denied");
 
     private static final ObjectMapper JSON = new ObjectMapper();
 
-    private final Credentials credentials;
+    private final Consumer<String> warnings;
     private final LongSupplier nanoTime;
+    private Credentials credentials;
     private @Nullable String token;
     private long requested;
 
-    TokenLogin(Credentials credentials, LongSupplier nanoTime) {
+    TokenLogin(Credentials credentials, LongSupplier nanoTime, Consumer<String> warnings) {
+        this.warnings = warnings;
         this.credentials = credentials;
         this.nanoTime = nanoTime;
     }
@@ -42,7 +46,7 @@ final class TokenLogin implements Login {
     @Override
     public HttpReply send(Sender sender, Request request) throws IOException {
         if (request.path().equals(PATH)) {
-            return sender.send(request);
+            return logIn(sender, request).asResponse();
         }
         if (token == null || nanoTime.getAsLong() - requested >= USE_NANOS) {
             token = null;
@@ -52,15 +56,31 @@ final class TokenLogin implements Login {
                 return sender.send(request.authorized("Bearer none")); // such a node ignores every login
             }
             if (reply.status() != OK) {
-                return new HttpReply(reply.status(), reply.headers(), new ByteArrayInputStream(reply.body()));
+                return reply.asResponse();
             }
             token = reply.field("token");
         }
         return sender.send(request.authorized("Bearer " + token));
     }
 
-    /** Whatever goes wrong here, the request itself was not sent, so that even a write may go to another endpoint. */
     private Reply logIn(Sender sender, Request request) throws IOException {
+        Reply reply = logInAs(credentials, sender, request);
+        Credentials otherwise = credentials.otherwise();
+        if (reply.status() != UNAUTHORIZED || otherwise == null) {
+            return reply;
+        }
+        Reply second = logInAs(otherwise, sender, request);
+        if (second.status() != OK) {
+            return reply;
+        }
+        credentials = otherwise;
+        warnings.accept("logged in as " + otherwise.user() + " after the whole name with its colon was rejected;"
+                + " give the password only once, because audit logs record rejected names");
+        return second;
+    }
+
+    /** Whatever goes wrong here, the request itself was not sent, so that even a write may go to another endpoint. */
+    private static Reply logInAs(Credentials credentials, Sender sender, Request request) throws IOException {
         byte[] body = JSON.writeValueAsBytes(
                 JSON.createObjectNode().put("user", credentials.user()).put("password", credentials.password()));
         Reply reply;
@@ -84,6 +104,10 @@ final class TokenLogin implements Login {
     }
 
     private record Reply(int status, Map<String, String> headers, byte[] body) {
+        HttpReply asResponse() {
+            return new HttpReply(status, headers, new ByteArrayInputStream(body));
+        }
+
         String field(String name) {
             try {
                 JsonNode json = JSON.readTree(body);

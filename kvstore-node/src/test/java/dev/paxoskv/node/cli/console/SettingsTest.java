@@ -10,7 +10,10 @@ import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -22,7 +25,12 @@ class SettingsTest {
     @TempDir
     Path directory;
 
+    private final List<String> warnings = new ArrayList<>();
     private Contexts contexts;
+
+    private Settings read(@Nullable String option, Map<String, String> environment) {
+        return Settings.read(option, contexts, environment, warnings::add);
+    }
 
     @BeforeEach
     void createContexts() {
@@ -33,40 +41,49 @@ class SettingsTest {
 
     @Test
     void aVariableHasPrecedenceOverTheCurrentContext() {
-        Settings settings = Settings.read(null, contexts, ENVIRONMENT);
+        Settings settings = read(null, ENVIRONMENT);
 
         assertThat(settings.get("endpoints")).isEqualTo("http://variable:1");
         assertThat(settings.get("key")).as("an empty variable is not set").isEqualTo("test.key");
         assertThat(settings.get("cert")).isNull();
-        assertThat(Settings.read(null, contexts, Map.of("PAXOSKV_CONTEXT", "prod"))
-                        .get("endpoints"))
+        assertThat(read(null, Map.of("PAXOSKV_CONTEXT", "prod")).get("endpoints"))
                 .isEqualTo("http://prod:1");
     }
 
     @Test
     void aSelectedContextHasPrecedenceOverAVariable() {
-        assertThat(Settings.read("prod", contexts, ENVIRONMENT).get("endpoints"))
-                .isEqualTo("http://prod:1");
+        assertThat(read("prod", ENVIRONMENT).get("endpoints")).isEqualTo("http://prod:1");
     }
 
     @Test
-    void aMisspelledVariableStopsTheCommandThatNeedsTheSetting() {
-        Settings settings = Settings.read(
+    void aMisspelledVariableGetsAWarning() {
+        Settings settings = read(
                 null,
-                contexts,
                 Map.of("PAXOSKV_ENDPOINT", "a:1", "PAXOSKV_CERT", "me.pem", "PAXOSKV_PORT", "tcp://10.0.0.1:4000"));
 
-        assertThatThrownBy(() -> settings.get("endpoints"))
-                .hasMessage("unknown variable PAXOSKV_ENDPOINT; did you mean PAXOSKV_ENDPOINTS?");
+        assertThat(settings.endpointsOr("usual")).isEqualTo("http://test:1");
+        assertThat(warnings).containsExactly("unknown variable PAXOSKV_ENDPOINT; did you mean PAXOSKV_ENDPOINTS?");
         assertThat(settings.get("cacert")).isNull();
-        assertThat(Settings.read(null, contexts, Map.of("PAXOSKV_ENDPOINT", "a:1", "PAXOSKV_ENDPOINTS", "b:1"))
+        assertThat(read(null, Map.of("PAXOSKV_ENDPOINT", "a:1", "PAXOSKV_ENDPOINTS", "b:1"))
                         .get("endpoints"))
                 .isEqualTo("b:1");
     }
 
     @Test
+    void onlyATypingErrorThatLeadsToTheDefaultEndpointStopsACommand() {
+        contexts.delete("test");
+        for (String variable : List.of("PAXOSKV_ENDPOINT", "PAXOSKV_CONTXT")) {
+            assertThatThrownBy(() -> read(null, Map.of(variable, "a")).endpointsOr("usual"))
+                    .hasMessageStartingWith("unknown variable " + variable);
+        }
+        Settings settings = read(null, Map.of("PAXOSKV_USERS", "a"));
+        assertThat(settings.get("user")).isNull();
+        assertThat(settings.endpointsOr("usual")).isEqualTo("usual");
+    }
+
+    @Test
     void onlyAPasswordKeepsItsSpaces() {
-        Settings settings = Settings.read(null, contexts, Map.of("PAXOSKV_TOKEN", "abc\r", "PAXOSKV_PASSWORD", " a "));
+        Settings settings = read(null, Map.of("PAXOSKV_TOKEN", "abc\r", "PAXOSKV_PASSWORD", " a "));
 
         assertThat(settings.get("token")).isEqualTo("abc");
         assertThat(settings.get("password")).isEqualTo(" a ");
@@ -74,15 +91,14 @@ class SettingsTest {
 
     @Test
     void theCertificatesOfTheCurrentContextAreNotExplicit() {
-        assertThat(Settings.read(null, contexts, Map.of()).isExplicit("key")).isFalse();
-        assertThat(Settings.read("test", contexts, Map.of()).isExplicit("key")).isTrue();
-        assertThat(Settings.read(null, contexts, ENVIRONMENT).isExplicit("endpoints"))
-                .isTrue();
+        assertThat(read(null, Map.of()).isExplicit("key")).isFalse();
+        assertThat(read("test", Map.of()).isExplicit("key")).isTrue();
+        assertThat(read(null, ENVIRONMENT).isExplicit("endpoints")).isTrue();
     }
 
     private Settings edited(String text, Charset encoding) throws IOException {
         Files.writeString(directory.resolve("contexts.properties"), text, encoding);
-        return Settings.read(null, contexts, Map.of());
+        return read(null, Map.of());
     }
 
     @Test
@@ -97,18 +113,27 @@ class SettingsTest {
     void rejectsContextsThatWouldBeMisread() {
         assertThatThrownBy(() -> edited("current=a\ncontext.a.user=zo\u00eb\n", ISO_8859_1))
                 .hasMessageContaining("line 2: byte 0xEB is not valid UTF-8");
-        assertThatThrownBy(() -> edited("current=a\ncontext.a.endpoint=b:1\n", UTF_8))
+        assertThatThrownBy(() ->
+                        edited("current=a\ncontext.a.endpoint=b:1\n", UTF_8).endpointsOr("usual"))
                 .hasMessageContaining("unknown setting context.a.endpoint; expected one of endpoints");
-        assertThatThrownBy(() -> edited("curent=a\ncontext.a.user=b\n", UTF_8))
+        assertThatThrownBy(() -> edited("curent=a\ncontext.a.user=b\n", UTF_8).endpointsOr("usual"))
                 .hasMessageContaining("unknown setting curent");
-        assertThatThrownBy(() -> edited("context.a.user=b\ncontext.a.user=c\n", UTF_8))
-                .hasMessageContaining("context.a.user is set twice");
+    }
+
+    @Test
+    void warnsOfIgnoredLinesOfAContext() throws IOException {
+        Settings settings = edited("current=a\ncontext.a.user=b\ncontext.a.user=c\ncontext.a.note=d\n", UTF_8);
+
+        assertThat(settings.get("user")).isEqualTo("c");
+        assertThat(settings.endpointsOr("usual")).isEqualTo("usual");
+        assertThat(String.join("\n", warnings))
+                .contains("context.a.user is set twice", "unknown setting context.a.note");
     }
 
     /** Exit code 3 would mean that a key does not exist. */
     @Test
     void aMissingContextIsAnInvalidOption() {
-        assertThatThrownBy(() -> Settings.read("none", contexts, Map.of()))
+        assertThatThrownBy(() -> read("none", Map.of()))
                 .isInstanceOfSatisfying(
                         CommandFailure.class,
                         failure -> assertThat(failure.exitCode()).isEqualTo(ExitCode.USAGE))

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.paxoskv.node.cluster.Await;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
@@ -146,6 +147,24 @@ class HttpTest {
     @Test
     void aServerThatSendsNothingTimesOut() throws IOException {
         http.setTimeout(Duration.ofMillis(50)); // the server accepts the connection, and never answers
+
+        assertThatThrownBy(() -> get("/")).isInstanceOf(SocketTimeoutException.class);
+    }
+
+    @Test
+    void aResponseThatTricklesTimesOut() throws IOException {
+        Thread.ofVirtual().start(() -> {
+            try (Socket socket = server.accept()) {
+                socket.getOutputStream().write("HTTP/1.1 200 OK\r\n\r\n".getBytes(ISO_8859_1));
+                for (int sent = 0; sent < 10_000; sent++) {
+                    socket.getOutputStream().write('x');
+                    Await.nextCheck();
+                }
+            } catch (IOException _) {
+                // the client has given up
+            }
+        });
+        http.setTimeout(Duration.ofMillis(300));
 
         assertThatThrownBy(() -> get("/")).isInstanceOf(SocketTimeoutException.class);
     }

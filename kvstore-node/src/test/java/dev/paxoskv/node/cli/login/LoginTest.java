@@ -77,12 +77,23 @@ class LoginTest {
 
     @Test
     void aRejectedLoginSendsNoRequest() {
-        node.answeringTo(LOGIN, 401, "{\"detail\":\"wrong password\"}");
+        node.answeringTo(LOGIN, 401, "{\"detail\":\"wrong password\"}").answeringTo(LOGIN, 401, "{}");
 
         CommandLineRun run = run("", "del k --user team:ann --password word");
 
         assertThat(run.errors()).contains("wrong password");
-        assertThat(node.requests()).containsExactly(LOGIN);
+        assertThat(node.requests()).containsExactly(LOGIN, LOGIN);
+    }
+
+    @Test
+    void aRejectedNameIsTriedUpToItsColon() {
+        node.answeringTo(LOGIN, 401, "{}").answeringTo(LOGIN, 200, "{\"token\":\"t1\"}");
+
+        CommandLineRun run = run("", "login --user ann:old --password word");
+
+        assertThat(run.text()).isEqualTo("t1\n");
+        assertThat(run.errors()).contains("logged in as ann").doesNotContain("old");
+        assertThat(node.bodies().getLast()).isEqualTo("{\"user\":\"ann\",\"password\":\"word\"}");
     }
 
     @Test
@@ -111,7 +122,7 @@ class LoginTest {
         node.answeringTo(LOGIN, 200, "{\"token\":\"t1\"}").answeringTo(LOGIN, 200, "{\"token\":\"t2\"}");
         AtomicLong now = new AtomicLong();
         try (Http http = new Http(null, Duration.ofMinutes(1))) {
-            http.setLogin(new TokenLogin(new Credentials("team:ann", "word"), now::get));
+            http.setLogin(new TokenLogin(new Credentials("team:ann", "word"), now::get, _ -> {}));
             for (int seconds : new int[] {0, 59, 60}) {
                 now.set(Duration.ofSeconds(seconds).toNanos());
                 http.send(URI.create(node.url()), "GET", "/api/v1/kv/k", new byte[0], Map.of())

@@ -1,0 +1,58 @@
+package dev.paxoskv.node.cli.http;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
+import dev.paxoskv.node.cli.console.Settings;
+import dev.paxoskv.node.cli.console.TlsClientOptions;
+import java.io.IOException;
+import java.net.Socket;
+import java.net.URI;
+import java.util.List;
+import java.util.regex.Pattern;
+
+/**
+ * Chooses the scheme for endpoints that have none. Certificates mean https. The exception is a node on this machine that
+ * has no TLS, if only variables name the certificates, because a shell may have them for another cluster.
+ */
+public final class DefaultScheme {
+    private static final Pattern LOOPBACK = Pattern.compile("localhost|127(\\.\\d{1,3}){3}|\\[::1]");
+
+    /** A TLS record of 5 bytes that ends like the head of a request. Each server rejects it at once, in its own protocol. */
+    private static final byte[] PROBE = {0x16, 3, 1, 0, 5, '?', '\r', '\n', '\r', '\n'};
+
+    private static final String HTTP = "HTTP/";
+    private static final int TIMEOUT_MILLIS = 5000;
+
+    private DefaultScheme() {}
+
+    /**
+     * Reads a list of endpoints, and may connect to those on this machine.
+     *
+     * @param hasCertificates whether there are certificates for these endpoints
+     */
+    public static List<URI> apply(String list, boolean hasCertificates, TlsClientOptions tls, Settings settings) {
+        List<URI> endpoints = Endpoints.parseAll(list, () -> hasCertificates);
+        List<URI> plain = Endpoints.parseAll(list, () -> false);
+        List<URI> open =
+                plain.stream().filter(each -> !endpoints.contains(each)).toList();
+        if (tls.isOnlyFromVariables(settings)
+                && open.stream()
+                        .allMatch(each -> LOOPBACK.matcher(Endpoints.host(each)).matches())
+                && open.stream().anyMatch(DefaultScheme::lacksTls)) {
+            settings.warn(list
+                    + " has no TLS, so PAXOSKV_CACERT and PAXOSKV_CERT are ignored; write http:// before the address");
+            return plain;
+        }
+        return endpoints;
+    }
+
+    private static boolean lacksTls(URI endpoint) {
+        try (Socket socket =
+                HttpConnection.connect(Endpoints.host(endpoint), Endpoints.port(endpoint), TIMEOUT_MILLIS)) {
+            socket.getOutputStream().write(PROBE);
+            return new String(socket.getInputStream().readNBytes(HTTP.length()), ISO_8859_1).equals(HTTP);
+        } catch (IOException _) {
+            return false;
+        }
+    }
+}
