@@ -8,9 +8,11 @@ import dev.paxoskv.node.cli.imports.JsonSource.Item;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Base64;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Turns the objects of one export into keys and values, and counts what cannot be imported with them. */
@@ -32,11 +34,42 @@ final class Entries {
     private static final Set<String> CONSUL_FIELDS = Set.of("key", "flags", "value", "namespace", "partition");
     private static final Pattern BASE64 = Pattern.compile("[A-Za-z0-9+/]+={0,2}");
 
+    private static final int MOST_NAMED = 10;
+
+    private final Set<String> ignored = new LinkedHashSet<>();
     private long withLease;
     private long withFlags;
     private @Nullable String namespace;
 
-    /** Returns the format of an object outside of a document, as on the lines that {@code jq} makes of one. */
+    /** Whether any format has this field, in an entry or in its last line. */
+    static boolean isKnown(String field) {
+        return OWN_FIELDS.contains(field)
+                || CONSUL_FIELDS.contains(field)
+                || field.equals("end")
+                || field.equals("keys");
+    }
+
+    /** Whether an object has a field that suggests Consul or etcd. */
+    static boolean hasForeignField(Item item) {
+        return Stream.of("flags", "create_revision", "mod_revision", "version").anyMatch(item.fields()::has);
+    }
+
+    /** Whether the content of such an object can be that of Consul or etcd. */
+    static boolean mayBeEncoded(Item item) {
+        JsonNode fields = item.fields();
+        String key = fields.path("key").asText("");
+        String value = fields.path("value").asText("");
+        boolean hasRevisions = fields.path("create_revision").isNumber()
+                && fields.path("mod_revision").isNumber();
+        return (value.isEmpty() || isBase64(value))
+                && (fields.has("flags") || (hasRevisions ? isBase64(key) : isEncodedText(key)));
+    }
+
+    private static boolean isBase64(String text) {
+        return text.length() % 4 == 0 && BASE64.matcher(text).matches();
+    }
+
+    /** Returns the format that the fields of an object suggest. */
     static ExportFormat formatOf(Item item) throws InvalidExportException {
         JsonNode fields = item.fields();
         if (fields.has("flags")) {
@@ -54,7 +87,7 @@ final class Entries {
     }
 
     private static boolean isEncodedText(String text) {
-        if (text.length() % 4 != 0 || !BASE64.matcher(text).matches()) {
+        if (!isBase64(text)) {
             return false;
         }
         return new String(Base64.getDecoder().decode(text), UTF_8)
@@ -71,8 +104,10 @@ final class Entries {
         if (!entry.key().hasRemaining()) {
             throw item.invalid("the key is empty");
         }
+        item.repeated()
+                .forEach(name -> ignore("the field \"" + name + "\" is there twice, and its first value is ignored"));
         withLease += isSet(item.fields().path("lease")) ? 1 : 0;
-        withFlags += isSet(item.fields().path("flags")) ? 1 : 0;
+        withFlags += format == ExportFormat.CONSUL && isSet(item.fields().path("flags")) ? 1 : 0;
         return entry;
     }
 
@@ -82,7 +117,7 @@ final class Entries {
 
     /** Returns warnings about data that the export has and the import drops. */
     List<String> losses() {
-        List<String> losses = new ArrayList<>();
+        List<String> losses = new ArrayList<>(ignored);
         if (withLease > 0) {
             losses.add("leases are not imported, so these keys do not expire (keys with a lease: " + withLease + ")");
         }
@@ -92,8 +127,21 @@ final class Entries {
         return losses;
     }
 
-    private static ImportEntry own(Item item) throws InvalidExportException {
-        requireOnly(item, OWN_FIELDS);
+    private void ignore(String warning) {
+        if (ignored.size() < MOST_NAMED) {
+            ignored.add(warning);
+        }
+    }
+
+    private ImportEntry own(Item item) throws InvalidExportException {
+        if (!item.fields().has("key") && !item.fields().has("key_base64")) {
+            requireOnly(item, OWN_FIELDS); // names a misspelled field
+        }
+        for (var field : item.fields().properties()) {
+            if (!OWN_FIELDS.contains(field.getKey())) {
+                ignore("the unknown field \"" + field.getKey() + "\" is ignored");
+            }
+        }
         return new ImportEntry(textOrBase64(item, "key"), textOrBase64(item, "value"));
     }
 

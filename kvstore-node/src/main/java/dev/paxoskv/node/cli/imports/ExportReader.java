@@ -23,7 +23,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ExportReader {
     private static final int PEEKED_CHARS = 4096;
-    private static final Pattern ETCD_START = Pattern.compile("\\{\\s*\"(header|kvs|count|more)\"");
+    private static final Pattern ETCD_START =
+            Pattern.compile("\\{(?![^{}]*\"key(_base64)?\"\\s*:)\\s*\"(header|kvs|count|more)\"");
     /** Limits the entries that wait until a value shows that the export has values. */
     private static final int MOST_WITHOUT_VALUE = 10_000;
 
@@ -32,6 +33,7 @@ public final class ExportReader {
     private final String name;
     private final Options options;
     private final ObjLongConsumer<ImportEntry> receiver;
+    private final LineFormats lineFormats;
     private final Entries entries = new Entries();
     private final List<ImportEntry> withoutValue = new ArrayList<>();
     private final List<Long> theirPositions = new ArrayList<>();
@@ -53,6 +55,7 @@ public final class ExportReader {
         this.name = name;
         this.options = options;
         this.receiver = receiver;
+        lineFormats = new LineFormats(options.partial(), this::accept);
     }
 
     /**
@@ -67,6 +70,7 @@ public final class ExportReader {
         ExportReader reader = new ExportReader(name, options, receiver);
         reader.read(new BufferedReader(text));
         List<String> warnings = new ArrayList<>(reader.entries.losses());
+        reader.lineFormats.warning().ifPresent(warnings::add);
         if (reader.miscount != null) {
             warnings.add(reader.miscount);
         }
@@ -142,6 +146,7 @@ public final class ExportReader {
     }
 
     private void readLines(JsonSource json) throws IOException {
+        json.parser().disable(JsonParser.Feature.STRICT_DUPLICATE_DETECTION); // a repeated field gets a warning
         boolean complete = false;
         boolean countable = options.skip() == 0;
         long previous = 0;
@@ -155,9 +160,10 @@ public final class ExportReader {
             complete = isEnd(item); // another export may follow
             if (!complete) {
                 keys++;
-                accept(item, options.format() != null ? options.format() : Entries.formatOf(item), previous);
+                acceptLine(item, previous);
                 continue;
             }
+            lineFormats.endOfExport(item);
             long stated = item.fields().path("keys").asLong(keys);
             if (countable && stated != keys && miscount == null) { // no error, because people filter exports
                 miscount = name + ", line " + item.line() + ": the export had " + stated + " keys, but " + keys
@@ -166,12 +172,21 @@ public final class ExportReader {
             keys = 0;
             countable = true;
         }
+        lineFormats.endOfInput();
         if (!complete && !options.partial()) {
             throw new InvalidExportException(
                     previous == 0
                             ? name + " is empty" + (options.skip() > 0 ? " after line " + options.skip() : "")
                             : name + " is truncated: the last line of an export is missing; export it again, or add"
                                     + " --partial for a file that has no such line");
+        }
+    }
+
+    private void acceptLine(Item item, long line) throws InvalidExportException {
+        if (options.format() != null) {
+            accept(item, options.format(), line);
+        } else {
+            lineFormats.add(item, line);
         }
     }
 
@@ -189,7 +204,8 @@ public final class ExportReader {
             }
             ExportFormat format = options.format() != null ? options.format() : Entries.formatOf(item);
             if (options.format() == null
-                    && format == ExportFormat.PAXOSKV
+                    && (format == ExportFormat.PAXOSKV
+                            || (format == ExportFormat.ETCD && number == 0 && !Entries.mayBeEncoded(item)))
                     && item.fields().has("value")) {
                 throw item.invalid("without Consul's field \"flags\", the value can be text or base64; add --format"
                         + " paxoskv for text, or --format consul");

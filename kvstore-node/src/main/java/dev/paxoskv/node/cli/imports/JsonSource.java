@@ -6,6 +6,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
+import java.util.Set;
+import java.util.TreeSet;
 
 /**
  * The JSON of an export. It holds only one small object in memory at a time.
@@ -14,11 +16,16 @@ import java.io.IOException;
  * @param skippedLines the lines before the first one that the parser sees
  */
 record JsonSource(JsonParser parser, String name, long skippedLines) {
-    private static final int MOST_FIELDS = 16;
+    private static final int MOST_IGNORED = 16;
     private static final JsonNodeFactory NODES = JsonNodeFactory.instance;
 
-    /** An object, and the line in which it starts. Arrays and objects in it are empty. */
-    record Item(ObjectNode fields, String source, long line) {
+    /**
+     * An object, and the line in which it starts. Arrays and objects in it are empty.
+     *
+     * @param fields those that a format knows, and the names of the first others
+     * @param repeated the fields that are there twice; the last value counts
+     */
+    record Item(ObjectNode fields, Set<String> repeated, String source, long line) {
         InvalidExportException invalid(String cause) {
             return new InvalidExportException(source + ", line " + line + ": " + cause);
         }
@@ -38,15 +45,18 @@ record JsonSource(JsonParser parser, String name, long skippedLines) {
         if (parser.currentToken() != JsonToken.START_OBJECT) {
             throw invalid("expected an object with a key and a value, found " + kind(value()));
         }
-        Item item = new Item(NODES.objectNode(), name, line());
+        Item item = new Item(NODES.objectNode(), new TreeSet<>(), name, line());
         while (parser.nextToken() == JsonToken.FIELD_NAME) {
-            if (item.fields().size() == MOST_FIELDS) {
-                throw item.invalid(
-                        "expected an object with a key and a value, found more than " + MOST_FIELDS + " fields");
-            }
             String field = parser.currentName();
             parser.nextToken();
-            item.fields().set(field, value());
+            JsonNode value = value();
+            if (!Entries.isKnown(field)) {
+                if (item.fields().size() < MOST_IGNORED) {
+                    item.fields().putNull(field);
+                }
+            } else if (item.fields().replace(field, value) != null) {
+                item.repeated().add(field);
+            }
         }
         return item;
     }

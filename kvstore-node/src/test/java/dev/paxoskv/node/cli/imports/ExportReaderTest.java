@@ -86,6 +86,14 @@ class ExportReaderTest {
     }
 
     @Test
+    void asksForTheFormatIfTooManyLinesWouldWaitForTheEnd() {
+        String lines = "{\"key\":\"a\",\"flags\":0,\"value\":\"Yg==\"}\n".repeat(10_002);
+
+        assertThat(read(lines, "--partial").text()).endsWith("a\tb\nwould import 10002 keys\n");
+        assertThat(read(lines + "{\"end\":true}", "").errors()).contains("can be text or base64");
+    }
+
+    @Test
     void rejectsBytesThatAreNotUtf8() {
         assertThat(read(OWN.getBytes(ISO_8859_1), "").errors()).contains("line 2: byte 0xF6 is not valid UTF-8");
     }
@@ -117,10 +125,11 @@ class ExportReaderTest {
             {"key":"a","value":NaN}                               | invalid JSON: Non-standard token 'NaN'
             {"key":"a",/*b*/"value":"b"}                          | invalid JSON: Unexpected character ('/'
             {"key":"a","value":"b"]                               | invalid JSON: Unexpected close marker
-            {"key":"a","key":"b","value":"c"}                     | Duplicate field 'key'
+            [{"key":"a","key":"b","value":"c"}]                   | Duplicate field 'key'
             {"key":"a","value":80}                                | "value" is a number
             {"key":"","value":"b"}                                | the key is empty
-            {"key":"a","value":"b","ttl":5}                       | unknown field "ttl"
+            {"Key":"a","value":"b"}                               | unknown field "Key"
+            [{"key":"mode","value":"true","version":1}]           | the value can be text or base64
             {"key":"a","value":"b","value_base64":"Yg=="}         | found both "value" and "value_base64"
             {"key":"a","value":"\\ud83d"}                         | "value" has \\ud83d, which is only half of a character
             {"key":"YQ==","mod_revision":"2","value":"Yg=="}      | the key can be text or base64
