@@ -47,6 +47,7 @@ public final class Server {
             new Watches(() -> service.read(Consistency.STALE).join());
     private final LeaseKeeper leases;
     private final Authenticator authenticator;
+    private final SavedTokenUses tokenUses;
     private final NodeTls tls;
     private final AuditLog audit;
     private final KnownHosts knownHosts;
@@ -77,6 +78,8 @@ public final class Server {
         metrics.leases(leases);
         endpoint.serveRenewals(leases);
         authenticator = new Authenticator(service, config.issuers());
+        config.issuers().forEach(each -> IssuerMetrics.register(registry, each.issuer(), authenticator::failuresOf));
+        tokenUses = new SavedTokenUses(config.dataDirectory(), authenticator);
         endpoint.shareTokenUses(new TokenUses(authenticator::recentTokens, authenticator::tokensUsedElsewhere));
         this.audit = audit;
         knownHosts = new KnownHosts(config.hostNames(), tls::isCertifiedFor);
@@ -114,6 +117,9 @@ public final class Server {
                     .daemon(true)
                     .start(() -> started.etcd.prepare(clients.host(), clients.port()));
             started.node.start();
+            if (!config.engine().equals("memory")) {
+                started.tokenUses.start();
+            }
             started.leases.start();
             started.peers.start();
             started.etcd.start(clients.host(), clients.port());
@@ -208,6 +214,7 @@ public final class Server {
         etcd.stop(PATIENCE);
         services.close();
         leases.close();
+        tokenUses.close();
         authenticator.close();
         node.stop(PATIENCE);
         peers.stop(PATIENCE);

@@ -127,6 +127,21 @@ public final class Authenticator implements AutoCloseable {
         tokens.usedElsewhere(digests);
     }
 
+    /** The digests of the tokens in use with their expiry in milliseconds, which a node saves for its next start. */
+    public Map<Long, Long> tokenExtensions() {
+        return tokens.extensions();
+    }
+
+    /** Takes the {@link #tokenExtensions} from before a restart. */
+    public void restoreTokenExtensions(Map<Long, Long> extensions) {
+        tokens.restore(extensions);
+    }
+
+    /** How often in a row the public keys of this issuer could not be read. */
+    public int failuresOf(String issuer) {
+        return issued.failuresOf(issuer);
+    }
+
     /**
      * Issues a token for a user. Fails with a {@link DeniedException} if the password is wrong, or if authentication is disabled.
      */

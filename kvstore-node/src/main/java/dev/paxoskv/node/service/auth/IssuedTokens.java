@@ -54,6 +54,13 @@ final class IssuedTokens implements AutoCloseable {
         }
     }
 
+    int failuresOf(String name) {
+        return issuers.stream()
+                .filter(issuer -> issuer.name().equals(name))
+                .mapToInt(TokenIssuer::failures)
+                .sum();
+    }
+
     @Override
     public void close() {
         timer.shutdownNow();

@@ -21,8 +21,11 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 
-/** Reads the public keys of an issuer (JWKS) from a file or over HTTPS. Each request has a timeout. */
+/** Reads the public keys of an issuer (JWKS) from a file or over HTTPS. Each request has a deadline for its whole response. */
 final class KeySource {
     private static final String DISCOVERY = "/.well-known/openid-configuration";
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
@@ -32,8 +35,14 @@ final class KeySource {
 
     private final IssuerOptions options;
     private final Map<String, String> environment;
+    private final Duration timeout;
 
     KeySource(IssuerOptions options, Map<String, String> environment) {
+        this(options, environment, TIMEOUT);
+    }
+
+    KeySource(IssuerOptions options, Map<String, String> environment, Duration timeout) {
+        this.timeout = timeout;
         this.options = options;
         this.environment = environment;
     }
@@ -105,7 +114,7 @@ final class KeySource {
     }
 
     private HttpRequest request(URI url, boolean withCredentials) throws IOException {
-        HttpRequest.Builder request = HttpRequest.newBuilder(url).timeout(TIMEOUT);
+        HttpRequest.Builder request = HttpRequest.newBuilder(url);
         Path credentials = options.credentials();
         if (withCredentials && credentials != null && Files.exists(credentials)) {
             String token = TextReader.readString(credentials, MAX_BYTES).strip();
@@ -132,18 +141,28 @@ final class KeySource {
         }
     }
 
-    private static HttpResponse<byte[]> send(HttpRequest request, HttpClient.Builder client)
+    /** The timeout of a request would end with the headers, and closing the client would wait for the body. */
+    private HttpResponse<byte[]> send(HttpRequest request, HttpClient.Builder client)
             throws IOException, InterruptedException {
-        try (HttpClient http = client.build()) {
-            return http.send(request, BodyHandlers.limiting(BodyHandlers.ofByteArray(), MAX_BYTES));
-        } catch (ConnectException refused) {
-            throw new IOException("cannot connect to " + request.uri(), refused);
+        HttpClient http = client.build();
+        try {
+            return http.sendAsync(request, BodyHandlers.limiting(BodyHandlers.ofByteArray(), MAX_BYTES))
+                    .get(timeout.toNanos(), TimeUnit.NANOSECONDS);
+        } catch (TimeoutException late) {
+            throw new IOException(request.uri() + " sent no complete response in " + timeout.toMillis() + " ms", late);
+        } catch (ExecutionException failed) {
+            throw new IOException(
+                    failed.getCause() instanceof ConnectException
+                            ? "cannot connect to " + request.uri()
+                            : request.uri() + ": " + failed.getCause(),
+                    failed);
+        } finally {
+            http.shutdownNow();
         }
     }
 
     private HttpClient.Builder client() throws IOException {
-        HttpClient.Builder http =
-                HttpClient.newBuilder().connectTimeout(TIMEOUT).followRedirects(HttpClient.Redirect.NEVER);
+        HttpClient.Builder http = HttpClient.newBuilder().followRedirects(HttpClient.Redirect.NEVER);
         Path authorities = options.authorities();
         return authorities == null
                 ? http

@@ -1,10 +1,12 @@
 package dev.paxoskv.node.service.auth;
 
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.SequencedMap;
 
-/** The expiry of tokens that are in use at other members, by their digests. Thread-safe. */
+/** The expiry of tokens that are in use at other members or were before a restart, by their digests. Thread-safe. */
 final class RemoteUses {
     private final int capacity;
 
@@ -27,5 +29,9 @@ final class RemoteUses {
     synchronized boolean isValid(long digest, long now) {
         Long expiry = expiries.get(digest);
         return expiry != null && expiry >= now;
+    }
+
+    synchronized Map<Long, Long> copy() {
+        return new HashMap<>(expiries);
     }
 }

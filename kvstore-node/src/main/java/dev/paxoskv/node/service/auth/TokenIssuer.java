@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 import org.jboss.logging.Logger;
@@ -15,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Verifies the JSON Web Tokens of one issuer. Any thread may call; no call blocks. The public keys are read in the background:
- * regularly, and when a token has an unknown key.
+ * regularly, soon after a failure, and when a token has an unknown key.
  */
 final class TokenIssuer {
     /** The refresh interval of the keys. */
@@ -35,7 +36,9 @@ final class TokenIssuer {
     private final Semaphore reading = new Semaphore(1);
     private volatile KeySet keys = KeySet.EMPTY;
     private volatile long lastRead = Long.MIN_VALUE / 2;
+    private final AtomicInteger failures = new AtomicInteger();
     private String lastProblem = "";
+    private long lastWarning;
 
     /** An issuer with a clock, by which tokens expire. */
     TokenIssuer(IssuerOptions options, LongSupplier millis) {
@@ -58,6 +61,15 @@ final class TokenIssuer {
      */
     record Login(List<String> users, long expiry) {}
 
+    String name() {
+        return options.issuer();
+    }
+
+    /** How often in a row the keys could not be read. */
+    int failures() {
+        return failures.get();
+    }
+
     boolean hasIssued(JsonObject claims) {
         return options.issuer().equals(claims.getValue("iss"));
     }
@@ -75,7 +87,7 @@ final class TokenIssuer {
     }
 
     void refreshIfOld() {
-        if (millis.getAsLong() - lastRead > REFRESH.toMillis()) {
+        if (failures() > 0 || millis.getAsLong() - lastRead > REFRESH.toMillis()) {
             refresh();
         }
     }
@@ -163,7 +175,9 @@ final class TokenIssuer {
         } finally {
             lastRead = millis.getAsLong();
         }
-        if (!problem.isEmpty() && !problem.equals(lastProblem)) {
+        failures.set(problem.isEmpty() ? 0 : failures() + 1);
+        if (!problem.isEmpty() && (!problem.equals(lastProblem) || lastRead - lastWarning >= REFRESH.toMillis())) {
+            lastWarning = lastRead;
             LOG.warnf("cannot read the public keys of the token issuer %s: %s", options.issuer(), problem);
         } else if (problem.isEmpty() && !lastProblem.isEmpty()) {
             LOG.infof("read the public keys of the token issuer %s", options.issuer());

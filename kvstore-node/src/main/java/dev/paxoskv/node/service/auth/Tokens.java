@@ -34,8 +34,8 @@ import org.jspecify.annotations.Nullable;
  * accepts the tokens of all nodes. Any thread may call.
  *
  * <p>A token is the user, the credential, the expiry and the signature, in base64. Each use extends its life, because some
- * client libraries log in only once. Members report these uses to each other. A node forgets them when it stops, so its start
- * counts as a use of every token.
+ * client libraries log in only once. Members report these uses to each other. An expired token is accepted only
+ * if such a use is known, also after a restart.
  */
 final class Tokens {
     static final Duration LIFE = Duration.ofMinutes(5);
@@ -53,7 +53,6 @@ final class Tokens {
     private static final int SAFE_KEYS = 16;
 
     private final LongSupplier millis;
-    private final long started;
     private final int capacity;
     private final RemoteUses elsewhere;
 
@@ -73,7 +72,6 @@ final class Tokens {
         this.capacity = capacity;
         this.millis = millis;
         elsewhere = new RemoteUses(5 * capacity);
-        started = millis.getAsLong();
     }
 
     /** {@code used} is the time of the last accepted use at this node. */
@@ -177,6 +175,26 @@ final class Tokens {
         elsewhere.extend(digests, millis.getAsLong() + LIFE.toMillis());
     }
 
+    /** The digests of the tokens that a use at any member keeps valid, with their expiry. */
+    Map<Long, Long> extensions() {
+        Map<Long, Long> all = elsewhere.copy();
+        verified.values()
+                .forEach(known -> all.merge(known.digest(), known.used().get() + LIFE.toMillis(), Math::max));
+        long now = millis.getAsLong();
+        all.values().removeIf(expiry -> expiry < now);
+        return all;
+    }
+
+    /** Takes the extensions of an earlier process. Ignores an expiry that only damage or a wrong clock can explain. */
+    void restore(Map<Long, Long> extensions) {
+        long latest = millis.getAsLong() + LIFE.plus(RECENT).toMillis();
+        extensions.forEach((digest, expiry) -> {
+            if (expiry <= latest) {
+                elsewhere.extend(List.of(digest), expiry);
+            }
+        });
+    }
+
     /** Returns a key of a token in use that the state will soon drop for the keys of restarted nodes. */
     Optional<byte[]> agingKey(AuthState auth) {
         List<byte[]> keys = auth.tokenKeys();
@@ -219,8 +237,7 @@ final class Tokens {
         if (auth.tokenKeys().stream().noneMatch(known -> idOf(known) == key && isSignedWith(known, token, length))) {
             return null;
         }
-        long until = Math.max(expiry, started + LIFE.toMillis());
-        return new Verified(principal, key, digestOf(token), new AtomicLong(until), new AtomicLong(Long.MIN_VALUE));
+        return new Verified(principal, key, digestOf(token), new AtomicLong(expiry), new AtomicLong(Long.MIN_VALUE));
     }
 
     private static long digestOf(byte[] token) {

@@ -82,6 +82,8 @@ class AuthenticatorTest {
         }
         assertThat(otherNode.ofToken(token)).as("a node that saw no use").isEqualTo(Principal.INVALID);
         try (Authenticator restarted = new Authenticator(store, 10, millis::get, List.of())) {
+            assertThat(restarted.ofToken(token)).as("a start is no use").isEqualTo(Principal.INVALID);
+            restarted.tokensUsedElsewhere(node.recentTokens());
             assertThat(restarted.ofToken(token)).isEqualTo(alice);
         }
         Authorization.of(store.auth(), node.ofToken(token)).requireLogin();
@@ -130,6 +132,7 @@ class AuthenticatorTest {
             node.ofToken(token);
         }
         try (Authenticator restarted = new Authenticator(store, 10, millis::get, List.of())) {
+            restarted.restoreTokenExtensions(node.tokenExtensions());
             assertThat(restarted.ofToken(token)).isEqualTo(alice);
         }
     }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.sun.net.httpserver.HttpServer;
+import dev.paxoskv.node.cluster.Await;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -15,11 +16,13 @@ import java.net.Socket;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.FutureTask;
+import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -63,6 +66,40 @@ class KeySourceTest {
             assertThat(source(url, credentials, Map.of()).read()).isEqualTo(issuer.keys());
         }
         assertThat(authorizations).containsExactly("Bearer secret", "null");
+    }
+
+    @Test
+    void aBodyThatStallsEndsAtTheDeadline() throws IOException {
+        String url = redirectingTo("/unused");
+        servers.getFirst().createContext("/keys", exchange -> {
+            exchange.sendResponseHeaders(200, 100);
+            exchange.getResponseBody().write('{');
+            exchange.getResponseBody().flush();
+        });
+        KeySource source = new KeySource(
+                new IssuerOptions(url, "kv", "sub", "", null, "", url, null, null), Map.of(), Duration.ofMillis(500));
+        assertThatThrownBy(source::read).hasMessageContaining("no complete response in 500 ms");
+    }
+
+    @Test
+    void aFailedReadIsCountedAndRetriedBeforeTheNextRefresh(@TempDir Path directory) throws IOException {
+        Path keys = directory.resolve("keys.json");
+        AtomicLong millis = new AtomicLong();
+        TokenIssuer issuer = new TokenIssuer(
+                new IssuerOptions("issuer", "kv", "sub", "", null, "", keys.toString(), null, null), millis::get);
+        awaitFailures(issuer, 1);
+        try (TestIssuer provider = new TestIssuer()) {
+            Files.writeString(keys, provider.keys().encode());
+        }
+        millis.addAndGet(TokenIssuer.PAUSE.toMillis() + 1);
+        awaitFailures(issuer, 0);
+    }
+
+    private static void awaitFailures(TokenIssuer issuer, int count) {
+        Await.until(count + " failures", Duration.ofMinutes(1), () -> {
+            issuer.refreshIfOld();
+            return issuer.failures() == count;
+        });
     }
 
     @Test
