@@ -13,12 +13,15 @@ import dev.paxoskv.node.storage.StorageListener;
 import dev.paxoskv.node.storage.StorageOptions;
 import dev.paxoskv.node.tls.TlsOptions;
 import dev.paxoskv.node.transport.TransportOptions;
+import io.smallrye.config.SmallRyeConfigBuilder;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 
 /**
  * The complete, validated configuration of a node.
@@ -41,6 +44,7 @@ import java.util.Set;
  * @param maxRevisions the number of revisions that stay readable; 0 for no limit
  * @param scrub when and how fast it reads its data to find damage
  * @param issuers others whose tokens clients can log in with
+ * @param flaws what keeps it from founding a cluster
  */
 public record NodeConfig(
         Topology topology,
@@ -60,7 +64,8 @@ public record NodeConfig(
         Duration retention,
         long maxRevisions,
         ScrubOptions scrub,
-        List<IssuerOptions> issuers) {
+        List<IssuerOptions> issuers,
+        Flaws flaws) {
 
     /** The default data directory. */
     static final Path DEFAULT_DATA = Path.of("data", "single");
@@ -69,19 +74,25 @@ public record NodeConfig(
     private static final long DEFAULT_TAIL_ENTRIES = 100_000;
 
     /**
-     * Creates the configuration from the settings.
+     * Reads the configuration.
      *
-     * @throws ConfigException if the settings contradict each other or are out of range
+     * @param sources has the sources of the settings
+     * @param environment the variables whose names are checked
+     * @param warnings receives a message for each setting that is ignored or may be misread
+     * @throws ConfigException if a setting is unknown or invalid, or if the settings contradict each other
      */
-    public static NodeConfig of(NodeSettings settings) {
+    public static NodeConfig read(
+            SmallRyeConfigBuilder sources, Map<String, String> environment, Consumer<String> warnings) {
+        Flaws.Collector flaws = new Flaws.Collector(warnings);
+        NodeSettings settings = SettingSources.read(sources, environment, flaws);
         try {
-            Topology topology = topology(settings);
+            Topology topology = topology(settings, flaws);
             StorageOptions storage = storage(settings.storage());
             FormationPlan formation = ClusterSettings.plan(settings, topology);
             boolean isAlone = formation.mode() == FormationPlan.Mode.STATIC
                     && topology.nodes().size() == 1
                     && formation.seeds().isEmpty();
-            Optional<TlsOptions> tls = TlsSettings.options(settings.tls(), topology.self(), isAlone);
+            Optional<TlsOptions> tls = TlsSettings.options(settings.tls(), topology.self(), isAlone, flaws);
             boolean isOpen = tls.isPresent() || settings.insecure();
             Binds binds = Binds.of(topology, settings, isOpen);
             return new NodeConfig(
@@ -104,7 +115,8 @@ public record NodeConfig(
                     new ScrubOptions(
                             settings.storage().scrubInterval(),
                             settings.storage().scrubBytesPerSecond()),
-                    IssuerSettings.options(settings));
+                    IssuerSettings.options(settings),
+                    flaws.found());
         } catch (IllegalArgumentException outOfRange) {
             throw new ConfigException("invalid setting: " + outOfRange.getMessage());
         }
@@ -170,8 +182,8 @@ public record NodeConfig(
                 memory.queueBytes());
     }
 
-    private static Topology topology(NodeSettings settings) {
-        Topology named = named(settings);
+    private static Topology topology(NodeSettings settings, Flaws.Collector flaws) {
+        Topology named = named(settings, flaws);
         Topology.Addresses self = named.self();
         Topology.Addresses moved = new Topology.Addresses(
                 self.label(),
@@ -190,7 +202,7 @@ public record NodeConfig(
         return new Topology(named.label(), named.data(), nodes);
     }
 
-    private static Topology named(NodeSettings settings) {
+    private static Topology named(NodeSettings settings, Flaws.Collector flaws) {
         Optional<Path> data = settings.data().map(Path::of);
         boolean byFlags = settings.id().isPresent()
                 || settings.addr().isPresent()
@@ -202,7 +214,7 @@ public record NodeConfig(
             int index = settings.index()
                     .orElseThrow(() ->
                             new ConfigException("a cluster file needs the index of this node: set --index, from 0"));
-            return ClusterFile.read(Path.of(settings.clusterFile().get()), index, data.orElse(null));
+            return ClusterFile.read(Path.of(settings.clusterFile().get()), index, data.orElse(null), flaws::add);
         }
         if (settings.index().isPresent()) {
             throw new ConfigException("--index needs a cluster file: set --cluster FILE");

@@ -6,13 +6,16 @@ import io.smallrye.config.ConfigValidationException;
 import io.smallrye.config.ConfigValue;
 import io.smallrye.config.SmallRyeConfig;
 import io.smallrye.config.SmallRyeConfigBuilder;
-import java.util.function.Consumer;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
 import org.eclipse.microprofile.config.spi.ConfigSource;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the settings from system properties, variables and files, and finds those that would be misread or ignored. */
-public final class SettingSources {
+final class SettingSources {
     private static final String DATA = SettingNames.PREFIX + "data";
+    private static final Pattern WITHOUT_UNIT = Pattern.compile("\\+?(?=.*[1-9])[\\d.]+");
 
     private SettingSources() {}
 
@@ -20,10 +23,9 @@ public final class SettingSources {
      * Reads the settings.
      *
      * @param sources has the sources of the settings
-     * @param warnings receives a message for each setting that is ignored
      * @throws ConfigException if a setting is unknown or has an invalid value
      */
-    public static NodeSettings read(SmallRyeConfigBuilder sources, Consumer<String> warnings) {
+    static NodeSettings read(SmallRyeConfigBuilder sources, Map<String, String> environment, Flaws.Collector flaws) {
         SmallRyeConfig config;
         try {
             config = sources.addDiscoveredConverters()
@@ -33,29 +35,47 @@ public final class SettingSources {
         } catch (ConfigValidationException invalid) {
             throw new ConfigException(SettingErrors.of(invalid));
         }
-        config.getConfigSources().forEach(SettingSources::requireReadableNames);
+        config.getConfigSources().forEach(source -> checkEncoding(source, flaws));
+        Variables.check(environment, name -> !given(config, name).orElse("").isEmpty(), flaws);
         for (String name : SettingNames.ALL) {
-            if ("".equals(config.getConfigValue(SettingNames.PREFIX + name).getValue())) {
-                warnings.accept(SettingNames.PREFIX + name + " is empty, and is ignored");
+            given(config, name).ifPresent(value -> checkValue(name, value, flaws));
+        }
+        return config.getConfigMapping(NodeSettings.class);
+    }
+
+    /** Returns the value of a setting, unless it comes from the defaults, whose source has the lowest priority. */
+    private static Optional<String> given(SmallRyeConfig config, String name) {
+        ConfigValue found = config.getConfigValue(SettingNames.PREFIX + name);
+        return Optional.ofNullable(found.getConfigSourceOrdinal() > 0 ? found.getValue() : null);
+    }
+
+    private static void checkValue(String name, String value, Flaws.Collector flaws) {
+        String setting = SettingNames.PREFIX + name;
+        if (value.isEmpty()) {
+            flaws.warn(setting + " is empty, and is ignored");
+        } else if (setting.equals(DATA) && value.endsWith("\r")) {
+            flaws.add(DATA + " ends with a carriage return: save the file that sets it with Unix line"
+                    + " ends, and rename the data directory if it exists under this name");
+        } else if (SettingNames.isDuration(name)
+                && WITHOUT_UNIT.matcher(value.strip()).matches()) {
+            String message = setting + " has no unit, and is read as seconds; write " + value.strip() + "s";
+            if (name.equals("compaction.retention")) {
+                flaws.add(message + ", or " + value.strip() + "h for the meaning in etcd");
+            } else {
+                flaws.warn(message);
             }
         }
-        NodeSettings settings = config.getConfigMapping(NodeSettings.class);
-        if (settings.data().filter(directory -> directory.endsWith("\r")).isPresent()) {
-            throw new ConfigException(DATA + " ends with a carriage return: save the file that sets it with Unix line"
-                    + " ends, and rename the data directory if it exists under this name");
-        }
-        return settings;
     }
 
     /** Quarkus reads a properties file as plain UTF-8, so a byte order mark or UTF-16 becomes part of the names. */
-    private static void requireReadableNames(ConfigSource source) {
+    private static void checkEncoding(ConfigSource source, Flaws.Collector flaws) {
         for (String name : source.getPropertyNames()) {
-            if (!name.startsWith(SettingNames.PREFIX)
-                    && name.contains(".")
-                    && name.replaceAll("[^!-~]", "").startsWith(SettingNames.PREFIX)) {
-                throw new ConfigException("cannot read the settings in "
+            String visible = name.replaceAll("[^!-~]", "");
+            if (!name.startsWith(SettingNames.PREFIX) && visible.startsWith(SettingNames.PREFIX)) {
+                flaws.add(visible + " in "
                         + source.getName().replaceFirst("^\\w+\\[source=(?:file:)?(.*)]$", "$1")
-                        + ": save the file as UTF-8 without a byte order mark");
+                        + " is ignored: save the file as UTF-8 without a byte order mark. If the node has data, also remove"
+                        + " the setting, so that its settings stay the same");
             }
         }
     }

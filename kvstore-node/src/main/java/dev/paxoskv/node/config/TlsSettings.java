@@ -20,16 +20,22 @@ final class TlsSettings {
      * @return empty if nothing is configured
      * @throws ConfigException if a setting is missing or a file cannot be used
      */
-    static Optional<TlsOptions> options(NodeSettings.Tls settings, Topology.Addresses self, boolean isAlone) {
-        Mode mode = mode(settings.mode());
+    static Optional<TlsOptions> options(
+            NodeSettings.Tls settings, Topology.Addresses self, boolean isAlone, Flaws.Collector flaws) {
+        Optional<Mode> named = mode(settings.mode());
+        String invalidMode = "invalid --tls-mode \"" + settings.mode() + "\": expected required or optional";
         if (settings.certFile().isEmpty()
                 && settings.keyFile().isEmpty()
                 && settings.caFile().isEmpty()
                 && settings.clientCaFile().isEmpty()
                 && settings.crlFile().isEmpty()
                 && !settings.clientCertAuth()) {
+            if (named.isEmpty()) {
+                flaws.add(invalidMode + "; remove it, because a node without certificates does not use TLS");
+            }
             return Optional.empty();
         }
+        Mode mode = named.orElseThrow(() -> new ConfigException(invalidMode));
         if (settings.clientCertAuth() && mode == Mode.OPTIONAL) {
             throw new ConfigException("--client-cert-auth cannot be combined with --tls-mode optional, because clients"
                     + " without TLS have no certificate: enable TLS first");
@@ -45,7 +51,7 @@ final class TlsSettings {
                 settings.clientCaFile().orElse(null),
                 settings.crlFile().orElse(null),
                 settings.clientCertAuth());
-        check(options, isAlone);
+        check(options, isAlone, flaws);
         return Optional.of(options);
     }
 
@@ -54,16 +60,17 @@ final class TlsSettings {
                 "TLS needs a certificate, its private key and CA certificates: " + option + " is missing"));
     }
 
-    private static Mode mode(String text) {
+    private static Optional<Mode> mode(String text) {
         return switch (text.strip().toLowerCase(Locale.ROOT)) {
-            case "required" -> Mode.REQUIRED;
-            case "optional" -> Mode.OPTIONAL;
-            default -> throw new ConfigException("invalid --tls-mode \"" + text + "\": expected required or optional");
+            case "required" -> Optional.of(Mode.REQUIRED);
+            case "optional" -> Optional.of(Mode.OPTIONAL);
+            default -> Optional.empty();
         };
     }
 
-    private static void check(TlsOptions options, boolean isAlone) {
+    private static void check(TlsOptions options, boolean isAlone, Flaws.Collector flaws) {
         try (TlsIdentity identity = new TlsIdentity(options)) {
+            identity.findTruncatedFiles(flaws::add);
             Optional<String> missing = identity.missingClientUsage();
             if (missing.isPresent() && !isAlone) {
                 throw new ConfigException("cannot use TLS: " + missing.get());

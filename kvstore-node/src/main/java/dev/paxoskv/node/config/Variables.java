@@ -1,12 +1,12 @@
 package dev.paxoskv.node.config;
 
 import dev.paxoskv.node.input.Spelling;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -68,25 +68,36 @@ public final class Variables {
     private Variables() {}
 
     /**
-     * Returns a warning for each unknown variable. No message contains a value, which may be a secret.
+     * Warns of each unknown variable. A near miss of a setting that is not set is a flaw. No message contains a value, which
+     * may be a secret.
      *
-     * @throws ConfigException if a name is a near miss of a known one
+     * @param isSet whether a setting, such as {@code cluster.seeds}, has a value from another source than a variable
      */
-    public static List<String> check(Map<String, String> environment) {
-        List<String> errors = new ArrayList<>();
-        List<String> warnings = new ArrayList<>();
+    public static void check(Map<String, String> environment, Predicate<String> isSet, Flaws.Collector flaws) {
+        Set<String> unset = SettingNames.ALL.stream()
+                .filter(setting -> !isSet.test(setting) && !(setting.equals("data") && isSet.test("cluster-file")))
+                .map(SettingNames::variable)
+                .filter(name -> !environment.containsKey(PREFIX + name))
+                .collect(Collectors.toSet());
         new TreeMap<>(environment).forEach((variable, value) -> {
             if (variable.startsWith(PREFIX) && !isKnown(variable, value)) {
-                intended(variable.substring(PREFIX.length()))
-                        .ifPresentOrElse(
-                                name -> errors.add(variable + " is not a setting; did you mean " + PREFIX + name + "?"),
-                                () -> warnings.add(variable + " is not a setting, and is ignored"));
+                // a script turns one of its own options off with these values
+                report(variable, value.isEmpty() || value.equals("false") ? Set.of() : unset, flaws);
             }
         });
-        if (!errors.isEmpty()) {
-            throw new ConfigException(String.join("\n", errors));
+    }
+
+    private static void report(String variable, Set<String> unset, Flaws.Collector flaws) {
+        Optional<String> intended = intended(variable.substring(PREFIX.length()));
+        String message = variable + " is not a setting, and is ignored"
+                + intended.map(name -> "; did you mean " + PREFIX + name + "?").orElse("");
+        if (intended.filter(name -> unset.contains(name.replaceFirst("=.*", "")))
+                .isPresent()) {
+            flaws.add(
+                    message + " If the node has data, remove the variable instead, so that its settings stay the same");
+        } else {
+            flaws.warn(message);
         }
-        return List.copyOf(warnings);
     }
 
     private static boolean isKnown(String variable, String value) {

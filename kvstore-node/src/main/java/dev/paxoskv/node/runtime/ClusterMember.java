@@ -126,7 +126,14 @@ final class ClusterMember implements RenewalBackup {
         Formation rules = membership
                 .map(found -> Formation.formed(self, config.formation(), found))
                 .orElseGet(() -> new Formation(self, config.formation(), new ClusterId(nonZero())));
-        return new FormationRunner(rules, identify, opened::form, FORMATION_INTERVAL);
+        return new FormationRunner(rules, identify, genesis -> form(opened, genesis), FORMATION_INTERVAL);
+    }
+
+    private void form(NodeStorage opened, Genesis genesis) {
+        if (genesis.configuration().member(opened.member()).isPresent()) {
+            config.flaws().requireNoneToFound();
+        }
+        opened.form(genesis);
     }
 
     private long nonZero() {

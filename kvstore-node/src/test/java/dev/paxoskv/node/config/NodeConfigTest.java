@@ -369,8 +369,10 @@ class NodeConfigTest {
     private static NodeConfig config(Map<String, String> settings) {
         Map<String, String> named = new HashMap<>();
         settings.forEach((name, value) -> named.put("paxoskv." + name, value));
-        return NodeConfig.of(SettingSources.read(
-                new SmallRyeConfigBuilder().withSources(new PropertiesConfigSource(named, "test", 100)), _ -> {}));
+        return NodeConfig.read(
+                new SmallRyeConfigBuilder().withSources(new PropertiesConfigSource(named, "test", 100)),
+                Map.of(),
+                _ -> {});
     }
 
     private static void rejects(Map<String, String> settings, String... parts) {

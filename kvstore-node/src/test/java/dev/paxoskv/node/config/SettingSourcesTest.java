@@ -59,20 +59,6 @@ class SettingSourcesTest {
         rejects("must be less than 2GiB", "STORAGE_SEGMENT_BYTES=4100MiB");
     }
 
-    @ParameterizedTest
-    @ValueSource(
-            strings = {
-                "request-timeout",
-                "compaction.retention",
-                "tls.reload-interval",
-                "storage.checkpoint-interval",
-                "storage.scrub-interval",
-                "protocol.tick"
-            })
-    void aDurationNeedsAUnit(String name) {
-        rejects("invalid paxoskv." + name + ": \"1\" has no unit", SettingNames.variable(name) + "=1");
-    }
-
     @Test
     void zeroNeedsNoUnit() {
         assertThat(config("COMPACTION_RETENTION=0").retention()).isZero();
@@ -105,7 +91,6 @@ class SettingSourcesTest {
         NodeConfig config = config("NAME=a\r", "AUDIT_FILE=audit.log\r");
         assertThat(config.name()).isEqualTo("a");
         assertThat(config.auditFile()).contains(Path.of("audit.log"));
-        rejects("paxoskv.data ends with a carriage return", "DATA=data\r");
     }
 
     @Test
@@ -117,8 +102,8 @@ class SettingSourcesTest {
     }
 
     @Test
-    void theTlsModeIsCheckedWithoutCertificates() {
-        rejects("invalid --tls-mode \"requierd\"", "TLS_MODE=requierd");
+    void anInvalidTlsModeIsRejectedWithCertificates() {
+        rejects("invalid --tls-mode \"requierd\"", "TLS_MODE=requierd", "TLS_CA_FILE=ca.pem");
     }
 
     @Test
@@ -145,15 +130,18 @@ class SettingSourcesTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"UTF-8", "UTF-16LE"})
-    void aPropertiesFileThatWouldBeMisreadIsRejected(String encoding) throws IOException {
+    void aPropertiesFileWithAByteOrderMarkIsAFlaw(String encoding) throws IOException {
         Path file = Files.writeString(
                 directory.resolve("application.properties"), MARK + "paxoskv.name=a\r\n", Charset.forName(encoding));
         SmallRyeConfigBuilder sources = new SmallRyeConfigBuilder()
                 .withSources(new PropertiesConfigSource(file.toUri().toURL()));
-        assertThatExceptionOfType(ConfigException.class)
-                .isThrownBy(() -> SettingSources.read(sources, warnings::add))
-                .withMessage(
-                        "cannot read the settings in " + file + ": save the file as UTF-8 without a byte order mark");
+        NodeConfig config = NodeConfig.read(sources, Map.of(), warnings::add);
+        assertThat(config.name()).isEqualTo("n1");
+        assertThat(config.flaws().problems())
+                .isEqualTo(warnings)
+                .singleElement()
+                .asString()
+                .startsWith("paxoskv.name in " + file + " is ignored: save the file as UTF-8");
     }
 
     @ParameterizedTest
@@ -171,7 +159,6 @@ class SettingSourcesTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '~', textBlock = """
-        {"data": "a", "rpc": "a:3000", "rpc": "b:3000"}] | has the field 'rpc' twice at line 2; remove one of them
         {"data": "größe", "rpc": "a:3000"}]              | line 2: byte 0xF6 is not valid UTF-8; save the text as UTF-8
         // a comment                                     | maybe a (non-standard) comment? at line 2
         {"data": "a", "rpc": "a:3000"}] []               | found after value at line 2
@@ -188,8 +175,10 @@ class SettingSourcesTest {
             String[] parts = variable.split("=", 2);
             environment.put("PAXOSKV_" + parts[0], parts[1]);
         }
-        return NodeConfig.of(SettingSources.read(
-                new SmallRyeConfigBuilder().withSources(new EnvConfigSource(environment, 300)), warnings::add));
+        return NodeConfig.read(
+                new SmallRyeConfigBuilder().withSources(new EnvConfigSource(environment, 300)),
+                environment,
+                warnings::add);
     }
 
     private void rejects(String reason, String... variables) {

@@ -1,14 +1,20 @@
 package dev.paxoskv.node.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class VariablesTest {
+    private static List<String> check(Map<String, String> environment) {
+        List<String> warnings = new ArrayList<>();
+        Variables.check(environment, _ -> false, new Flaws.Collector(warnings::add));
+        return warnings;
+    }
 
     @ParameterizedTest
     @CsvSource(textBlock = """
@@ -25,16 +31,19 @@ class VariablesTest {
         CLIENT_CERT_AUTH,     TLS_CLIENT_CERT_AUTH
         JAVA_OPT,             JAVA_OPTS
         """)
-    void aNearMissIsAnErrorThatSuggestsTheName(String typed, String intended) {
-        assertThatExceptionOfType(ConfigException.class)
-                .isThrownBy(() -> Variables.check(Map.of("PAXOSKV_" + typed, "secret")))
-                .withMessage("PAXOSKV_" + typed + " is not a setting; did you mean PAXOSKV_" + intended + "?");
+    void aNearMissSuggestsTheName(String typed, String intended) {
+        assertThat(check(Map.of("PAXOSKV_" + typed, "secret")))
+                .singleElement()
+                .asString()
+                .startsWith("PAXOSKV_" + typed + " is not a setting, and is ignored; did you mean PAXOSKV_" + intended
+                        + "?")
+                .doesNotContain("secret");
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"VERSION", "IMAGE", "HOST", "IP", "PID", "PORT", "MODE", ""})
     void otherUnknownNamesGetAWarning(String name) {
-        assertThat(Variables.check(Map.of("PAXOSKV_" + name, "4000", "PATH", "/bin")))
+        assertThat(check(Map.of("PAXOSKV_" + name, "4000", "PATH", "/bin")))
                 .containsExactly("PAXOSKV_" + name + " is not a setting, and is ignored");
     }
 
@@ -56,8 +65,7 @@ class VariablesTest {
             })
     void acceptsTheVariablesOfTheProjectAndOfKubernetes(String names) {
         for (String name : names.split(" ", -1)) {
-            assertThat(Variables.check(Map.of("PAXOSKV_" + name, "tcp://10.0.0.1:4000")))
-                    .isEmpty();
+            assertThat(check(Map.of("PAXOSKV_" + name, "tcp://10.0.0.1:4000"))).isEmpty();
         }
     }
 }

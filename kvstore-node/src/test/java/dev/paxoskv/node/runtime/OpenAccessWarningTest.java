@@ -3,7 +3,6 @@ package dev.paxoskv.node.runtime;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.paxoskv.node.config.NodeConfig;
-import dev.paxoskv.node.config.SettingSources;
 import dev.paxoskv.node.tls.TestAuthority;
 import dev.paxoskv.node.tls.TestAuthority.Issued;
 import io.smallrye.config.PropertiesConfigSource;
@@ -66,8 +65,10 @@ class OpenAccessWarningTest {
     }
 
     private OpenAccessWarning warning(Map<String, String> settings) {
-        NodeConfig config = NodeConfig.of(SettingSources.read(
-                new SmallRyeConfigBuilder().withSources(new PropertiesConfigSource(settings, "test", 100)), _ -> {}));
+        NodeConfig config = NodeConfig.read(
+                new SmallRyeConfigBuilder().withSources(new PropertiesConfigSource(settings, "test", 100)),
+                Map.of(),
+                _ -> {});
         return new OpenAccessWarning(config, () -> isReady, () -> hasLogins, log::add);
     }
 }

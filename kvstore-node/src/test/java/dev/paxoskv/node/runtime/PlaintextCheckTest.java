@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import dev.paxoskv.node.config.ConfigException;
 import dev.paxoskv.node.config.NodeConfig;
-import dev.paxoskv.node.config.NodeSettings;
 import dev.paxoskv.node.paxos.model.Member;
 import dev.paxoskv.node.paxos.model.MemberId;
 import io.smallrye.config.PropertiesConfigSource;
@@ -19,12 +18,10 @@ class PlaintextCheckTest {
             Map.of("paxoskv.name", "n1", "paxoskv.peer-addr", "kv.example.org:3000");
 
     private static NodeConfig config(Map<String, String> settings) {
-        return NodeConfig.of(new SmallRyeConfigBuilder()
-                .withSources(new PropertiesConfigSource(settings, "test", 100))
-                .addDiscoveredConverters()
-                .withMapping(NodeSettings.class)
-                .build()
-                .getConfigMapping(NodeSettings.class));
+        return NodeConfig.read(
+                new SmallRyeConfigBuilder().withSources(new PropertiesConfigSource(settings, "test", 100)),
+                Map.of(),
+                _ -> {});
     }
 
     private static Optional<Member> member(String host) {

@@ -27,8 +27,10 @@ public class EtcdHttpResource {
             @PathParam("probe") String name,
             @QueryParam("serializable") boolean local,
             @QueryParam("exclude") List<String> excluded) {
+        // a load balancer must keep full nodes, so that clients can delete keys
+        List<String> ignored = name.equals("health") ? List.of(EtcdProbe.NO_SPACE) : excluded;
         EtcdProbe probe =
-                EtcdProbe.of("/" + name, local, excluded, services.status()).orElseThrow();
+                EtcdProbe.of("/" + name, local, ignored, services.status()).orElseThrow();
         return Response.status(probe.good() ? Response.Status.OK : Response.Status.SERVICE_UNAVAILABLE)
                 .type(probe.json() ? MediaType.APPLICATION_JSON : MediaType.TEXT_PLAIN)
                 .entity(probe.body())

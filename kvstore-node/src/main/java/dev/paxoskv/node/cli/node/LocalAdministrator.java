@@ -1,16 +1,15 @@
 package dev.paxoskv.node.cli.node;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import dev.paxoskv.node.cli.client.Json;
+import dev.paxoskv.node.cli.client.RestClient;
 import dev.paxoskv.node.cli.console.CommandFailure;
 import dev.paxoskv.node.cli.console.ExitCode;
+import dev.paxoskv.node.cli.http.Http;
+import dev.paxoskv.node.cli.http.HttpReply;
 import java.io.IOException;
 import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpRequest.BodyPublishers;
-import java.net.http.HttpResponse;
-import java.net.http.HttpResponse.BodyHandlers;
-import java.time.Duration;
 
 /**
  * Creates the administrator of a secure local cluster: the user root, who logs in with a certificate.
@@ -18,8 +17,8 @@ import java.time.Duration;
  * @param http has this certificate
  * @param node the URL of a node that is ready
  */
-record LocalAdministrator(HttpClient http, URI node) {
-    private static final Duration TIMEOUT = Duration.ofSeconds(15);
+record LocalAdministrator(Http http, URI node) {
+    private static final int LONGEST_REPLY = 64 << 10;
     private static final int CONFLICT = 409;
 
     /** Creates the user and enables authentication. Does nothing if it is enabled. */
@@ -34,22 +33,15 @@ record LocalAdministrator(HttpClient http, URI node) {
 
     /** Sends a request and returns the response. A conflict is a success: an interrupted start has created the user. */
     private String send(String method, String path, String body) {
-        HttpRequest request = HttpRequest.newBuilder(node.resolve("/api/v1/auth" + path))
-                .method(method, BodyPublishers.ofString(body))
-                .header("Content-Type", "application/json")
-                .timeout(TIMEOUT)
-                .build();
         try {
-            HttpResponse<String> response = http.send(request, BodyHandlers.ofString());
-            if (response.statusCode() < 300 || response.statusCode() == CONFLICT) {
-                return response.body();
+            HttpReply reply = http.send(node, method, "/api/v1/auth" + path, body.getBytes(UTF_8), RestClient.JSON);
+            String text = new String(reply.body().readNBytes(LONGEST_REPLY), UTF_8);
+            if (reply.status() < 300 || reply.status() == CONFLICT) {
+                return text;
             }
-            throw failure(response.body());
+            throw failure(text);
         } catch (IOException e) {
             throw failure(e.toString());
-        } catch (InterruptedException stopped) {
-            Thread.currentThread().interrupt();
-            throw failure("interrupted");
         }
     }
 

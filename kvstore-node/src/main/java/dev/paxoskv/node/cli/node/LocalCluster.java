@@ -4,14 +4,14 @@ import com.fasterxml.jackson.core.io.JsonStringEncoder;
 import dev.paxoskv.node.cli.console.CommandFailure;
 import dev.paxoskv.node.cli.console.Console;
 import dev.paxoskv.node.cli.console.ExitCode;
+import dev.paxoskv.node.cli.http.Http;
+import dev.paxoskv.node.cli.http.HttpReply;
 import dev.paxoskv.node.input.TextReader;
 import dev.paxoskv.node.storage.PrivateFiles;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -76,6 +76,11 @@ final class LocalCluster {
             throw new CommandFailure(
                     ExitCode.ERROR, "cannot create certificates in " + data + ": " + failure.getMessage());
         }
+    }
+
+    /** Whether no cluster was started in the directory yet. */
+    boolean isNew() {
+        return !Files.exists(data.resolve("cluster.json"));
     }
 
     /** Fails if a node is running. */
@@ -161,7 +166,7 @@ final class LocalCluster {
     void awaitReady(List<LocalNode> nodes, @Nullable LocalTls tls) {
         long end = System.nanoTime() + READY_LIMIT.toNanos();
         String scheme = tls == null ? "http://" : "https://";
-        try (HttpClient http = client(tls)) {
+        try (Http http = client(tls)) {
             for (LocalNode node : nodes) {
                 while (!isReady(http, scheme, node)) {
                     Optional<LocalNode> ended = nodes.stream()
@@ -181,31 +186,21 @@ final class LocalCluster {
         }
     }
 
-    private static HttpClient client(@Nullable LocalTls tls) {
-        HttpClient.Builder http =
-                HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).connectTimeout(Duration.ofSeconds(2));
+    private static Http client(@Nullable LocalTls tls) {
         try {
-            return tls == null
-                    ? http.build()
-                    : http.sslContext(tls.clientContext()).build();
+            return new Http(tls == null ? null : tls.clientContext().getSocketFactory(), Duration.ofSeconds(15));
         } catch (IOException unusable) {
             throw new CommandFailure(ExitCode.ERROR, String.valueOf(unusable.getMessage()));
         }
     }
 
-    private static boolean isReady(HttpClient http, String scheme, LocalNode node) {
-        URI ready = URI.create(scheme + LocalNode.httpAddress(node.index()) + "/q/health/ready");
+    private static boolean isReady(Http http, String scheme, LocalNode node) {
+        URI endpoint = URI.create(scheme + LocalNode.httpAddress(node.index()));
         try {
-            HttpRequest request =
-                    HttpRequest.newBuilder(ready).timeout(Duration.ofSeconds(2)).build();
-            return node.handle().isAlive()
-                    && http.send(request, HttpResponse.BodyHandlers.discarding())
-                                    .statusCode()
-                            == 200;
+            HttpReply reply = http.send(endpoint, "GET", "/q/health/ready", new byte[0], Map.of());
+            reply.body().transferTo(OutputStream.nullOutputStream()); // keeps the connection
+            return node.handle().isAlive() && reply.status() == 200;
         } catch (IOException notYet) {
-            return false;
-        } catch (InterruptedException stopped) {
-            Thread.currentThread().interrupt();
             return false;
         }
     }

@@ -4,9 +4,11 @@ import dev.paxoskv.node.cli.console.CommandFailure;
 import dev.paxoskv.node.cli.console.Console;
 import dev.paxoskv.node.cli.console.ExitCode;
 import dev.paxoskv.node.config.ConfigException;
+import dev.paxoskv.node.config.Flaws;
 import dev.paxoskv.node.config.Variables;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -67,7 +69,7 @@ public final class LocalCommand implements Callable<Integer> {
             console.out().println(stopped == 0 ? "No nodes were running." : stopped + " nodes stopped.");
             return ExitCode.OK;
         }
-        checkVariables();
+        checkVariables(cluster);
         LocalTls tls = cluster.tls(secure);
         if (!detach) {
             cluster.requireStopped();
@@ -83,9 +85,13 @@ public final class LocalCommand implements Callable<Integer> {
     }
 
     /** The nodes inherit the variables, but report only in their log files. */
-    private void checkVariables() {
+    private void checkVariables(LocalCluster cluster) {
+        Flaws.Collector flaws = new Flaws.Collector(warning -> console.err().println("warning: " + warning));
+        Variables.check(System.getenv(), Set.of("cluster-file", "index")::contains, flaws);
         try {
-            Variables.check(System.getenv()).forEach(warning -> console.err().println("warning: " + warning));
+            if (cluster.isNew()) {
+                flaws.found().requireNoneToFound();
+            }
         } catch (ConfigException misspelled) {
             throw new CommandFailure(ExitCode.USAGE, String.valueOf(misspelled.getMessage()));
         }

@@ -4,8 +4,6 @@ import dev.paxoskv.node.cli.console.CommandFailure;
 import dev.paxoskv.node.cli.console.ExitCode;
 import dev.paxoskv.node.config.ConfigException;
 import dev.paxoskv.node.config.NodeConfig;
-import dev.paxoskv.node.config.SettingSources;
-import dev.paxoskv.node.config.Variables;
 import dev.paxoskv.node.runtime.QuarkusHost;
 import dev.paxoskv.node.runtime.Server;
 import dev.paxoskv.node.storage.StorageException;
@@ -222,8 +220,7 @@ public final class NodeCommand implements Callable<Integer> {
     private static NodeConfig config() {
         Logger log = Logger.getLogger(NodeCommand.class.getName());
         try {
-            Variables.check(System.getenv()).forEach(log::warning);
-            return NodeConfig.of(SettingSources.read(ConfigUtils.configBuilder().addDefaultSources(), log::warning));
+            return NodeConfig.read(ConfigUtils.configBuilder().addDefaultSources(), System.getenv(), log::warning);
         } catch (ConfigException wrong) {
             throw new CommandFailure(ExitCode.USAGE, String.valueOf(wrong.getMessage()));
         }

@@ -13,4 +13,9 @@ public record DataMemory(long indexBytes, long leaseBytes, long limitBytes) {
     public long usedBytes() {
         return indexBytes + leaseBytes;
     }
+
+    /** A heap in whose half the data can grow by a tenth. */
+    long neededHeapBytes() {
+        return 2 * (usedBytes() + usedBytes() / 10);
+    }
 }

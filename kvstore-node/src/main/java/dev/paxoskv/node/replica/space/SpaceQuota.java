@@ -217,8 +217,11 @@ public final class SpaceQuota implements SpaceExchange {
     private static String advice(DataMemory used) {
         return String.format(
                 "the index uses %d MiB and leases use %d MiB of the heap, and their limit is %d MiB."
-                        + " Delete keys and compact, revoke leases, or give the node a larger heap",
-                used.indexBytes() >> 20, used.leaseBytes() >> 20, used.limitBytes() >> 20);
+                        + " Delete keys and compact, revoke leases, or give the node a heap of at least %d MiB",
+                used.indexBytes() >> 20,
+                used.leaseBytes() >> 20,
+                used.limitBytes() >> 20,
+                used.neededHeapBytes() >> 20);
     }
 
     private static String advice(SpaceStatus space) {

@@ -20,17 +20,21 @@ public record EtcdProbe(boolean good, boolean json, String body) {
     /** The etcd version whose API the nodes serve. Clients use it to select features. */
     public static final String API_VERSION = "3.7.0";
 
+    /** The name of the alarm of a node without space. */
+    public static final String NO_SPACE = "NOSPACE";
+
     /**
      * Returns the response to {@code GET path}; empty if the path does not exist.
      *
-     * @param local whether to ignore a missing leader
+     * @param local whether to ignore a missing leader and a lack of space
      * @param excluded the names of the alarms and checks to ignore
      */
     public static Optional<EtcdProbe> of(String path, boolean local, Collection<String> excluded, NodeStatus status) {
         boolean serving = status.state() == State.SERVING;
         return switch (path) {
             case "/version" -> Optional.of(version());
-            case "/health" -> Optional.of(health(local ? serving : status.isReady(), excluded, status));
+            case "/health" ->
+                Optional.of(health(local ? serving : status.isReady(), local || excluded.contains(NO_SPACE), status));
             case "/livez", "/livez/serializable_read" -> Optional.of(text(isLive(status), status));
             case "/readyz" ->
                 Optional.of(text(excluded.contains("linearizable_read") ? serving : status.isReady(), status));
@@ -62,8 +66,8 @@ public record EtcdProbe(boolean good, boolean json, String body) {
     }
 
     /** Unlike in etcd, only the node's own alarm counts, because the cluster accepts writes while a quorum has space. */
-    private static EtcdProbe health(boolean serves, Collection<String> excluded, NodeStatus status) {
-        if (status.space().state() != SpaceStatus.State.OK && !excluded.contains("NOSPACE")) {
+    private static EtcdProbe health(boolean serves, boolean ignoresSpace, NodeStatus status) {
+        if (status.space().state() != SpaceStatus.State.OK && !ignoresSpace) {
             return health(false, "ALARM NOSPACE");
         }
         return health(serves, serves ? "" : reason(status));

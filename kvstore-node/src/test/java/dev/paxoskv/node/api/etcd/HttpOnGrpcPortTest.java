@@ -335,8 +335,8 @@ class HttpOnGrpcPortTest {
         HttpResponse<String> health = get("/health");
         assertThat(health.statusCode()).isEqualTo(503);
         assertThat(health.body()).isEqualTo("{\"health\":\"false\",\"reason\":\"ALARM NOSPACE\"}");
-        assertThat(get("/health?exclude=NOSPACE&serializable=true").statusCode())
-                .isEqualTo(200);
+        assertThat(get("/health?exclude=NOSPACE").statusCode()).isEqualTo(200);
+        assertThat(get("/health?serializable=true").statusCode()).isEqualTo(200);
         assertThat(get("/readyz").statusCode()).isEqualTo(200);
     }
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.paxoskv.node.api.LocalKeyValueService;
 import dev.paxoskv.node.replica.request.RequestException.Kind;
+import dev.paxoskv.node.replica.space.SpaceStatus;
 import dev.paxoskv.node.statemachine.command.Operation.Compact;
 import io.quarkus.test.junit.QuarkusTest;
 import io.quarkus.test.junit.TestProfile;
@@ -252,6 +253,17 @@ class ResourcesTest extends HttpTestBase {
         assertProblem(request().body("x").post(LIST), 405, "method_not_allowed");
         assertProblem(request().body("x").put("/api/v1/cluster"), 405, "method_not_allowed");
         assertProblem(request().accept("text/html").get("/api/v1/cluster"), 406, "not_acceptable");
+    }
+
+    @Test
+    void aNodeWithoutSpaceIsHealthy() {
+        SpaceStatus before = store.status().space();
+        store.space(new SpaceStatus(SpaceStatus.State.NO_SPACE, 0, 9, 8, 1, List.of(LocalKeyValueService.MEMBER)));
+        try {
+            request().get("/health").then().statusCode(200);
+        } finally {
+            store.space(before);
+        }
     }
 
     @Test

@@ -1,0 +1,109 @@
+package dev.paxoskv.node.released;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.paxoskv.node.cli.CommandLineRun;
+import dev.paxoskv.node.cluster.Await;
+import dev.paxoskv.node.cluster.NodePorts;
+import dev.paxoskv.node.cluster.NodeProcess;
+import dev.paxoskv.node.cluster.TestCluster;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Runs the packaged program with the variables and options that releases accepted. */
+@Tag("full")
+class ReleasedInputIT {
+    private static final String TLS =
+            "TLS_CERT_FILE=@/node.pem TLS_KEY_FILE=@/key.pem TLS_CA_FILE=@/cut-ca.pem TLS_MODE=";
+
+    private final NodePorts ports = NodePorts.free(1).getFirst();
+    private final String endpoint = ports.host() + ":" + ports.http();
+    private int processes;
+
+    @TempDir
+    Path files;
+
+    @Test
+    void flawsStopOnlyAFounderAndLoginsKeepTheirMeaning() throws IOException {
+        AcceptedInput.writeFiles(files);
+        String flaws = "SEEDS=a COMPACTION_RETENTION=600 ";
+        try (NodeProcess founder = node(flaws)) {
+            assertThat(founder.awaitEnd(TestCluster.PATIENCE)).isEqualTo(1);
+            assertThat(founder.output()).contains("cannot found a new cluster with these settings: PAXOSKV_SEEDS");
+        }
+        try (NodeProcess founder = node("DATA_DIR=@/data REQUEST_TIMEOUT=10")) {
+            awaitReady(founder, "http://");
+            for (String user : List.of("root", "ann", "ann:team")) {
+                administer("user add " + user + " --new-user-password secret");
+            }
+            administer("user grant-role root root");
+            administer("auth enable");
+            logIn("plain");
+        }
+        for (String mode : List.of("required", "optional")) {
+            try (NodeProcess member = node(flaws + TLS + mode)) {
+                awaitReady(member, "https://");
+                logIn(mode);
+                assertThat(member.output())
+                        .contains("PAXOSKV_SEEDS is not a setting", "is incomplete")
+                        .doesNotContain("Exception");
+            }
+        }
+    }
+
+    private void logIn(String mode) throws IOException {
+        for (List<String> row : AcceptedInput.rows("logins")
+                .filter(each -> each.getFirst().equals(mode))
+                .toList()) {
+            try (NodeProcess command = start("whoami -o json --endpoints " + endpoint + " " + row.get(2), row.get(1))) {
+                int exitCode = command.awaitEnd(TestCluster.PATIENCE);
+                assertThat(command.output()).as(row.toString()).contains('"' + row.get(3) + '"');
+                assertThat(command.output().contains("has no TLS"))
+                        .isEqualTo(mode.equals("plain") && row.get(1).contains("CACERT"));
+                assertThat(exitCode).isZero();
+            }
+        }
+    }
+
+    private NodeProcess node(String variables) {
+        return start(
+                "node --data '%s' --peer-addr %s:%d --http-addr %s --grpc-addr %s:%d"
+                        .formatted(
+                                files.resolve("data"),
+                                ports.host(),
+                                ports.peer(),
+                                endpoint,
+                                ports.host(),
+                                ports.grpc()),
+                variables);
+    }
+
+    private NodeProcess start(String line, String variables) {
+        NodeProcess process = new NodeProcess(AcceptedInput.words(line), files.resolve(++processes + ".log"));
+        AcceptedInput.variables(variables, files).forEach(process::with);
+        return process.with("XDG_CONFIG_HOME", files.toString()).start();
+    }
+
+    private void awaitReady(NodeProcess node, String scheme) {
+        Await.until(node::output, TestCluster.PATIENCE, () -> {
+            assertThat(node.isAlive()).as(node.output()).isTrue();
+            return run(scheme, "keys --user root:secret --cacert '" + files.resolve("cut-ca.pem") + "'")
+                            .exitCode()
+                    == 0;
+        });
+    }
+
+    private void administer(String line) {
+        CommandLineRun run = run("http://", line);
+        assertThat(run.exitCode()).as(run.errors()).isZero();
+    }
+
+    private CommandLineRun run(String scheme, String line) {
+        return CommandLineRun.of(
+                AcceptedInput.words(line + " --endpoints " + scheme + endpoint).toArray(String[]::new));
+    }
+}
