@@ -24,6 +24,7 @@ import dev.paxoskv.operator.plan.TlsStage;
 import dev.paxoskv.operator.status.ChangedConditions;
 import dev.paxoskv.operator.status.Events;
 import dev.paxoskv.operator.status.Findings;
+import dev.paxoskv.operator.status.IssuerNotice;
 import dev.paxoskv.operator.status.PlannedStarts;
 import dev.paxoskv.operator.status.StatusBuilder;
 import dev.paxoskv.operator.tls.CertificateKeeper;
@@ -272,6 +273,8 @@ public class PaxosKVClusterReconciler implements Reconciler<PaxosKVCluster> {
                 && !StatusPatch.apply(cluster, new PaxosKVCluster(), status, context);
         if (!outdated) {
             ChangedConditions.of(cluster.getStatus(), status).forEach(condition -> events.publish(cluster, condition));
+            IssuerNotice.of(cluster.getSpec().tls(), cluster.getStatus(), status)
+                    .ifPresent(text -> events.tell(cluster, false, "IssuerNotTrustedForClients", text));
         }
         return UpdateControl.<PaxosKVCluster>noUpdate()
                 .rescheduleAfter(outdated ? settings.afterChange() : interval(found));

@@ -1,7 +1,6 @@
 package dev.paxoskv.operator;
 
 import io.quarkus.runtime.StartupEvent;
-import io.quarkus.runtime.configuration.ConfigurationException;
 import jakarta.annotation.Priority;
 import jakarta.enterprise.event.Observes;
 import jakarta.inject.Singleton;
@@ -36,11 +35,7 @@ final class SettingsCheck {
         check(System.getenv()).forEach(LOG::warn);
     }
 
-    /**
-     * Returns a warning for each unknown variable, and for each duration without a unit.
-     *
-     * @throws ConfigurationException if a name is a near miss of a known one
-     */
+    /** Returns a warning for each unknown variable, and for each duration without a unit. */
     static List<String> check(Map<String, String> environment) {
         List<String> warnings = new ArrayList<>();
         new TreeMap<>(environment).forEach((name, value) -> {
@@ -51,10 +46,10 @@ final class SettingsCheck {
             if (type == null
                     && name.startsWith(PREFIX)
                     && !OF_OTHERS.matcher(name).matches()) {
-                intended(name).ifPresent(setting -> {
-                    throw new ConfigurationException(name + " is not a setting; did you mean " + setting + "?");
-                });
-                warnings.add(name + " is not a setting, and is ignored");
+                warnings.add(name + " is not a setting, and is ignored"
+                        + intended(name)
+                                .map(setting -> "; did you mean " + setting + "?")
+                                .orElse(""));
             }
         });
         return warnings;

@@ -1,7 +1,6 @@
 package dev.paxoskv.operator;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -27,8 +26,10 @@ class SettingsCheckTest {
     @ParameterizedTest
     @CsvSource({"IMAGES, IMAGE", "QUITE_INTERVAL, QUIET_INTERVAL", "NODETIMEOUT, NODE_TIMEOUT"})
     void suggestsTheNameForANearMiss(String typed, String intended) {
-        assertThatThrownBy(() -> SettingsCheck.check(Map.of("PAXOSKV_OPERATOR_" + typed, "5s")))
-                .hasMessageEndingWith("did you mean PAXOSKV_OPERATOR_" + intended + "?");
+        assertThat(SettingsCheck.check(Map.of("PAXOSKV_OPERATOR_" + typed, "5s")))
+                .singleElement()
+                .asString()
+                .endsWith("did you mean PAXOSKV_OPERATOR_" + intended + "?");
     }
 
     @Test

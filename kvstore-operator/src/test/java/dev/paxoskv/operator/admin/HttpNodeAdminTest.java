@@ -73,6 +73,20 @@ class HttpNodeAdminTest {
     }
 
     @Test
+    void aBodyThatStallsEndsAtTheDeadline() {
+        server.createContext("/api", exchange -> {
+            exchange.sendResponseHeaders(200, 100);
+            exchange.getResponseBody().write('{');
+            exchange.getResponseBody().flush();
+        });
+        int port = server.getAddress().getPort();
+        NodeAdmin impatient = new HttpNodeAdmin(Duration.ofMillis(200), port, port);
+
+        assertThat(impatient.statuses(List.of(HOST))).isEmpty();
+        assertThat(impatient.transferLeader(HOST, A)).asString().contains("no answer", "Timeout");
+    }
+
+    @Test
     void omitsNodesThatDoNotAnswer() {
         assertThat(admin.statuses(List.of(HOST))).isEmpty();
         server.stop(0);
