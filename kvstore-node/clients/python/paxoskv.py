@@ -36,6 +36,7 @@ from __future__ import annotations
 import base64
 import difflib
 import http.client
+import io
 import itertools
 import json
 import logging
@@ -531,6 +532,54 @@ def _close_idle(idle: deque[_Connection], keep: int) -> None:
             idle.popleft().link.close()
 
 
+# ===== _deadline.py
+
+# Each part of this size has the time of the timeout, so that a large response can arrive over a slow link.
+_PART_BYTES = 16 << 10
+
+
+class _PacedInput(io.RawIOBase):
+    def __init__(self, link: socket.socket, timeout: float) -> None:
+        self._link = link
+        self._input = link.makefile("rb", buffering=0)
+        self._timeout = timeout
+        self._begin_part()
+
+    def _begin_part(self) -> None:
+        self._missing = _PART_BYTES
+        self._deadline = time.monotonic() + self._timeout
+
+    def readable(self) -> bool:
+        return True
+
+    def readinto(self, buffer: Any) -> int:
+        left = self._deadline - time.monotonic()
+        if left <= 0:
+            raise socket.timeout("timed out")
+        self._link.settimeout(left)
+        count = self._input.readinto(buffer) or 0
+        self._link.settimeout(self._timeout)
+        self._missing -= count
+        if self._missing <= 0:
+            self._begin_part()
+        return count
+
+    def close(self) -> None:
+        self._input.close()
+        super().close()
+
+
+class _PacedResponse(http.client.HTTPResponse):
+    """A response that uses the timeout of its socket as a deadline."""
+
+    def __init__(self, sock: socket.socket, debuglevel: int = 0, method: str | None = None) -> None:
+        super().__init__(sock, debuglevel, method)
+        timeout = sock.gettimeout()
+        if timeout is not None:
+            self.fp.close()
+            self.fp = io.BufferedReader(_PacedInput(sock, timeout))
+
+
 # ===== _login.py
 
 class _Login:
@@ -1003,6 +1052,7 @@ class _Transport:
         reusable = False
         try:
             connection.link.sock.settimeout(timeout)
+            connection.link.response_class = _PacedResponse
             connection.link.request(request.method, endpoint.path + request.path, request.body, request.headers)
             with connection.link.getresponse() as response:
                 answer = _Answer(endpoint, response.status, response.headers, response.read())
@@ -1082,6 +1132,9 @@ WATCH_TIMEOUT = 45.0
 # The pause before a watch or a request for a lock is repeated, in seconds.
 RETRY_PAUSE = 0.5
 
+# A watch logs a warning after this many failures in a row.
+_FAILURES_TO_WARN = 20
+
 
 @dataclass
 class _Event:
@@ -1106,14 +1159,18 @@ def _started(events: Iterator[_Event]) -> Iterator[_Event]:
 
 def _changes(transport: _Transport, path: str, events: Iterator[_Event]) -> Iterator[Change]:
     last = ""
+    failures = 0
     while True:
         try:
             for event in events:
+                failures = 0
                 last = event.id or last
                 if event.kind == "message":
                     yield from _changes_of(json.loads(event.data))
-        except Unavailable:
-            pass  # the next endpoint continues
+        except Unavailable as reason:  # the next endpoint continues
+            failures += 1
+            if failures == _FAILURES_TO_WARN:
+                logging.getLogger("paxoskv").warning("no endpoint serves a watch, retrying: %s", reason)
         except KVError as error:
             if error.code not in ("invalid_token", "login_required") or not transport.forget_token():
                 raise

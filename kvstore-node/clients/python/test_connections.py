@@ -3,14 +3,16 @@
 from __future__ import annotations
 
 import copy
+import itertools
 import pickle
 import select
 import socket
 import threading
+from collections.abc import Iterator
 from concurrent.futures import ThreadPoolExecutor
 from unittest import mock
 
-from paxoskv import Client, Compare, Get, OutcomeUnknown, Put, Unavailable
+from paxoskv import Client, Compare, Get, OutcomeUnknown, Put, Unavailable, _changes
 from test_paxoskv import WithNode, _Handler, problem
 
 NO_ANSWER = (0, {}, b"")
@@ -87,6 +89,27 @@ class ConnectionTest(WithNode):
                 self.assertRaises(OutcomeUnknown, write, client)
                 self.assertEqual((number, 2 * number), (len(self.opened), len(self.node.requests)))
         self.assertEqual([], other.requests)
+
+    def test_the_timeout_covers_the_whole_response(self) -> None:
+        self.client.put("k", "v" * 100_000)
+        self.node.handle_error = lambda *_: None  # the client resets the connection
+        # Each look at the clock takes two thirds of the timeout.
+        with mock.patch("paxoskv.time.monotonic", itertools.count(step=20).__next__):
+            with mock.patch("paxoskv._PART_BYTES", 1 << 20), Client(self.node.url, timeout=30) as client:
+                self.assertRaisesRegex(Unavailable, "timed out", client.get, "k")
+            with mock.patch("paxoskv._PART_BYTES", 1), Client(self.node.url, timeout=30) as client:
+                self.assertEqual(100_000, len(client.get("k").value))
+
+    def test_a_watch_that_keeps_failing_logs_a_warning(self) -> None:
+        def failing(*_: object) -> Iterator[object]:
+            yield from ()
+            raise Unavailable("down")
+
+        pauses = mock.patch("paxoskv.time.sleep", side_effect=[None] * 50 + [KeyboardInterrupt])
+        with pauses, mock.patch("paxoskv._events", failing), self.assertLogs("paxoskv") as log:
+            self.assertRaises(KeyboardInterrupt, next, _changes(self.client._transport, "/", failing()))
+
+        self.assertEqual(["WARNING:paxoskv:no endpoint serves a watch, retrying: down"], log.output)
 
     def test_the_outcome_in_a_response_counts_more_than_its_status(self) -> None:
         self.node.fault = lambda method, path: problem(429, "overloaded", "unknown")

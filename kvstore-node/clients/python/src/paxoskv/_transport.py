@@ -11,6 +11,7 @@ from dataclasses import dataclass, field, replace
 from typing import Any, Callable, TypeVar
 
 from ._answer import _ERRORS, _Answer
+from ._deadline import _PacedResponse
 from ._endpoint import _Endpoint
 from ._errors import OutcomeUnknown, Unavailable
 from ._login import _bearer, _Login
@@ -143,6 +144,7 @@ class _Transport:
         reusable = False
         try:
             connection.link.sock.settimeout(timeout)
+            connection.link.response_class = _PacedResponse
             connection.link.request(request.method, endpoint.path + request.path, request.body, request.headers)
             with connection.link.getresponse() as response:
                 answer = _Answer(endpoint, response.status, response.headers, response.read())

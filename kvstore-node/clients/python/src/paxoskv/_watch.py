@@ -5,6 +5,7 @@ from __future__ import annotations
 import http.client
 import itertools
 import json
+import logging
 import time
 from collections.abc import Iterable, Iterator
 from contextlib import closing
@@ -22,6 +23,9 @@ WATCH_TIMEOUT = 45.0
 
 # The pause before a watch or a request for a lock is repeated, in seconds.
 RETRY_PAUSE = 0.5
+
+# A watch logs a warning after this many failures in a row.
+_FAILURES_TO_WARN = 20
 
 
 @dataclass
@@ -47,14 +51,18 @@ def _started(events: Iterator[_Event]) -> Iterator[_Event]:
 
 def _changes(transport: _Transport, path: str, events: Iterator[_Event]) -> Iterator[Change]:
     last = ""
+    failures = 0
     while True:
         try:
             for event in events:
+                failures = 0
                 last = event.id or last
                 if event.kind == "message":
                     yield from _changes_of(json.loads(event.data))
-        except Unavailable:
-            pass  # the next endpoint continues
+        except Unavailable as reason:  # the next endpoint continues
+            failures += 1
+            if failures == _FAILURES_TO_WARN:
+                logging.getLogger("paxoskv").warning("no endpoint serves a watch, retrying: %s", reason)
         except KVError as error:
             if error.code not in ("invalid_token", "login_required") or not transport.forget_token():
                 raise
