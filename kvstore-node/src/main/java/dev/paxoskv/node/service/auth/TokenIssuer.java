@@ -48,7 +48,8 @@ final class TokenIssuer {
         if (options.groupsClaim() != null && options.userPrefix().equals(options.groupsPrefix())) {
             LOG.warnf(
                     "users and groups of the token issuer %s have the same prefix, so a group can log in as the user of its"
-                            + " name, and the reverse; set --oidc-groups-prefix to another prefix, such as oidc-group:",
+                            + " name, and the reverse; create the users of the groups with another prefix, such as"
+                            + " oidc-group:, and then set --oidc-groups-prefix to it",
                     options.issuer());
         }
     }
