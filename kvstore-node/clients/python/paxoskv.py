@@ -589,12 +589,15 @@ class _Login:
     the transport replaces `headers` with the token that it gets for it.
     """
 
-    def __init__(self, user: str | None, password: str, token: str | None, endpoints: list[_Endpoint]) -> None:
+    def __init__(
+        self, user: str | None, password: str, token: str | Callable[[], str] | None, endpoints: list[_Endpoint]
+    ) -> None:
         in_urls = {endpoint.login for endpoint in endpoints if endpoint.login}
         if user is None and token is None and in_urls:
             if len(in_urls) > 1:
                 raise ValueError("the endpoints contain different logins; pass one as user and password")
             user, password = in_urls.pop()
+        self.current_token: Callable[[], str] | None = None
         self.request: bytes | None = None
         self.headers: dict[str, str] | None = {}
         if user is not None and ":" in user:
@@ -603,6 +606,8 @@ class _Login:
         elif user is not None:
             pair = base64.b64encode(f"{user}:{password}".encode()).decode("ascii")
             self.headers = {"Authorization": f"Basic {pair}"}
+        elif callable(token):
+            self.current_token = token
         elif token is not None:
             self.headers = _bearer(token)
 
@@ -1012,6 +1017,8 @@ class _Transport:
 
     def credentials(self, endpoint: _Endpoint, timeout: float | None = None) -> dict[str, str]:
         """Returns the headers that identify the client. Logs in first if that is necessary."""
+        if self._login.current_token is not None:
+            return _bearer(self._login.current_token())
         headers = self._login.headers
         if headers is None:
             login = _Request("POST", "/api/v1/auth/login", self._login.request, _JSON, timeout, read_only=True)
@@ -1327,7 +1334,7 @@ class Client(_TokenRoutes):
         ssl_context: ssl.SSLContext | None = None,
         user: str | None = None,
         password: str = "",
-        token: str | None = None,
+        token: str | Callable[[], str] | None = None,
         idle_connections: int = 8,
         url: str | None = None,
     ) -> None:
@@ -1335,7 +1342,8 @@ class Client(_TokenRoutes):
 
         `endpoints` are HTTP addresses of members, as a list or separated by commas. `timeout` limits each step of a
         request. `ssl_context` holds the CA and the client certificate for HTTPS, which it also makes the default
-        scheme. `user` and `password`, or a `token`, log in to clusters with authentication. Between requests, up to
+        scheme. `user` and `password`, or a `token`, log in to clusters with authentication. `token` can be a
+        function, which each request calls to get the current one. Between requests, up to
         `idle_connections` stay open to each endpoint. `url` is a deprecated name for one endpoint.
         """
         if url is not None and endpoints != DEFAULT_ENDPOINT:

@@ -139,6 +139,15 @@ class ReadTest(WithAnswers):
         self.assertIsNone(self.client.status().leader)
         self.assertEqual(["GET /api/v1/cluster?confirmed=true", "GET /api/v1/cluster"], self.node.requests)
 
+    def test_a_watch_continues_with_a_renewed_token(self) -> None:
+        event = b'id: 5\ndata: {"revision": "5", "changes": [{"type": "delete", "key": "a"}]}\n\n'
+        self.answer_with((200, {}, b"event: progress\nid: 4\n\n: the token has expired\n\n"), (200, {}, event))
+        tokens = iter(["old", "new\n"])
+
+        self.assertEqual(5, next(Client(self.node.url, token=lambda: next(tokens)).watch(prefix="")).revision)
+        self.assertEqual(["Bearer old", "Bearer new"], [sent["Authorization"] for sent in self.headers])
+        self.assertEqual("4", self.headers[1]["Last-Event-ID"])
+
     def test_a_watch_continues_after_a_break_inside_a_character(self) -> None:
         event = 'id: 5\n:\ndata: {"revision": "5", "changes": [{"type": "delete", "key": "ä"}]}\n\n'.encode()
         self.answer_with((200, {}, b"event: progress\nid: 4\n\n" + event[: event.index(b"\xa4")]), (200, {}, event))

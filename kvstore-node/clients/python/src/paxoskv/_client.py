@@ -7,7 +7,7 @@ import os
 import ssl
 from collections.abc import Iterable, Iterator
 from contextlib import contextmanager, suppress
-from typing import Any
+from typing import Any, Callable
 
 from ._answer import _condition_failed
 from ._arguments import (
@@ -54,7 +54,7 @@ class Client(_TokenRoutes):
         ssl_context: ssl.SSLContext | None = None,
         user: str | None = None,
         password: str = "",
-        token: str | None = None,
+        token: str | Callable[[], str] | None = None,
         idle_connections: int = 8,
         url: str | None = None,
     ) -> None:
@@ -62,7 +62,8 @@ class Client(_TokenRoutes):
 
         `endpoints` are HTTP addresses of members, as a list or separated by commas. `timeout` limits each step of a
         request. `ssl_context` holds the CA and the client certificate for HTTPS, which it also makes the default
-        scheme. `user` and `password`, or a `token`, log in to clusters with authentication. Between requests, up to
+        scheme. `user` and `password`, or a `token`, log in to clusters with authentication. `token` can be a
+        function, which each request calls to get the current one. Between requests, up to
         `idle_connections` stay open to each endpoint. `url` is a deprecated name for one endpoint.
         """
         if url is not None and endpoints != DEFAULT_ENDPOINT:

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import base64
 import json
+from typing import Callable
 
 from ._endpoint import _Endpoint
 
@@ -15,12 +16,15 @@ class _Login:
     the transport replaces `headers` with the token that it gets for it.
     """
 
-    def __init__(self, user: str | None, password: str, token: str | None, endpoints: list[_Endpoint]) -> None:
+    def __init__(
+        self, user: str | None, password: str, token: str | Callable[[], str] | None, endpoints: list[_Endpoint]
+    ) -> None:
         in_urls = {endpoint.login for endpoint in endpoints if endpoint.login}
         if user is None and token is None and in_urls:
             if len(in_urls) > 1:
                 raise ValueError("the endpoints contain different logins; pass one as user and password")
             user, password = in_urls.pop()
+        self.current_token: Callable[[], str] | None = None
         self.request: bytes | None = None
         self.headers: dict[str, str] | None = {}
         if user is not None and ":" in user:
@@ -29,6 +33,8 @@ class _Login:
         elif user is not None:
             pair = base64.b64encode(f"{user}:{password}".encode()).decode("ascii")
             self.headers = {"Authorization": f"Basic {pair}"}
+        elif callable(token):
+            self.current_token = token
         elif token is not None:
             self.headers = _bearer(token)
 

@@ -104,6 +104,8 @@ class _Transport:
 
     def credentials(self, endpoint: _Endpoint, timeout: float | None = None) -> dict[str, str]:
         """Returns the headers that identify the client. Logs in first if that is necessary."""
+        if self._login.current_token is not None:
+            return _bearer(self._login.current_token())
         headers = self._login.headers
         if headers is None:
             login = _Request("POST", "/api/v1/auth/login", self._login.request, _JSON, timeout, read_only=True)

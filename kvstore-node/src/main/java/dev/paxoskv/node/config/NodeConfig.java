@@ -31,6 +31,7 @@ import java.util.function.Consumer;
  * @param hostNames the host names that HTTP clients may use for it
  * @param hasSwaggerUi whether its HTTP port serves web pages to try the API
  * @param hasConsole whether its HTTP port serves the web console
+ * @param hasGrpcOnHttpPort whether its HTTP port serves gRPC
  * @param tls how it secures its ports; empty for plain text
  * @param isUnprotected whether it would listen beyond the loopback interface with neither TLS nor {@code --insecure}
  * @param auditFile where it writes the audit log; empty for none
@@ -52,6 +53,7 @@ public record NodeConfig(
         Set<String> hostNames,
         boolean hasSwaggerUi,
         boolean hasConsole,
+        boolean hasGrpcOnHttpPort,
         Optional<TlsOptions> tls,
         boolean isUnprotected,
         Optional<Path> auditFile,
@@ -101,6 +103,7 @@ public record NodeConfig(
                     HostNames.of(topology.self(), settings),
                     settings.swaggerUi().orElse(binds.http().isLoopback()),
                     settings.console(),
+                    settings.grpcOnHttpPort(),
                     tls,
                     !isOpen && binds.areBeyondLoopback(),
                     settings.auditFile(),

@@ -65,6 +65,11 @@ public interface NodeSettings {
     @WithConverter(StrictBoolean.class)
     boolean console();
 
+    /** Whether the HTTP port serves etcd's gRPC services too. */
+    @WithDefault("true")
+    @WithConverter(StrictBoolean.class)
+    boolean grpcOnHttpPort();
+
     /** The storage engine: {@code mvstore}, or {@code memory} for temporary data. */
     @WithDefault("mvstore")
     String engine();

@@ -1,5 +1,6 @@
 package dev.paxoskv.node.network;
 
+import dev.paxoskv.node.scope.Scope;
 import io.grpc.Attributes;
 import io.grpc.Grpc;
 import io.grpc.InternalChannelz;
@@ -20,8 +21,8 @@ import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.handler.ssl.SslHandshakeCompletionEvent;
 import io.netty.util.AsciiString;
+import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -134,6 +135,7 @@ public final class PortProtocols {
         private final byte[] expected;
         private final int silenceSeconds;
         private final Choice choice;
+        private final Scope waiting = new Scope();
         private ProtocolNegotiationEvent begun = InternalProtocolNegotiationEvent.getDefault();
 
         FirstBytes(byte[] expected, int silenceSeconds, Choice choice) {
@@ -144,12 +146,15 @@ public final class PortProtocols {
 
         @Override
         public void handlerAdded(ChannelHandlerContext context) {
-            Runnable timeout = () -> {
-                if (!context.isRemoved()) {
-                    var _ = context.close();
-                }
-            };
-            var _ = context.executor().schedule(timeout, silenceSeconds, TimeUnit.SECONDS);
+            waiting.schedule(context.executor(), Duration.ofSeconds(silenceSeconds), () -> {
+                var _ = context.close();
+            });
+        }
+
+        /** Netty also removes the handlers of a closed connection. */
+        @Override
+        protected void handlerRemoved0(ChannelHandlerContext context) {
+            waiting.end();
         }
 
         @Override

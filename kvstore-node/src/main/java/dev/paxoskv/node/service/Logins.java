@@ -59,7 +59,11 @@ public final class Logins {
 
     /** Identifies the client by a token. With an invalid one, it has no rights. */
     public void byToken(RequestContext request, String token) {
-        request.identify(authenticator.ofToken(token));
+        Principal client = authenticator.ofToken(token);
+        request.identify(client);
+        if (!client.equals(Principal.INVALID)) {
+            request.tokenExpires(authenticator.expiryOf(token));
+        }
     }
 
     /** Identifies the client by {@code USER:PASSWORD}. Fails with a {@code DeniedException} if either is wrong. */

@@ -6,8 +6,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
 /**
- * A large answer. The adapter asks for the next part when its client has read the last one, so only one part is in memory. It
- * must close the answer, which keeps a state of the store until then. Thread-safe.
+ * A large answer. The adapter asks for the next part when its client has read the last one, so only one part is in memory. The
+ * answer keeps a state of the store until it is closed, or the scope of its request ends. Thread-safe.
  *
  * @param <T> the type of a part
  */
@@ -31,6 +31,7 @@ public final class Parts<T> implements AutoCloseable {
         this.request = request;
         this.source = source;
         this.release = release;
+        request.scope().onEnd(this::close);
     }
 
     /** Reads the next part on the threads for long reads; empty after the last one. One call at a time. */

@@ -2,15 +2,18 @@ package dev.paxoskv.node.service;
 
 import dev.paxoskv.node.insight.Client;
 import dev.paxoskv.node.replica.KeyValueService;
+import dev.paxoskv.node.scope.Scope;
 import dev.paxoskv.node.service.audit.AuditedRequest;
 import dev.paxoskv.node.service.metrics.RequestMetrics.Outcome;
 import dev.paxoskv.node.service.metrics.RequestMetrics.Recorder;
 import dev.paxoskv.node.statemachine.command.Operation;
 import dev.paxoskv.node.statemachine.command.Principal;
 import java.time.Duration;
+import java.util.Objects;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,6 +29,8 @@ public final class RequestContext {
     private volatile long timeoutNanos = Long.MAX_VALUE;
     private volatile boolean canceled;
     private volatile @Nullable CompletableFuture<?> awaited;
+    private volatile @Nullable Scope scope;
+    private volatile @Nullable BooleanSupplier tokenExpired;
 
     // Only for statistics. They are set before the work starts whose end reads them.
     private @Nullable Object address;
@@ -47,7 +52,28 @@ public final class RequestContext {
         RequestContext next = new RequestContext(audit).on(thread);
         next.principal = principal;
         next.address = address;
+        next.scope = scope;
         return next;
+    }
+
+    /** Sets the scope of the call. Watchers and streamed answers end with it. */
+    public RequestContext within(Scope call) {
+        scope = call;
+        return this;
+    }
+
+    /** The scope of the call. If it has none, the caller must close what the services return. */
+    public Scope scope() {
+        return Objects.requireNonNullElseGet(scope, Scope::new);
+    }
+
+    /** Tells whether the token of the client has expired; null if it has none with a fixed end. */
+    public @Nullable BooleanSupplier tokenExpired() {
+        return tokenExpired;
+    }
+
+    void tokenExpires(@Nullable BooleanSupplier expired) {
+        tokenExpired = expired;
     }
 
     /** Sets the thread for short reads and for answers, so that they do not run on the thread of the protocol. */

@@ -96,6 +96,9 @@ public final class Subscription<M> implements AutoCloseable {
     public Watcher watch(WatchRequest request, long id) {
         Watcher watcher = watches.watch(request, context.principal(), outbox, id);
         watchers.add(watcher);
+        if (closed) {
+            cancel(watcher);
+        }
         return watcher;
     }
 
@@ -140,8 +143,10 @@ public final class Subscription<M> implements AutoCloseable {
                 case Item.Large<M>(LargeRevision revision) -> large = revision;
                 case Item.Progress<M>(ProgressRequest request, long revision) ->
                     client.progress(request.id(), revision);
-                case Item.Canceled<M>(Watcher watcher, long compacted, String reason) ->
+                case Item.Canceled<M>(Watcher watcher, long compacted, String reason) -> {
+                    cancel(watcher);
                     client.canceled(watcher, compacted, reason);
+                }
                 case Item.End<M> _ -> stop();
             }
         }

@@ -19,13 +19,14 @@ public final class Subscriptions {
     }
 
     /**
-     * Opens the stream of a client, without watchers. The caller closes it.
+     * Opens the stream of a client, without watchers. It is closed with the scope of the request at the latest.
      *
      * @param thread runs all code of the stream; it must queue a task, also if its own thread submits it
      */
     public <M> Subscription<M> open(RequestContext request, Executor thread, Subscription.Client<M> client) {
         Subscription<M> stream = new Subscription<>(access, watches, request, thread, client);
         access.meter().streams().add(stream);
+        request.scope().onEnd(stream::close);
         return stream;
     }
 

@@ -165,6 +165,11 @@ public final class NodeTls implements AutoCloseable {
                 : Optional.empty();
     }
 
+    /** Returns the certificate of a client's connection, to check it while that is open; null if there is none. */
+    public @Nullable ClientCertificate certificateOf(SSLSession session) {
+        return identity == null ? null : ClientCertificate.in(session, identity);
+    }
+
     private static Presented client(SSLSession session, TlsIdentity identity) {
         if (session.getValue(CLIENT) instanceof Presented known) {
             return known;

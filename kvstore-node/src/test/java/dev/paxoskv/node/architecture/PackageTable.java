@@ -55,7 +55,8 @@ final class PackageTable {
             entry("input", Set.of()),
             entry("memory", Set.of()),
             entry("tls", Set.of("input", "network")),
-            entry("network", Set.of()),
+            entry("network", Set.of("scope")),
+            entry("scope", Set.of()),
             entry(
                     "transport",
                     Set.of(
@@ -83,7 +84,7 @@ final class PackageTable {
                             "replica.peers")),
             entry("replica.peers", Set.of("paxos.model", "paxos.message", "snapshot")),
             entry("service.metrics", Set.of()),
-            entry("api.limits", Set.of("memory")),
+            entry("api.limits", Set.of("memory", "scope", "service.metrics", "tls")),
             entry("api.sites", Set.of()),
             entry("service.lock", Set.of("statemachine", "watch", "replica")),
             // only to create files that other users cannot read
@@ -92,6 +93,7 @@ final class PackageTable {
             entry(
                     "service",
                     Set.of(
+                            "scope",
                             "revert",
                             "replica.peers",
                             "insight",
@@ -113,6 +115,7 @@ final class PackageTable {
             entry(
                     "api.rest",
                     Set.of(
+                            "scope",
                             "revert",
                             "insight",
                             "browse",
@@ -136,6 +139,7 @@ final class PackageTable {
             entry(
                     "api.etcd",
                     Set.of(
+                            "scope",
                             "service",
                             "memory",
                             "codec",

@@ -70,6 +70,17 @@ class GrpcOverHttpsIT {
         }
     }
 
+    @Test
+    void aSettingTurnsOffGrpcOnTheHttpPort() {
+        try (NodeProcess node = node().with("PAXOSKV_GRPC_ON_HTTP_PORT", "false")) {
+            start(node);
+            assertThat(call(ANONYMOUS.secure(to(ports.http())), GrpcOverHttpsIT::put))
+                    .isEqualTo(Code.UNIMPLEMENTED);
+            assertThat(call(ANONYMOUS.secure(to(ports.grpc())), GrpcOverHttpsIT::put))
+                    .isEqualTo(Code.OK);
+        }
+    }
+
     /** The console asks this route who the user is, and shows no login form if it gets an answer. */
     @Test
     void aCertificateIsALoginForTheConsole() throws Exception {

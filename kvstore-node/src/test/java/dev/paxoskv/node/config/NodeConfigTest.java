@@ -116,6 +116,13 @@ class NodeConfigTest {
     }
 
     @Test
+    void servesGrpcOnTheHttpPortUnlessItIsTurnedOff() {
+        assertThat(config(Map.of()).hasGrpcOnHttpPort()).isTrue();
+        assertThat(config(Map.of("grpc-on-http-port", "false")).hasGrpcOnHttpPort())
+                .isFalse();
+    }
+
+    @Test
     void servesSwaggerUiOnlyToThisMachineUnlessConfigured() {
         assertThat(config(Map.of()).hasSwaggerUi()).isTrue();
         assertThat(config(Map.of("listen", "10.0.0.1", "insecure", "true")).hasSwaggerUi())

@@ -108,9 +108,14 @@ public final class TestAuthority {
 
     /** Issues a certificate with at least one extension. */
     public Issued issue(String subject, Extension... extensions) throws IOException {
+        return issue(subject, END, extensions);
+    }
+
+    /** The same with an expiry. */
+    public Issued issue(String subject, Instant end, Extension... extensions) throws IOException {
         KeyPair own = newKeys();
         int serial = ++serials;
-        String chain = certify(serial, subject, own, extensions) + (isIntermediate ? pem : "");
+        String chain = certify(serial, subject, own, end, extensions) + (isIntermediate ? pem : "");
         return new Issued(
                 serial,
                 Files.writeString(directory.resolve(serial + ".pem"), chain),
@@ -150,6 +155,10 @@ public final class TestAuthority {
     }
 
     private String certify(int serial, String subject, KeyPair its, Extension... extensions) {
+        return certify(serial, subject, its, END, extensions);
+    }
+
+    private String certify(int serial, String subject, KeyPair its, Instant end, Extension... extensions) {
         return pem(
                 "CERTIFICATE",
                 signed(Der.sequence(
@@ -157,7 +166,7 @@ public final class TestAuthority {
                         Der.integer(serial),
                         ECDSA_WITH_SHA256,
                         name(name),
-                        Der.sequence(time(START), time(END)),
+                        Der.sequence(time(START), time(end)),
                         name(subject),
                         its.getPublic().getEncoded(),
                         element(

@@ -1,6 +1,6 @@
 package dev.paxoskv.node.api.etcd;
 
-import dev.paxoskv.node.api.etcd.http.ClientConnection;
+import dev.paxoskv.node.api.etcd.http.CallAttributes;
 import dev.paxoskv.node.service.Logins;
 import dev.paxoskv.node.service.RequestContext;
 import dev.paxoskv.node.statemachine.command.ErrorCode;
@@ -36,7 +36,7 @@ final class AuditedCalls implements ServerInterceptor {
         }
         RequestContext request = logins.begin(
                 "etcd",
-                ClientConnection.text(call.getAttributes().get(Grpc.TRANSPORT_ATTR_REMOTE_ADDR)),
+                CallAttributes.text(call.getAttributes().get(Grpc.TRANSPORT_ATTR_REMOTE_ADDR)),
                 call.getMethodDescriptor().getFullMethodName());
         ServerCall<Q, A> audited = new SimpleForwardingServerCall<>(call) {
             @Override

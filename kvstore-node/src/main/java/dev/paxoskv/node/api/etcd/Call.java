@@ -52,7 +52,8 @@ final class Call<T> {
 
     /** Calls a service, and sends its parts as fast as the client reads. */
     <P> void stream(Function<RequestContext, CompletableFuture<StreamedAnswer.Source<P, T>>> work) {
-        StreamedAnswer<P, T> answer = new StreamedAnswer<>(observer, this, loop);
+        StreamedAnswer<P, T> answer =
+                new StreamedAnswer<>(observer, this, request.scope().child(), loop);
         run(work, answer::send);
     }
 

@@ -1,5 +1,6 @@
 package dev.paxoskv.node.api.etcd;
 
+import dev.paxoskv.node.api.etcd.limits.CallLimits;
 import dev.paxoskv.node.service.Logins;
 import dev.paxoskv.node.service.RequestContext;
 import io.grpc.Context;
@@ -46,6 +47,7 @@ final class Callers implements ServerInterceptor {
         } else if (session != null) {
             logins.byCertificate(request, session);
         }
+        CallLimits.adopt(request);
         Context context = Context.current().withValue(REQUEST, request);
         if (token != null
                 || session != null

@@ -7,6 +7,7 @@ import dev.paxoskv.node.api.etcd.limits.ClientLimits;
 import dev.paxoskv.node.api.etcd.limits.ConnectionLimit;
 import dev.paxoskv.node.api.etcd.limits.CountedCalls;
 import dev.paxoskv.node.api.etcd.limits.MalformedRequests;
+import dev.paxoskv.node.api.limits.PortBudgets;
 import dev.paxoskv.node.api.sites.KnownHosts;
 import dev.paxoskv.node.network.Sockets;
 import dev.paxoskv.node.paxos.model.Ballot;
@@ -51,10 +52,6 @@ public final class EtcdServer {
     private static final int EVENT_LOOP_THREADS = 2;
     private static final int MAX_MESSAGE_BYTES = 2 << 20;
 
-    /** A client can cancel all its calls at once, twice in the time. More is an attack. */
-    private static final int RESETS_PER_CALL = 2;
-
-    private static final int RESETS_SECONDS = 30;
     private static final long KEEPALIVE_SECONDS = 5;
 
     private final Services services;
@@ -228,7 +225,10 @@ public final class EtcdServer {
 
         Running(InetSocketAddress address, EtcdServer its) {
             ClientLimits limits = its.limits;
-            CallLimits callLimits = new CallLimits(limits);
+            PortBudgets budgets = new PortBudgets(
+                    limits.connections(), limits.calls(), limits.lastingCallsOfConnection(), limits.memory());
+            budgets.report(its.metrics, "grpc");
+            CallLimits callLimits = new CallLimits(budgets, its.tls);
             EventLoops loops = new EventLoops(workers);
             health = new HealthService(its.services::status, loops, workers);
             List<ServerServiceDefinition> services = Stream.concat(
@@ -249,14 +249,15 @@ public final class EtcdServer {
             NettyServerBuilder builder = its.tls
                     .secure(http.protocols(), HttpPort.PROTOCOLS)
                     .serve(NettyServerBuilder.forAddress(address))
-                    .channelFactory(() -> port(limits.connections()))
+                    .channelFactory(() -> port(budgets))
                     .bossEventLoopGroup(acceptor)
                     .workerEventLoopGroup(workers)
                     .directExecutor()
                     .maxInboundMessageSize(MAX_MESSAGE_BYTES)
                     .maxInboundMetadataSize(HttpPort.MAX_HEADER_BYTES)
                     .maxConcurrentCallsPerConnection(limits.callsOfConnection())
-                    .maxRstFramesPerWindow(RESETS_PER_CALL * limits.callsOfConnection(), RESETS_SECONDS)
+                    .maxRstFramesPerWindow(
+                            limits.resets(), (int) limits.resetWindow().toSeconds())
                     .addStreamTracerFactory(callLimits)
                     .permitKeepAliveTime(KEEPALIVE_SECONDS, TimeUnit.SECONDS)
                     .permitKeepAliveWithoutCalls(true);
@@ -268,9 +269,9 @@ public final class EtcdServer {
             server = builder.addServices(served.services()).build();
         }
 
-        private static ServerChannel port(int connections) {
+        private static ServerChannel port(PortBudgets budgets) {
             ServerChannel port = Sockets.newPort();
-            port.pipeline().addLast(new ConnectionLimit(connections));
+            port.pipeline().addLast(new ConnectionLimit(budgets));
             return port;
         }
 

@@ -5,6 +5,7 @@ import io.netty.util.concurrent.EventExecutor;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Executor;
+import java.util.concurrent.ScheduledExecutorService;
 
 /** The event loops on which the services run: those of the client gRPC port, and adopted ones of the HTTP port. */
 public final class EventLoops {
@@ -58,6 +59,10 @@ public final class EventLoops {
             } else {
                 executor.execute(task);
             }
+        }
+
+        ScheduledExecutorService timer() {
+            return executor;
         }
 
         /** Runs a task on the event loop after it has read all data that has arrived. */

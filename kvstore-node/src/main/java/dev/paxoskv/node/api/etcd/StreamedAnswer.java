@@ -1,11 +1,10 @@
 package dev.paxoskv.node.api.etcd;
 
 import dev.paxoskv.node.replica.request.RequestException;
+import dev.paxoskv.node.scope.Scope;
 import dev.paxoskv.node.service.Parts;
 import io.grpc.stub.ServerCallStreamObserver;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
-import java.util.concurrent.TimeUnit;
+import java.time.Duration;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -17,20 +16,22 @@ import org.jspecify.annotations.Nullable;
  * @param <T> its message type
  */
 final class StreamedAnswer<P, T> {
-    private static final Executor A_MINUTE_LATER = CompletableFuture.delayedExecutor(1, TimeUnit.MINUTES);
+    private static final Duration PATIENCE = Duration.ofMinutes(1);
 
     private final ServerCallStreamObserver<T> observer;
     private final Call<T> call;
-    private final Executor loop;
+    private final Scope scope;
+    private final EventLoops.EventLoop loop;
     private @Nullable Source<P, T> source;
     private boolean sending;
     private boolean over;
-    private long turns;
+    private @Nullable Scope deadline;
 
     /** The parts, and the message for each. */
     record Source<P, T>(Parts<P> parts, Function<P, T> message) {}
 
-    StreamedAnswer(ServerCallStreamObserver<T> observer, Call<T> call, Executor loop) {
+    StreamedAnswer(ServerCallStreamObserver<T> observer, Call<T> call, Scope scope, EventLoops.EventLoop loop) {
+        this.scope = scope;
         this.observer = observer;
         this.call = call;
         this.loop = loop;
@@ -42,9 +43,7 @@ final class StreamedAnswer<P, T> {
     void send(Source<P, T> made) {
         loop.execute(() -> {
             source = made;
-            if (over) {
-                made.parts().close();
-            }
+            scope.onEnd(made.parts()::close);
             continueWhenReady();
         });
     }
@@ -54,9 +53,11 @@ final class StreamedAnswer<P, T> {
         if (from == null || sending || over) {
             return;
         }
-        long turn = ++turns;
+        if (deadline != null) {
+            deadline.end();
+        }
         if (!observer.isReady()) {
-            A_MINUTE_LATER.execute(() -> loop.execute(() -> cutOffUnlessMoved(turn)));
+            deadline = scope.schedule(loop.timer(), PATIENCE, this::cutOff);
             return;
         }
         sending = true;
@@ -80,19 +81,15 @@ final class StreamedAnswer<P, T> {
         }
     }
 
-    private void cutOffUnlessMoved(long turn) {
-        if (turns == turn) {
-            end(() -> call.fail(new RequestException(
-                    RequestException.Kind.NOT_SERVING, "the client has read nothing of the answer for a minute")));
-        }
+    private void cutOff() {
+        end(() -> call.fail(new RequestException(
+                RequestException.Kind.NOT_SERVING, "the client has read nothing of the answer for a minute")));
     }
 
     private void end(Runnable answer) {
         if (!over) {
             over = true;
-            if (source != null) {
-                source.parts().close();
-            }
+            scope.end();
             answer.run();
         }
     }

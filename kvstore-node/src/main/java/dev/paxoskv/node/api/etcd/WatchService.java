@@ -3,9 +3,10 @@ package dev.paxoskv.node.api.etcd;
 import dev.paxoskv.etcd.WatchGrpc;
 import dev.paxoskv.etcd.WatchRequest;
 import dev.paxoskv.etcd.WatchResponse;
-import dev.paxoskv.node.api.etcd.http.ClientConnection;
-import dev.paxoskv.node.api.etcd.limits.WatcherCount;
+import dev.paxoskv.node.api.etcd.http.CallAttributes;
+import dev.paxoskv.node.api.limits.ClientConnection;
 import dev.paxoskv.node.paxos.model.Ballot;
+import dev.paxoskv.node.scope.Scope;
 import io.grpc.Context;
 import io.grpc.Contexts;
 import io.grpc.Metadata;
@@ -84,15 +85,16 @@ final class WatchService extends WatchGrpc.WatchImplBase implements ServerInterc
             ServerCall<Q, A> call, Metadata metadata, ServerCallHandler<Q, A> next) {
         boolean needsLeader = "true".equals(metadata.get(HAS_LEADER));
         Context context =
-                Context.current().withValues(NEEDS_LEADER, needsLeader, CONNECTION, ClientConnection.of(call));
+                Context.current().withValues(NEEDS_LEADER, needsLeader, CONNECTION, CallAttributes.connectionOf(call));
         return Contexts.interceptCall(context, call, metadata, next);
     }
 
     @Override
     public StreamObserver<WatchRequest> watch(StreamObserver<WatchResponse> responses) {
         ServerCallStreamObserver<WatchResponse> observer = (ServerCallStreamObserver<WatchResponse>) responses;
-        WatcherCount count = new WatcherCount(CONNECTION.get().watchers(), mostWatchers);
-        WatchStream stream = new WatchStream(observer, calls, count, this::ended);
+        Scope scope = Callers.request().scope().child();
+        WatchStream stream =
+                new WatchStream(observer, calls, scope, CONNECTION.get().watchers(), mostWatchers);
         streams.add(stream);
         if (NEEDS_LEADER.get()) {
             needLeader.add(stream);
@@ -100,6 +102,7 @@ final class WatchService extends WatchGrpc.WatchImplBase implements ServerInterc
                 stream.endWith(noLeader());
             }
         }
+        scope.onEnd(() -> ended(stream));
         return stream;
     }
 

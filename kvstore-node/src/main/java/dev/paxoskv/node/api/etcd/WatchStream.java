@@ -5,17 +5,20 @@ import dev.paxoskv.etcd.WatchCreateRequest;
 import dev.paxoskv.etcd.WatchRequest;
 import dev.paxoskv.etcd.WatchResponse;
 import dev.paxoskv.node.api.etcd.EventLoops.EventLoop;
-import dev.paxoskv.node.api.etcd.limits.WatcherCount;
+import dev.paxoskv.node.scope.Budget;
+import dev.paxoskv.node.scope.Scope;
 import dev.paxoskv.node.service.Subscription;
 import dev.paxoskv.node.statemachine.command.ErrorCode;
 import dev.paxoskv.node.watch.Change;
 import dev.paxoskv.node.watch.Watcher;
+import io.grpc.Status;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Consumer;
+import java.util.SequencedSet;
 
 /**
  * A stream of etcd's service {@code Watch} with all its watchers. Runs on the event loop of the connection.
@@ -32,45 +35,59 @@ final class WatchStream implements StreamObserver<WatchRequest>, Subscription.Cl
     /** The approximate size of a part of a large revision. */
     private static final int FRAGMENT_BYTES = 2 << 20;
 
+    private static final int MOST_ENDED = 128;
+
     private final ServerCallStreamObserver<WatchResponse> observer;
     private final Headers headers;
     private final EventLoop loop;
-    private final WatcherCount count;
-    private final Consumer<WatchStream> onEnd;
+    private final Scope scope;
+    private final Budget count;
+    private final int mostWatchers;
     private final Subscription<WatchResponse> subscription;
     private final Map<Long, Watcher> watchers = new HashMap<>();
 
     /** The watchers that want progress notifications, and whether they have had no events since the last one. */
     private final Map<Watcher, Boolean> quiet = new HashMap<>();
 
+    /** The ids of the last watchers that the node has canceled. As in etcd, they stay in use until the client cancels too. */
+    private final SequencedSet<Long> ended = new LinkedHashSet<>();
+
     private long nextId;
-    private boolean over;
+    private int unanswered;
+    private boolean halfClosed;
+    private boolean clientHasCanceled;
 
     /**
      * A stream that has just begun.
      *
      * @param count counts the watchers of the connection
-     * @param onEnd told once that it has ended
+     * @param mostWatchers the limit for that count
      */
     WatchStream(
             ServerCallStreamObserver<WatchResponse> observer,
             Calls calls,
-            WatcherCount count,
-            Consumer<WatchStream> onEnd) {
+            Scope scope,
+            Budget count,
+            int mostWatchers) {
         this.count = count;
         this.observer = observer;
-        this.onEnd = onEnd;
+        this.scope = scope;
+        this.mostWatchers = mostWatchers;
         headers = calls.headers();
         loop = calls.loops().current();
-        subscription = calls.services().subscriptions().open(Callers.request(), loop::afterReading, this);
+        subscription = calls.services().subscriptions().open(Callers.request().within(scope), loop::afterReading, this);
         observer.disableAutoRequest();
         observer.setOnReadyHandler(subscription::send);
-        observer.setOnCancelHandler(this::end);
+        observer.setOnCancelHandler(scope::end);
         observer.request(REQUESTS_AT_ONCE);
     }
 
     @Override
     public void onNext(WatchRequest request) {
+        if (scope.hasEnded()) {
+            return;
+        }
+        unanswered++;
         try {
             switch (request.getRequestUnionCase()) {
                 case CREATE_REQUEST -> create(request.getCreateRequest());
@@ -85,11 +102,31 @@ final class WatchStream implements StreamObserver<WatchRequest>, Subscription.Cl
 
     /** The client has no more requests, but its watchers continue. */
     @Override
-    public void onCompleted() {}
+    public void onCompleted() {
+        halfClosed = true;
+        completeIfDone();
+    }
+
+    /**
+     * Ends a stream that can never carry a response again. jetcd leaves one behind for each watcher that it closes. It then
+     * ignores an error, but after OK it would tell its listener of the end a second time.
+     */
+    private void completeIfDone() {
+        if (!halfClosed || unanswered > 0 || !watchers.isEmpty() || !scope.end()) {
+            return;
+        }
+        if (clientHasCanceled) {
+            observer.onError(Status.CANCELLED
+                    .withDescription("etcdserver: watch canceled")
+                    .asRuntimeException());
+        } else {
+            observer.onCompleted();
+        }
+    }
 
     @Override
     public void onError(Throwable gone) {
-        end();
+        scope.end();
     }
 
     private void create(WatchCreateRequest create) {
@@ -103,10 +140,10 @@ final class WatchStream implements StreamObserver<WatchRequest>, Subscription.Cl
             reject(present, ErrorCode.COMPACTED.message());
         } else if (request.isEmpty()) {
             reject(present, "mvcc: watcher range is empty");
-        } else if (wanted != 0 && watchers.containsKey(wanted)) {
+        } else if (wanted != 0 && isInUse(wanted)) {
             reject(present, "mvcc: duplicate watch ID provided on the WatchStream");
-        } else if (!count.add()) {
-            reject(present, "this connection has " + count.limit() + " watchers, the limit; use more connections");
+        } else if (count.used() >= mostWatchers || !scope.take(count, 1)) {
+            reject(present, "this connection has " + mostWatchers + " watchers, the limit; use more connections");
         } else {
             long id = wanted == 0 ? freeId() : wanted;
             subscription.add(response(present, id).setCreated(true).build());
@@ -118,8 +155,12 @@ final class WatchStream implements StreamObserver<WatchRequest>, Subscription.Cl
         }
     }
 
+    private boolean isInUse(long id) {
+        return watchers.containsKey(id) || ended.contains(id);
+    }
+
     private long freeId() {
-        while (watchers.containsKey(nextId)) {
+        while (isInUse(nextId)) {
             nextId++;
         }
         return nextId++;
@@ -134,19 +175,26 @@ final class WatchStream implements StreamObserver<WatchRequest>, Subscription.Cl
     }
 
     private void cancel(long id) {
-        Watcher watcher = watchers.remove(id);
-        if (watcher == null) {
+        Watcher watcher = watchers.get(id);
+        if (watcher != null) {
+            clientHasCanceled = true;
+            forget(watcher);
+            subscription.cancel(watcher);
+        } else if (!ended.remove(id)) {
             answered();
             return;
         }
-        count.remove(1);
-        subscription.cancel(watcher);
-        quiet.remove(watcher);
         subscription.add(response(subscription.revision(), id).setCanceled(true).build());
     }
 
+    private void forget(Watcher watcher) {
+        watchers.remove(watcher.id());
+        quiet.remove(watcher);
+        scope.giveBack(count, 1);
+    }
+
     private void report() {
-        if (watchers.isEmpty()) {
+        if (watchers.isEmpty() || !ended.isEmpty()) {
             answered();
         } else {
             subscription.report(List.copyOf(watchers.values()), NO_ID);
@@ -169,7 +217,9 @@ final class WatchStream implements StreamObserver<WatchRequest>, Subscription.Cl
 
     /** A request has its answer, or gets none: there may be another one. */
     private void answered() {
-        if (!over) {
+        unanswered--;
+        completeIfDone();
+        if (!scope.hasEnded()) {
             observer.request(1);
         }
     }
@@ -231,6 +281,14 @@ final class WatchStream implements StreamObserver<WatchRequest>, Subscription.Cl
                 .setCompactRevision(compactRevision)
                 .setCancelReason(rejection == null ? reason : WatchMessages.reason(rejection))
                 .build());
+        if (watcher.equals(watchers.get(watcher.id()))) {
+            forget(watcher);
+            ended.add(watcher.id());
+            if (ended.size() > MOST_ENDED) {
+                ended.removeFirst();
+            }
+            completeIfDone();
+        }
     }
 
     @Override
@@ -248,18 +306,8 @@ final class WatchStream implements StreamObserver<WatchRequest>, Subscription.Cl
     }
 
     private void fail(Throwable failure) {
-        if (!over) {
-            end();
+        if (scope.end()) {
             observer.onError(EtcdErrors.logged(failure).asRuntimeException());
-        }
-    }
-
-    private void end() {
-        if (!over) {
-            over = true;
-            count.remove(watchers.size());
-            subscription.close();
-            onEnd.accept(this);
         }
     }
 }

@@ -1,12 +1,12 @@
 package dev.paxoskv.node.api.limits;
 
+import dev.paxoskv.node.scope.Budget;
+import dev.paxoskv.node.scope.Scope;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
-import io.netty.util.concurrent.ScheduledFuture;
 import java.time.Duration;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,13 +24,14 @@ public final class HeadLimit extends ChannelInboundHandlerAdapter {
     /** Servers reject longer heads, so what exceeds this is the rest of a body that the server does not keep. */
     private static final int LONGEST = 128 << 10;
 
-    private final MemoryBudget memory;
+    private final Budget memory;
     private final Duration arrival;
     private boolean complete;
     private boolean receivesBody;
     private long received;
     private long taken;
-    private @Nullable ScheduledFuture<?> deadline;
+    private boolean hasDeadline;
+    private @Nullable Scope head;
 
     /**
      * A limit for one connection.
@@ -38,7 +39,7 @@ public final class HeadLimit extends ChannelInboundHandlerAdapter {
      * @param memory the memory budget for the heads of all connections
      * @param arrival the time in which a head has to arrive
      */
-    public HeadLimit(MemoryBudget memory, Duration arrival) {
+    public HeadLimit(Budget memory, Duration arrival) {
         this.memory = memory;
         this.arrival = arrival;
     }
@@ -77,12 +78,13 @@ public final class HeadLimit extends ChannelInboundHandlerAdapter {
     /** Counts received bytes. Bytes after a complete head belong to the next head, and the client may send no more. */
     private void count(ChannelHandlerContext context, int size) {
         received = Math.min(LONGEST, received + size);
-        if (!complete && deadline == null) {
-            deadline = context.executor().schedule(() -> close(context), arrival.toMillis(), TimeUnit.MILLISECONDS);
+        if (!complete && !hasDeadline) {
+            hasDeadline = true;
+            head(context).schedule(context.executor(), arrival, () -> close(context));
         }
         if (received > SMALL) {
             long more = received - taken;
-            if (memory.take(more)) {
+            if (head(context).take(memory, more)) {
                 taken += more;
             } else {
                 close(context);
@@ -94,19 +96,20 @@ public final class HeadLimit extends ChannelInboundHandlerAdapter {
         var _ = context.close();
     }
 
-    @Override
-    public void channelInactive(ChannelHandlerContext context) {
-        release();
-        context.fireChannelInactive();
+    private Scope head(ChannelHandlerContext context) {
+        if (head == null) {
+            head = ClientConnection.of(context.channel()).scope().child();
+        }
+        return head;
     }
 
     private void release() {
         received = 0;
-        memory.giveBack(taken);
         taken = 0;
-        if (deadline != null) {
-            deadline.cancel(false);
-            deadline = null;
+        hasDeadline = false;
+        if (head != null) {
+            head.end();
+            head = null;
         }
     }
 }

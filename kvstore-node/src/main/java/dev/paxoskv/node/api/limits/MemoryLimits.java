@@ -1,6 +1,7 @@
 package dev.paxoskv.node.api.limits;
 
 import dev.paxoskv.node.memory.MemoryPlan;
+import dev.paxoskv.node.scope.Budget;
 import java.time.Duration;
 
 /**
@@ -11,10 +12,14 @@ import java.time.Duration;
  * @param answers memory of the answers that clients have not read
  * @param json the size of an answer that is converted to JSON
  */
-public record MemoryLimits(MemoryBudget requests, Duration arrival, UnreadAnswers answers, int json) {
+public record MemoryLimits(Budget requests, Duration arrival, UnreadAnswers answers, int json) {
     /** The limits of a node, for one port. */
     public static MemoryLimits ofPort() {
-        return new MemoryLimits(new MemoryBudget(), Duration.ofMinutes(1), new UnreadAnswers(), forJson());
+        return new MemoryLimits(
+                new Budget(MemoryPlan.ofProcess()::requestBytes),
+                Duration.ofMinutes(1),
+                new UnreadAnswers(),
+                forJson());
     }
 
     /** The limit for an answer that is converted to JSON. */

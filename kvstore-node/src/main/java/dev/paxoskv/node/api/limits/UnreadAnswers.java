@@ -1,6 +1,7 @@
 package dev.paxoskv.node.api.limits;
 
 import dev.paxoskv.node.memory.MemoryPlan;
+import dev.paxoskv.node.scope.Scope;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -50,15 +51,20 @@ public final class UnreadAnswers {
     /**
      * Counts an answer that is about to be sent. One answer is accepted regardless of its size, if no other one waits.
      *
+     * @param owner the call or the connection
      * @param disconnect closes the connection of the client
-     * @return to be {@linkplain Answer#release released} when the client has read it; null if it is rejected
+     * @return a child of the owner, to end when the client has read the answer; null if it is rejected or the owner has ended
      */
-    public @Nullable Answer add(long size, Runnable disconnect) {
+    public @Nullable Scope add(Scope owner, long size, Runnable disconnect) {
+        if (owner.hasEnded()) {
+            return null;
+        }
         List<Answer> stalled = new ArrayList<>(0);
         Answer added = add(size, disconnect, stalled);
+        Scope unread = added == null ? null : owner.onEnd(() -> remove(added));
         // not while this is locked: the end of a connection releases its answers, which have locks of their own
         stalled.forEach(answer -> answer.disconnect.run());
-        return added;
+        return unread;
     }
 
     private synchronized @Nullable Answer add(long size, Runnable disconnect, List<Answer> stalled) {
@@ -68,13 +74,17 @@ public final class UnreadAnswers {
             if (now - oldest.since < PATIENCE_NANOS) {
                 return null;
             }
-            oldest.release();
+            remove(oldest);
             stalled.add(oldest);
         }
         Answer added = new Answer(size, now, disconnect);
         answers.add(added);
         bytes += size;
         return added;
+    }
+
+    long limit() {
+        return limit;
     }
 
     /** The memory of the answers that wait. */
@@ -89,7 +99,7 @@ public final class UnreadAnswers {
     }
 
     /** An answer that its client has not read yet. */
-    public final class Answer {
+    private static final class Answer {
         private final long size;
         private final long since;
         private final Runnable disconnect;
@@ -98,11 +108,6 @@ public final class UnreadAnswers {
             this.size = size;
             this.since = since;
             this.disconnect = disconnect;
-        }
-
-        /** The client has read the answer, or is gone. More than one call does no harm. */
-        public void release() {
-            remove(this);
         }
     }
 }

@@ -1,6 +1,6 @@
 package dev.paxoskv.node.api.limits;
 
-import dev.paxoskv.node.api.limits.UnreadAnswers.Answer;
+import dev.paxoskv.node.scope.Scope;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
@@ -19,9 +19,11 @@ public final class UnreadBytes extends ChannelOutboundHandlerAdapter {
         this.answers = answers;
     }
 
-    /** Counts the bytes that are written to a connection from now on. */
+    /** Counts the bytes that are written to a connection from now on, unless they are counted already. */
     public static void count(Channel connection, UnreadAnswers answers) {
-        connection.pipeline().addFirst(new UnreadBytes(answers)); // next to the socket
+        if (connection.pipeline().get(UnreadBytes.class) == null) {
+            connection.pipeline().addFirst(new UnreadBytes(answers)); // next to the socket
+        }
     }
 
     @Override
@@ -30,22 +32,19 @@ public final class UnreadBytes extends ChannelOutboundHandlerAdapter {
             var _ = context.write(message, promise);
             return;
         }
-        Answer answer = answers.add(OBJECT_BYTES + bytes.readableBytes(), () -> close(context));
+        ClientConnection connection = ClientConnection.of(context.channel());
+        Scope answer = answers.add(connection.scope(), OBJECT_BYTES + bytes.readableBytes(), connection::close);
         if (answer == null) {
             ReferenceCountUtil.release(message);
             promise.tryFailure(new IllegalStateException("too many answers wait for their clients"));
-            close(context);
+            connection.close();
         } else {
-            var _ = context.write(message, promise.unvoid().addListener(_ -> answer.release()));
+            var _ = context.write(message, promise.unvoid().addListener(_ -> answer.end()));
         }
     }
 
     /** Small answers are free until the client stops reading. Otherwise it could collect any number of them. */
     private static boolean isFree(ByteBuf bytes, Channel connection) {
         return connection.isWritable() && !UnreadAnswers.isLarge(bytes.readableBytes());
-    }
-
-    private static void close(ChannelHandlerContext context) {
-        var _ = context.close(); // at the socket, without waiting for what is not written
     }
 }

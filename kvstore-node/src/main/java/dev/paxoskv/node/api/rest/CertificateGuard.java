@@ -1,5 +1,6 @@
 package dev.paxoskv.node.api.rest;
 
+import dev.paxoskv.node.api.rest.request.Exchange;
 import dev.paxoskv.node.api.rest.request.Exchanges;
 import dev.paxoskv.node.api.rest.request.Problem;
 import dev.paxoskv.node.api.rest.request.RequestTarget;
@@ -48,12 +49,19 @@ public final class CertificateGuard {
 
     private void check(RoutingContext routing) {
         HttpServerRequest request = routing.request();
+        if (GrpcRequests.isCall(request)) {
+            routing.next();
+            return;
+        }
+        Exchange exchange = exchanges.of(routing);
+        exchange.connection().credentials().follow(tls, request.sslSession());
+        exchange.leaveIfCertificateLapsed();
         Optional<String> rejection = tls.rejectionOf(request.sslSession());
-        if (rejection.isEmpty() || GrpcRequests.isCall(request) || OPEN.contains(RequestTarget.pathOf(request.uri()))) {
+        if (rejection.isEmpty() || OPEN.contains(RequestTarget.pathOf(request.uri()))) {
             routing.next();
         } else {
             Problem problem = Problem.certificateRejected(rejection.get());
-            exchanges.of(routing).measuredBy(logins).end(problem);
+            exchange.measuredBy(logins).end(problem);
         }
     }
 }

@@ -1,9 +1,7 @@
 package dev.paxoskv.node.api.rest;
 
-import dev.paxoskv.node.api.limits.UnreadAnswers;
-import dev.paxoskv.node.api.limits.UnreadBytes;
+import dev.paxoskv.node.api.limits.ClientConnection;
 import dev.paxoskv.node.network.HttpChannels;
-import io.netty.channel.Channel;
 import io.netty.channel.ServerChannel;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpHeaderValues;
@@ -43,7 +41,6 @@ public final class HttpDrain {
     private static final int BEFORE_ALL = CrossSiteGuard.ORDER - 1;
 
     private final Map<HttpConnection, Client> clients = new ConcurrentHashMap<>();
-    private final UnreadAnswers answers = new UnreadAnswers();
     private final CompletableFuture<Void> allGone = new CompletableFuture<>();
     private final List<ServerChannel> ports = new CopyOnWriteArrayList<>();
     private volatile boolean draining;
@@ -74,9 +71,7 @@ public final class HttpDrain {
     private Client add(HttpConnection connection, HttpVersion version) {
         Client client = new Client(connection, version);
         clients.put(connection, client);
-        Channel channel = HttpChannels.of(connection);
-        UnreadBytes.count(channel, answers);
-        var _ = channel.closeFuture().addListener(_ -> {
+        ClientConnection.of(HttpChannels.of(connection)).scope().onEnd(() -> {
             clients.remove(connection);
             checkGone();
         });

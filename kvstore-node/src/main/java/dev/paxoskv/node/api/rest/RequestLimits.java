@@ -1,17 +1,26 @@
 package dev.paxoskv.node.api.rest;
 
+import dev.paxoskv.node.api.limits.CallKind;
+import dev.paxoskv.node.api.limits.ClientConnection;
 import dev.paxoskv.node.api.limits.HeadLimit;
+import dev.paxoskv.node.api.limits.MemoryLimits;
+import dev.paxoskv.node.api.limits.PortBudgets;
+import dev.paxoskv.node.api.limits.UnreadAnswers;
+import dev.paxoskv.node.api.limits.UnreadBytes;
 import dev.paxoskv.node.api.rest.request.BodyBudget;
+import dev.paxoskv.node.api.rest.request.Exchange;
 import dev.paxoskv.node.api.rest.request.Exchanges;
 import dev.paxoskv.node.api.rest.request.Problem;
+import dev.paxoskv.node.api.rest.request.RequestTarget;
 import dev.paxoskv.node.memory.MemoryPlan;
 import dev.paxoskv.node.network.GrpcRequests;
 import dev.paxoskv.node.network.HttpChannels;
+import dev.paxoskv.node.service.metrics.RequestMetrics;
 import dev.paxoskv.node.service.metrics.RequestMetrics.Recorder;
 import io.netty.channel.Channel;
 import io.netty.channel.socket.SocketChannel;
 import io.netty.handler.codec.http.HttpHeaderNames;
-import io.netty.util.AttributeKey;
+import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.HttpVersion;
 import io.vertx.ext.web.Router;
@@ -19,36 +28,33 @@ import io.vertx.ext.web.RoutingContext;
 import jakarta.enterprise.event.Observes;
 import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
-import java.util.concurrent.atomic.AtomicInteger;
+import org.eclipse.microprofile.config.inject.ConfigProperty;
 
-/**
- * Limits the number of requests that the HTTP port serves at the same time. A connection can have as many as the port has left, so
- * that a few clients cannot use all.
- *
- * <p>It also gives a {@link HeadLimit} to each connection.
- */
+/** Applies the {@link PortBudgets} to the connections and the requests of the HTTP port. */
 @Singleton
 public final class RequestLimits {
     /** Runs before all other routes. */
     private static final int ORDER = RawRoutes.FIRST - 5;
 
-    private static final AttributeKey<AtomicInteger> REQUESTS = AttributeKey.valueOf("paxoskv.requests");
-
     private final Exchanges exchanges;
-    private final BodyBudget arriving;
-    private final int limit;
+    private final PortBudgets budgets;
     private final Recorder rejected;
-    private final AtomicInteger requests = new AtomicInteger();
 
     @Inject
-    RequestLimits(Exchanges exchanges, BodyBudget arriving) {
-        this(exchanges, arriving, MemoryPlan.ofProcess().calls());
+    RequestLimits(
+            Exchanges exchanges,
+            BodyBudget arriving,
+            RequestMetrics metrics,
+            @ConfigProperty(name = "quarkus.http.limits.max-connections") int connections) {
+        this(exchanges, arriving, connections, MemoryPlan.ofProcess().calls());
+        budgets.report(metrics, "http");
     }
 
-    RequestLimits(Exchanges exchanges, BodyBudget arriving, int limit) {
+    RequestLimits(Exchanges exchanges, BodyBudget arriving, int connections, int calls) {
         this.exchanges = exchanges;
-        this.arriving = arriving;
-        this.limit = limit;
+        MemoryLimits memory =
+                new MemoryLimits(arriving, arriving.arrival(), new UnreadAnswers(), MemoryLimits.forJson());
+        budgets = new PortBudgets(connections, calls, PortBudgets.LASTING_CALLS_OF_CONNECTION, memory);
         rejected = exchanges.recorder("too_many");
     }
 
@@ -58,40 +64,39 @@ public final class RequestLimits {
 
     /** Observes {@link HttpChannels}. */
     void accept(@Observes SocketChannel connection) {
-        connection.pipeline().addFirst(new HeadLimit(arriving, arriving.arrival()));
+        var _ = budgets.admit(ClientConnection.of(connection)); // Quarkus closes those above the limit
+        connection
+                .pipeline()
+                .addFirst(new HeadLimit(
+                        budgets.memory().requests(), budgets.memory().arrival()));
     }
 
     private void begin(RoutingContext routing) {
         Channel connection = HttpChannels.of(routing.request().connection());
+        UnreadBytes.count(connection, budgets.memory().answers());
         headIsComplete(routing, connection);
         if (GrpcRequests.isCall(routing.request())) {
             routing.next();
             return;
         }
-        AtomicInteger ofConnection = requestsOf(connection);
-        routing.addEndHandler(_ -> {
-            if (ofConnection.getAndUpdate(open -> Math.max(0, open - 1)) > 0) {
-                requests.decrementAndGet();
-            }
-        });
-        if (requests.incrementAndGet() + ofConnection.incrementAndGet() > limit) {
+        Exchange exchange = exchanges.of(routing);
+        if (!budgets.admit(exchange.connection(), exchange.scope(), kindOf(routing.request()))) {
             Problem problem =
                     Problem.overloaded("this node has too many requests; try again later, or at another node");
-            exchanges.of(routing).measuredBy(rejected).end(problem);
+            exchange.measuredBy(rejected).end(problem);
         } else {
             routing.next();
         }
     }
 
-    /** The end of a connection ends its requests too: Vert.x does not report the end of a response that closes it. */
-    private AtomicInteger requestsOf(Channel connection) {
-        AtomicInteger first = new AtomicInteger();
-        AtomicInteger known = connection.attr(REQUESTS).setIfAbsent(first);
-        if (known != null) {
-            return known;
+    private static CallKind kindOf(HttpServerRequest request) {
+        String path = RequestTarget.pathOf(request.uri());
+        if (path.equals("/api/v1/watch")) {
+            return CallKind.WATCH;
         }
-        var _ = connection.closeFuture().addListener(_ -> requests.addAndGet(-first.getAndSet(0)));
-        return first;
+        return path.startsWith("/api/v1/locks/") && request.method().equals(HttpMethod.POST)
+                ? CallKind.WAITING
+                : CallKind.SHORT;
     }
 
     /** The frames of HTTP/2 have limits of their own, and may belong to any request. */

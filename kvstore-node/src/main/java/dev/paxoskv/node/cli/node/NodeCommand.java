@@ -234,5 +234,6 @@ public final class NodeCommand implements Callable<Integer> {
                 "quarkus.http.port", Integer.toString(config.httpBind().port()));
         System.setProperty("quarkus.swagger-ui.enabled", Boolean.toString(config.hasSwaggerUi()));
         System.setProperty("console.enabled", Boolean.toString(config.hasConsole()));
+        System.setProperty("grpc-on-http-port.enabled", Boolean.toString(config.hasGrpcOnHttpPort()));
     }
 }

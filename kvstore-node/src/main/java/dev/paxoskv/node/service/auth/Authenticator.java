@@ -22,9 +22,11 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
+import org.jspecify.annotations.Nullable;
 
 /** Finds out who a client is, from a password or a token. Any thread may call; no call blocks. */
 public final class Authenticator implements AutoCloseable {
@@ -104,6 +106,15 @@ public final class Authenticator implements AutoCloseable {
         Principal principal = tokens.verify(token, node.auth());
         keepKeysInUse();
         return principal;
+    }
+
+    /** Tells whether the token of another issuer has expired. Returns null for a token of the cluster, which has no fixed end. */
+    public @Nullable BooleanSupplier expiryOf(String token) {
+        if (!IssuedTokens.isOne(token)) {
+            return null;
+        }
+        long expiry = issued.expiryOf(token);
+        return () -> millis.getAsLong() >= expiry;
     }
 
     /** The state keeps only the newest keys, so a key is added again while its tokens are in use. */

@@ -66,7 +66,7 @@ final class IssuedTokens implements AutoCloseable {
         timer.shutdownNow();
     }
 
-    private record Verified(List<String> users, long until) {}
+    private record Verified(List<String> users, long until, long expiry) {}
 
     /** Whether this is a JSON Web Token. The tokens of nodes have no dots. */
     static boolean isOne(String token) {
@@ -78,12 +78,30 @@ final class IssuedTokens implements AutoCloseable {
      * have the user, the principal is the first of the user's groups that exists as a user.
      */
     Principal verify(String token, AuthState auth) {
+        Verified known = verified(token);
+        if (known == null) {
+            return Principal.INVALID;
+        }
+        List<String> users = known.users();
+        return Principal.ofCertificate(users.stream()
+                .filter(user -> auth.user(user) != null)
+                .findFirst()
+                .orElse(users.getFirst()));
+    }
+
+    /** Returns when a token expires, in milliseconds; 0 if it is not valid. */
+    long expiryOf(String token) {
+        Verified known = verified(token);
+        return known == null ? 0 : known.expiry();
+    }
+
+    private @Nullable Verified verified(String token) {
         long now = millis.getAsLong();
         Verified known = verified.get(token);
         if (known == null || known.until() <= now) {
             known = token.length() > MAX_TOKEN ? null : read(token, now);
             if (known == null) {
-                return Principal.INVALID;
+                return null;
             }
             if (verifiedBytes.addAndGet(token.length()) > MAX_VERIFIED_BYTES) {
                 verifiedBytes.set(token.length());
@@ -91,11 +109,7 @@ final class IssuedTokens implements AutoCloseable {
             }
             verified.put(token, known);
         }
-        List<String> users = known.users();
-        return Principal.ofCertificate(users.stream()
-                .filter(user -> auth.user(user) != null)
-                .findFirst()
-                .orElse(users.getFirst()));
+        return known;
     }
 
     private @Nullable Verified read(String token, long now) {
@@ -109,7 +123,8 @@ final class IssuedTokens implements AutoCloseable {
             for (TokenIssuer issuer : issuers) {
                 TokenIssuer.Login login = issuer.hasIssued(claims) ? issuer.verify(header, claims, token) : null;
                 if (login != null) {
-                    return new Verified(login.users(), Math.min(login.expiry(), now + REMEMBERED.toMillis()));
+                    return new Verified(
+                            login.users(), Math.min(login.expiry(), now + REMEMBERED.toMillis()), login.expiry());
                 }
             }
         } catch (RuntimeException malformed) {

@@ -1,6 +1,7 @@
 package dev.paxoskv.node.service.metrics;
 
 import io.micrometer.core.instrument.Counter;
+import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Timer;
 import io.micrometer.core.instrument.composite.CompositeMeterRegistry;
@@ -13,6 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -53,6 +55,18 @@ public final class RequestMetrics {
      */
     public Recorder recorder(String api, String operation) {
         return new Recorder(registry, slowRequests, api, operation);
+    }
+
+    /** Registers the gauges of something that the clients of a port share. */
+    public void budget(String port, String name, LongSupplier used, LongSupplier limit) {
+        Gauge.builder("paxoskv.budget.used", used::getAsLong)
+                .description("What the clients of a port use of a budget")
+                .tags("port", port, "budget", name)
+                .register(registry);
+        Gauge.builder("paxoskv.budget.limit", limit::getAsLong)
+                .description("The size of a budget that the clients of a port share")
+                .tags("port", port, "budget", name)
+                .register(registry);
     }
 
     /** Returns all metrics of the process in Prometheus text format; empty if no registry collects them. */

@@ -2,23 +2,32 @@ package dev.paxoskv.node.api.etcd;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
+import dev.paxoskv.node.cluster.Await;
 import dev.paxoskv.node.tls.ClientTls;
 import dev.paxoskv.node.tls.NodeTls;
+import dev.paxoskv.node.tls.RenewableKeys;
 import dev.paxoskv.node.tls.TestAuthority;
 import dev.paxoskv.node.tls.TestAuthority.Issued;
 import dev.paxoskv.node.tls.TlsIdentity;
 import io.etcd.jetcd.api.KVGrpc;
 import io.etcd.jetcd.api.PutRequest;
+import io.etcd.jetcd.api.WatchCreateRequest;
+import io.etcd.jetcd.api.WatchGrpc;
+import io.etcd.jetcd.api.WatchRequest;
+import io.grpc.CallOptions;
 import io.grpc.ManagedChannel;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.grpc.netty.NettyChannelBuilder;
+import io.grpc.stub.ClientCalls;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.time.Duration;
 import javax.net.ssl.SSLSocket;
 import javax.net.ssl.SSLSocketFactory;
 import org.jspecify.annotations.Nullable;
@@ -89,13 +98,45 @@ class ClientCertificatesTest {
                 assertThat(put(open)).isEqualTo(Status.Code.OK);
                 Files.writeString(lists, cluster.revoking(alice.serial()));
                 identity.reload();
-                assertThat(put(open)).isEqualTo(Status.Code.UNAUTHENTICATED);
+                // the second, if the node has closed the connection already
+                assertThat(put(open)).isIn(Status.Code.UNAUTHENTICATED, Status.Code.UNAVAILABLE);
             } finally {
                 open.shutdownNow();
             }
             assertThat(put(etcd, alice.client(cluster))).isEqualTo(Status.Code.UNAVAILABLE);
             assertThat(put(etcd, cluster.user("bob").client(cluster))).isEqualTo(Status.Code.OK);
             assertThat(put(etcd, anonymous)).isEqualTo(Status.Code.OK);
+        }
+    }
+
+    @Test
+    void aRevocationEndsStreamsAndARenewedCertificateWorks() throws Exception {
+        Path lists = Files.writeString(directory.resolve("crl.pem"), cluster.revoking());
+        TlsIdentity identity = identity(null, lists, true);
+        Issued alice = cluster.user("alice");
+        RenewableKeys keys = new RenewableKeys(alice);
+        try (LocalEtcd etcd = serve(identity)) {
+            ManagedChannel open = connect(etcd, keys.client(cluster));
+            try {
+                var watch =
+                        ClientCalls.blockingBidiStreamingCall(open, WatchGrpc.getWatchMethod(), CallOptions.DEFAULT);
+                WatchRequest create = WatchRequest.newBuilder()
+                        .setCreateRequest(WatchCreateRequest.newBuilder().setKey(ByteString.copyFromUtf8("a")))
+                        .build();
+                watch.write(create);
+                assertThat(watch.read().getCreated()).isTrue();
+                keys.renew(cluster.user("alice"));
+                Files.writeString(lists, cluster.revoking(alice.serial()));
+                identity.reload();
+                assertThat(put(etcd, cluster.user("bob").client(cluster))).isEqualTo(Status.Code.OK);
+                assertThatThrownBy(watch::read).hasMessageContainingAll("UNAVAILABLE", "is revoked");
+                Await.until(
+                        "the client presents its new certificate",
+                        Duration.ofSeconds(20),
+                        () -> put(open) == Status.Code.OK);
+            } finally {
+                open.shutdownNow();
+            }
         }
     }
 

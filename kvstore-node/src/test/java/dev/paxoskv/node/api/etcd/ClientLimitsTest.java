@@ -6,23 +6,28 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
 import dev.paxoskv.node.api.etcd.limits.ClientLimits;
-import dev.paxoskv.node.api.limits.MemoryBudget;
 import dev.paxoskv.node.api.limits.MemoryLimits;
 import dev.paxoskv.node.api.limits.UnreadAnswers;
 import dev.paxoskv.node.cluster.Await;
 import dev.paxoskv.node.network.RawHttp2;
+import dev.paxoskv.node.scope.Budget;
 import dev.paxoskv.node.statemachine.command.Operation;
+import io.etcd.jetcd.api.CompactionRequest;
 import io.etcd.jetcd.api.PutRequest;
 import io.etcd.jetcd.api.RangeRequest;
 import io.etcd.jetcd.api.RequestOp;
 import io.etcd.jetcd.api.TxnRequest;
+import io.etcd.jetcd.api.WatchCancelRequest;
 import io.etcd.jetcd.api.WatchCreateRequest;
 import io.etcd.jetcd.api.WatchGrpc;
 import io.etcd.jetcd.api.WatchRequest;
 import io.etcd.jetcd.api.WatchResponse;
+import io.etcd.jetcd.api.lock.LockGrpc;
+import io.etcd.jetcd.api.lock.LockRequest;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.grpc.stub.StreamObserver;
+import io.micrometer.core.instrument.Gauge;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
@@ -51,7 +56,8 @@ class ClientLimitsTest {
     private static final int JSON_BYTES = ANSWER_BYTES / 2;
     private static final ByteString LARGE = ByteString.copyFrom(new byte[ANSWER_BYTES * 2 / 3]);
 
-    private final MemoryBudget requests = new MemoryBudget(REQUEST_BYTES);
+    private final AtomicLong requestBytes = new AtomicLong(REQUEST_BYTES);
+    private final Budget requests = new Budget(requestBytes::get);
     private final AtomicLong clock = new AtomicLong();
     private final UnreadAnswers unread = new UnreadAnswers(ANSWER_BYTES, clock::get);
     private LocalEtcd etcd;
@@ -69,6 +75,8 @@ class ClientLimitsTest {
                 CALLS,
                 LASTING_CALLS,
                 WATCHERS,
+                2 * CALLS,
+                Duration.ofMinutes(5),
                 new MemoryLimits(requests, arrival, unread, JSON_BYTES)));
         client = new EtcdConnection(etcd.port);
     }
@@ -126,6 +134,11 @@ class ClientLimitsTest {
         watch(last);
         assertThat(last.next()).contains("RESOURCE_EXHAUSTED", LASTING_CALLS + " streams");
         put("a", ByteString.EMPTY);
+        LockRequest lock = LockRequest.newBuilder()
+                .setName(ByteString.copyFromUtf8("lock"))
+                .build();
+        assertThat(LockGrpc.newBlockingStub(client.channel()).lock(lock).getKey())
+                .isNotEmpty();
         try (EtcdConnection second = new EtcdConnection(etcd.port)) {
             Answers answers = new Answers();
             WatchGrpc.newStub(second.channel()).watch(answers).onNext(create());
@@ -187,6 +200,87 @@ class ClientLimitsTest {
     }
 
     @Test
+    void watchersThatTheNodeCancelsDoNotCount() throws Exception {
+        put("a", ByteString.EMPTY);
+        put("a", ByteString.EMPTY);
+        client.kv().compact(CompactionRequest.newBuilder().setRevision(3).build());
+        WatchRequest.Builder compacted = create().toBuilder();
+        compacted.getCreateRequestBuilder().setStartRevision(1);
+        Answers answers = new Answers();
+        StreamObserver<WatchRequest> stream = watch(answers);
+        for (int i = 0; i <= WATCHERS; i++) {
+            stream.onNext(compacted.build());
+            assertThat(answers.next()).contains("created: true").doesNotContain("canceled");
+            assertThat(answers.next()).contains("compact_revision: 3");
+        }
+        stream.onCompleted();
+        assertThat(answers.next()).isEqualTo("completed");
+    }
+
+    @Test
+    void aStreamWithoutWatchersEndsAfterItsLastRequest() throws Exception {
+        Answers answers = new Answers();
+        StreamObserver<WatchRequest> stream = watch(answers);
+        stream.onNext(create());
+        stream.onNext(WatchRequest.newBuilder()
+                .setCancelRequest(WatchCancelRequest.getDefaultInstance())
+                .build());
+        stream.onCompleted();
+        assertThat(answers.next()).contains("created: true");
+        assertThat(answers.next()).contains("canceled: true");
+        assertThat(answers.next()).contains("CANCELLED", "watch canceled");
+        awaitUnusedBudgets();
+    }
+
+    @Test
+    void aMalformedRequestEndsTheWatchersOfItsStream() throws IOException {
+        try (RawHttp2 other = new RawHttp2(etcd.port, 65_535)) {
+            int stream = other.begin("etcdserverpb.Watch/Watch");
+            other.sendMessage(stream, create().toByteArray());
+            other.awaitAnswer();
+            other.sendMessage(stream, new byte[] {-1});
+            Await.until(
+                    "the stream is closed",
+                    Duration.ofMinutes(2),
+                    () -> etcd.store.watches().clients() == 0);
+        }
+    }
+
+    @Test
+    void canceledListsGiveEverythingBack() throws IOException {
+        for (int i = 0; i < 5; i++) {
+            put("k" + i, ByteString.copyFrom(new byte[100_000]));
+        }
+        RangeRequest all = RangeRequest.newBuilder()
+                .setKey(ByteString.copyFromUtf8("k"))
+                .setRangeEnd(ByteString.copyFromUtf8("l"))
+                .build();
+        for (int i = 0; i < 60; i++) {
+            try (RawHttp2 other = new RawHttp2(etcd.port, 0)) {
+                int stream = other.begin("etcdserverpb.KV/RangeStream");
+                other.sendRequest(stream, all.toByteArray());
+                other.sendRequest(other.begin("etcdserverpb.KV/Range"), new byte[0]);
+                other.awaitAnswer(); // the list has begun
+                if (i % 2 == 0) {
+                    other.reset(stream);
+                }
+            }
+            awaitUnusedBudgets();
+        }
+        assertThat(EtcdConnection.merged(client.rangeStream(all)).getKvsCount()).isEqualTo(5);
+    }
+
+    /** Waits until only the connection of the client is counted. */
+    private void awaitUnusedBudgets() {
+        while (etcd.meters.get("paxoskv.budget.used").gauges().stream()
+                        .mapToDouble(Gauge::value)
+                        .sum()
+                != 1) {
+            Await.nextCheck();
+        }
+    }
+
+    @Test
     void removesWatchersOfDisconnectedClients() throws Exception {
         for (int i = 0; i < 5 * CONNECTIONS; i++) {
             try (EtcdConnection other = new EtcdConnection(etcd.port)) {
@@ -210,7 +304,7 @@ class ClientLimitsTest {
 
     @Test
     void unreadStreamBuffersFewEvents() throws Exception {
-        requests.giveBack(ANSWER_BYTES); // for the large values
+        requestBytes.addAndGet(ANSWER_BYTES); // for the large values
         try (RawHttp2 stalled = new RawHttp2(etcd.port, 0)) {
             stalled.sendMessage(stalled.begin("etcdserverpb.Watch/Watch"), create().toByteArray());
             while (etcd.store.watches().watchers() == 0) {
@@ -249,9 +343,9 @@ class ClientLimitsTest {
 
     @Test
     void limitsTheTotalMemoryOfIncompleteHeads() throws IOException {
-        requests.take(REQUEST_BYTES - 10_000);
+        requestBytes.set(10_000);
         awaitEndAfter("GET /" + "x".repeat(8000) + " HTTP/1.1\r\nA: " + "x".repeat(7000));
-        requests.giveBack(REQUEST_BYTES - 10_000);
+        requestBytes.addAndGet(REQUEST_BYTES - 10_000);
         awaitAllReleased();
     }
 
@@ -296,7 +390,7 @@ class ClientLimitsTest {
 
     @Test
     void aClientThatDoesNotReadItsAnswerIsDisconnectedWhenTheMemoryIsNeeded() throws IOException {
-        requests.giveBack(ANSWER_BYTES); // for the large value
+        requestBytes.addAndGet(ANSWER_BYTES); // for the large value
         put("large", LARGE);
         RangeRequest range = RangeRequest.newBuilder()
                 .setKey(ByteString.copyFromUtf8("large"))
@@ -316,7 +410,7 @@ class ClientLimitsTest {
     /** Clients of etcd do not resume a watch after {@code RESOURCE_EXHAUSTED}. */
     @Test
     void aWatchCanBeResumedWhenTheAnswersOfOthersFillTheMemory() throws Exception {
-        requests.giveBack(ANSWER_BYTES); // for the large values
+        requestBytes.addAndGet(ANSWER_BYTES); // for the large values
         put("large", LARGE);
         Answers answers = new Answers();
         watch(answers).onNext(create());
@@ -336,7 +430,7 @@ class ClientLimitsTest {
 
     @Test
     void answersThatAreTooLargeForJsonAreRejected() throws IOException {
-        requests.giveBack(ANSWER_BYTES); // for the large value
+        requestBytes.addAndGet(ANSWER_BYTES); // for the large value
         put("a", LARGE);
         assertThat(post("/v3/kv/range", "{\"key\":\"YQ==\"}"))
                 .startsWith("HTTP/1.1 429 ")

@@ -2,6 +2,7 @@ package dev.paxoskv.node.api.limits;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.paxoskv.node.scope.Scope;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,10 +17,21 @@ class UnreadAnswersTest {
         AtomicLong clock = new AtomicLong();
         UnreadAnswers answers = new UnreadAnswers(10, clock::get);
         List<Boolean> locked = new ArrayList<>();
-        assertThat(answers.add(10, () -> locked.add(Thread.holdsLock(answers)))).isNotNull();
+        assertThat(answers.add(new Scope(), 10, () -> locked.add(Thread.holdsLock(answers))))
+                .isNotNull();
         clock.set(Duration.ofSeconds(11).toNanos());
-        assertThat(answers.add(10, () -> {})).isNotNull();
+        assertThat(answers.add(new Scope(), 10, () -> {})).isNotNull();
         assertThat(locked).containsExactly(false);
         assertThat(answers.bytes()).isEqualTo(10);
+    }
+
+    @Test
+    void anAnswerForAnEndedCallCountsNothing() {
+        UnreadAnswers answers = new UnreadAnswers(10, () -> 0);
+        Scope call = new Scope();
+        assertThat(answers.add(call, 4, () -> {})).isNotNull();
+        call.end();
+        assertThat(answers.add(call, 4, () -> {})).isNull();
+        assertThat(answers.bytes()).isZero();
     }
 }

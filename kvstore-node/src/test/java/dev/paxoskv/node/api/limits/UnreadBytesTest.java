@@ -2,6 +2,7 @@ package dev.paxoskv.node.api.limits;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.paxoskv.node.scope.Scope;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.embedded.EmbeddedChannel;
 import java.util.concurrent.TimeUnit;
@@ -30,9 +31,12 @@ class UnreadBytesTest {
         }
         assertThat(answers.bytes()).isGreaterThanOrEqualTo(LIMIT / 2);
         clock.addAndGet(TimeUnit.SECONDS.toNanos(11));
-        assertThat(answers.add(LIMIT, () -> {}))
+        assertThat(answers.add(new Scope(), LIMIT, () -> {}))
                 .as("an answer for another client")
                 .isNotNull();
         assertThat(connection.isOpen()).isFalse();
+        connection.runPendingTasks();
+        ClientConnection.of(connection).close();
+        assertThat(answers.bytes()).as("after a second close").isEqualTo(LIMIT);
     }
 }

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.paxoskv.node.api.rest.request.BodyBudget;
 import dev.paxoskv.node.api.rest.request.BodyReader;
 import dev.paxoskv.node.network.RawHttp2;
+import dev.paxoskv.node.scope.Scope;
 import io.restassured.response.Response;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServer;
@@ -40,7 +41,7 @@ class BodyReaderTest {
             assertThat(answer.statusCode()).isEqualTo(408);
             assertThat(answer.asString()).contains("did not arrive within 1 seconds");
         }
-        assertThat(budget.take(BUDGET)).isTrue();
+        assertThat(budget.used()).isZero();
     }
 
     @Test
@@ -58,7 +59,7 @@ class BodyReaderTest {
                     .startsWith("HTTP/1.1 408 ");
             client.close();
         }
-        assertThat(budget.take(BUDGET)).isTrue();
+        assertThat(budget.used()).isZero();
     }
 
     @Test
@@ -70,7 +71,7 @@ class BodyReaderTest {
             client.sendRequest(client.begin("next"), new byte[1]);
             client.awaitAnswer();
         }
-        assertThat(budget.take(BUDGET)).isTrue();
+        assertThat(budget.used()).isZero();
     }
 
     private static byte[] put(int length, String body) {
@@ -84,6 +85,7 @@ class BodyReaderTest {
             routing.request().pause();
             new BodyReader(
                             routing,
+                            new Scope(),
                             BUDGET,
                             budget,
                             _ -> routing.response().end("whole"),

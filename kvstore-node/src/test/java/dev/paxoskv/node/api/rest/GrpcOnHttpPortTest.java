@@ -20,6 +20,7 @@ import dev.paxoskv.etcd.WatchCreateRequest;
 import dev.paxoskv.etcd.WatchGrpc;
 import dev.paxoskv.etcd.WatchRequest;
 import dev.paxoskv.etcd.WatchResponse;
+import dev.paxoskv.node.api.etcd.limits.ClientLimits;
 import io.grpc.CallOptions;
 import io.grpc.Context;
 import io.grpc.ManagedChannel;
@@ -151,15 +152,14 @@ class GrpcOnHttpPortTest extends HttpTestBase {
     }
 
     @Test
-    void aConnectionHasTheLimitOfStreamsOfTheClientPort() throws Exception {
+    void streamsDoNotUseUpTheConcurrentCallsOfAConnection() throws Exception {
         BlockingQueue<HealthCheckResponse> answers = new LinkedBlockingQueue<>();
         HealthCheckRequest node = HealthCheckRequest.getDefaultInstance();
-        for (int i = 0; i < 768; i++) {
+        for (int i = 0; i < ClientLimits.ofNode().callsOfConnection() + 1; i++) {
             HealthGrpc.newStub(channel).watch(node, into(answers));
             answers.take();
         }
-        assertThatThrownBy(() -> HealthGrpc.newBlockingStub(channel).watch(node).next())
-                .hasMessageContainingAll("RESOURCE_EXHAUSTED", "768 streams");
+
         assertThat(kv().range(GET).getCount()).isZero();
     }
 

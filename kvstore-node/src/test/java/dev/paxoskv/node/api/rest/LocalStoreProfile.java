@@ -46,6 +46,11 @@ public final class LocalStoreProfile implements QuarkusTestProfile {
                 "dev.paxoskv.node.runtime.*",
                 RawRoutes.ANY_URI,
                 "true",
+                // a flood must reach the limit on a slow machine too
+                "quarkus.http.limits.rst-flood-max-rst-frame-per-window",
+                "900",
+                "quarkus.http.limits.rst-flood-window-duration",
+                "5M",
                 "quarkus.http.limits.max-connections",
                 Integer.toString(MAX_CONNECTIONS));
     }

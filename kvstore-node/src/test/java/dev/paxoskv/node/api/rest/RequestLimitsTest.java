@@ -49,10 +49,11 @@ class RequestLimitsTest {
     private BodyBudget start(Duration arrival) throws Exception {
         BodyBudget arriving = new BodyBudget(MEMORY, arrival);
         Router router = Router.router(vertx);
-        RequestLimits tested = new RequestLimits(LocalServices.exchanges(), arriving, REQUESTS);
+        RequestLimits tested = new RequestLimits(LocalServices.exchanges(), arriving, 100, REQUESTS);
         limits.set(tested);
         tested.register(router);
         router.route("/wait").handler(waiting::add);
+        router.route("/api/v1/watch").handler(waiting::add);
         router.route("/cut").handler(routing -> routing.response().reset());
         router.route().handler(routing -> routing.response().end("served"));
         port = vertx.createHttpServer(new HttpServerOptions().setMaxInitialLineLength(MEMORY))
@@ -148,6 +149,17 @@ class RequestLimitsTest {
                             .read())
                     .isNegative();
         }
+        assertThat(get()).isEqualTo(200);
+    }
+
+    @Test
+    void watchesDoNotCrowdOutOtherRequests() throws Exception {
+        start(Duration.ofMinutes(1));
+        for (int i = 1; i < REQUESTS; i++) {
+            send("GET /api/v1/watch HTTP/1.1\r\nHost: x\r\n\r\n");
+            waiting.take();
+        }
+        assertThat(new RawHttp(port).get("/api/v1/watch").statusCode()).isEqualTo(429);
         assertThat(get()).isEqualTo(200);
     }
 }

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.paxoskv.node.api.rest.request.BodyBudget;
 import dev.paxoskv.node.replica.request.RequestException.Kind;
+import dev.paxoskv.node.scope.Scope;
 import io.quarkus.test.junit.QuarkusTest;
 import io.quarkus.test.junit.TestProfile;
 import io.restassured.response.Response;
@@ -139,14 +140,14 @@ class TokenRoutesTest extends HttpTestBase {
 
     @Test
     void aBodyThatIsRejectedForLackOfMemoryWasNotExecuted() {
-        long memory = budget.left();
-        assertThat(budget.take(memory)).isTrue();
+        Scope others = new Scope();
+        assertThat(others.take(budget, budget.left())).isTrue();
         try {
             Response answer = request().body("x").put("/kvstore/a?token=2");
             assertThat(answer.statusCode()).isEqualTo(503);
             assertThat(answer.asString()).startsWith("too many bodies");
         } finally {
-            budget.giveBack(memory);
+            others.end();
         }
     }
 

@@ -15,8 +15,10 @@ import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 import org.junit.jupiter.api.AfterEach;
@@ -60,6 +62,15 @@ class IssuedTokensTest {
                 .put("aud", TestIssuer.AUDIENCE)
                 .put("sub", "alice")
                 .put("exp", NOW_SECONDS + 3600);
+    }
+
+    @Test
+    void anOpenStreamLearnsWhenItsTokenExpires() {
+        BooleanSupplier expired = Objects.requireNonNull(node.expiryOf(issuer.sign(claims())));
+        millis.addAndGet(3_629_999);
+        assertThat(expired.getAsBoolean()).isFalse();
+        millis.incrementAndGet();
+        assertThat(expired.getAsBoolean()).isTrue();
     }
 
     private void assertInvalid(String token) {

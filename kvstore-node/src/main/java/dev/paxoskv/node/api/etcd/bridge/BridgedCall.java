@@ -1,6 +1,7 @@
 package dev.paxoskv.node.api.etcd.bridge;
 
 import com.google.protobuf.MessageLite;
+import dev.paxoskv.node.scope.Scope;
 import io.grpc.Attributes;
 import io.grpc.Context;
 import io.grpc.Metadata;
@@ -73,8 +74,9 @@ final class BridgedCall<Q, A> extends ServerCall<Q, A> {
 
     /** Starts the service, and returns the listener for the bridge. On the event loop. */
     Listener<Received<Q>> start(ServerCallHandler<Q, A> handler, Metadata headers) {
-        connection.add(this);
-        http.response().closeHandler(_ -> streamClosed());
+        Scope scope = connection.add(this);
+        scope.onEnd(this::streamClosed);
+        http.response().closeHandler(_ -> scope.end());
         context.addListener(_ -> expired(), connection.loop());
         context.run(() -> service = handler.startCall(this, headers));
         return new Events();
@@ -113,14 +115,11 @@ final class BridgedCall<Q, A> extends ServerCall<Q, A> {
     }
 
     private void streamClosed() {
-        if (!gone) {
-            gone = true;
-            canceled = canceled || !closed;
-            connection.remove(this);
-            tracer.streamClosed(canceled ? Status.CANCELLED : Status.OK);
-            context.cancel(null);
-            context.run(canceled ? service::onCancel : service::onComplete);
-        }
+        gone = true;
+        canceled = canceled || !closed;
+        tracer.streamClosed(canceled ? Status.CANCELLED : Status.OK);
+        context.cancel(null);
+        context.run(canceled ? service::onCancel : service::onComplete);
     }
 
     /** Tasks always wait in the queue of the event loop, so that those of different threads keep their order. */

@@ -1,9 +1,12 @@
 package dev.paxoskv.node.api.etcd.bridge;
 
 import dev.paxoskv.node.api.etcd.EventLoops;
-import dev.paxoskv.node.api.etcd.http.ClientConnection;
+import dev.paxoskv.node.api.etcd.http.CallAttributes;
+import dev.paxoskv.node.api.limits.ClientConnection;
 import dev.paxoskv.node.network.HttpChannels;
+import dev.paxoskv.node.scope.Scope;
 import io.grpc.Attributes;
+import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
@@ -22,17 +25,23 @@ final class BridgedConnection extends ChannelInboundHandlerAdapter {
     /** Less than the port's idle timeout, which would end a quiet watch or the wait for a lock. */
     private static final int PING_SECONDS = 45;
 
+    /** The bytes for each call that may arrive before all calls are counted. A count at each read would slow down many streams. */
+    private static final int UNCOUNTED_BYTES = 64;
+
     private final HttpConnection http;
     private final EventLoop loop;
     private final Attributes attributes;
     private final Set<BridgedCall<?, ?>> calls = new HashSet<>();
+    private final Scope scope;
+    private long uncounted;
     private boolean awaitsPong;
 
     private BridgedConnection(HttpServerRequest first, Channel channel) {
         http = first.connection();
         loop = channel.eventLoop();
         EventLoops.adopt(loop);
-        attributes = ClientConnection.attributes(channel, first.sslSession());
+        scope = ClientConnection.of(channel).scope();
+        attributes = CallAttributes.of(channel, first.sslSession());
     }
 
     static BridgedConnection of(HttpServerRequest request) {
@@ -43,7 +52,7 @@ final class BridgedConnection extends ChannelInboundHandlerAdapter {
             channel.pipeline().addFirst(connection);
             Future<?> pings = channel.eventLoop()
                     .scheduleAtFixedRate(connection::ping, PING_SECONDS, PING_SECONDS, TimeUnit.SECONDS);
-            var _ = channel.closeFuture().addListener(_ -> pings.cancel(false));
+            connection.scope.onEnd(() -> pings.cancel(false));
         }
         return connection;
     }
@@ -56,12 +65,10 @@ final class BridgedConnection extends ChannelInboundHandlerAdapter {
         return attributes;
     }
 
-    void add(BridgedCall<?, ?> call) {
+    /** Returns the scope of a new call. */
+    Scope add(BridgedCall<?, ?> call) {
         calls.add(call);
-    }
-
-    void remove(BridgedCall<?, ?> call) {
-        calls.remove(call);
+        return scope.onEnd(() -> calls.remove(call));
     }
 
     /** A client that does not answer gets no second ping, so its connection becomes idle. */
@@ -72,10 +79,21 @@ final class BridgedConnection extends ChannelInboundHandlerAdapter {
         }
     }
 
+    @Override
+    public void channelRead(ChannelHandlerContext context, Object message) {
+        if (message instanceof ByteBuf bytes) {
+            uncounted += bytes.readableBytes();
+        }
+        context.fireChannelRead(message);
+    }
+
     /** Vert.x collects the parts of a message without telling anyone. */
     @Override
     public void channelReadComplete(ChannelHandlerContext context) {
         context.fireChannelReadComplete();
-        List.copyOf(calls).forEach(BridgedCall::countArrived);
+        if (uncounted >= (long) UNCOUNTED_BYTES * calls.size()) {
+            uncounted = 0;
+            List.copyOf(calls).forEach(BridgedCall::countArrived);
+        }
     }
 }

@@ -18,6 +18,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.util.Objects;
+import org.eclipse.microprofile.config.inject.ConfigProperty;
 
 /** Decides which requests reach Quarkus' gRPC server, and gives it the services of the client port. */
 @Singleton
@@ -28,21 +29,27 @@ final class GrpcRoute {
     private static final Context.Key<HttpServerRequest> REQUEST = Context.key("http-request");
 
     private final EtcdServer.Served served;
+    private final boolean isEnabled;
 
-    GrpcRoute(EtcdServer server) {
+    GrpcRoute(
+            EtcdServer server,
+            @ConfigProperty(name = "grpc-on-http-port.enabled", defaultValue = "true") boolean isEnabled) {
+        this.isEnabled = isEnabled;
         served = server.served();
     }
 
     void register(@Observes Router router) {
-        router.route().order(ORDER).handler(GrpcRoute::admit);
+        router.route().order(ORDER).handler(this::admit);
     }
 
-    private static void admit(RoutingContext routing) {
+    private void admit(RoutingContext routing) {
         HttpServerRequest request = routing.request();
         if (!GrpcRequests.claimsGrpc(request)) {
             routing.next();
         } else if (!GrpcRequests.isCall(request)) {
             reject(routing, 415, "this is not a gRPC call; web pages and gRPC-Web are not supported");
+        } else if (!isEnabled) {
+            reject(routing, 200, "gRPC is turned off on the HTTP port; use the client gRPC port");
         } else if (!Objects.requireNonNullElse(request.getHeader("grpc-encoding"), "identity")
                 .equals("identity")) {
             // Vert.x would decompress a message without a limit

@@ -31,7 +31,6 @@ record CallHeaders(Metadata metadata, Attributes attributes) {
 
     private static Attributes attributes(Channel channel) {
         SslHandler tls = channel.pipeline().get(SslHandler.class);
-        return ClientConnection.attributes(
-                channel, tls == null ? null : tls.engine().getSession());
+        return CallAttributes.of(channel, tls == null ? null : tls.engine().getSession());
     }
 }

@@ -1,7 +1,9 @@
 package dev.paxoskv.node.api.etcd.http;
 
+import dev.paxoskv.node.api.limits.ClientConnection;
 import dev.paxoskv.node.api.limits.HeadLimit;
-import dev.paxoskv.node.api.limits.MemoryBudget;
+import dev.paxoskv.node.scope.Budget;
+import dev.paxoskv.node.scope.Scope;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
@@ -51,7 +53,8 @@ final class GatewaySocket extends SimpleChannelInboundHandler<WebSocketFrame> im
     private final CallHeaders headers;
     private final Channel channel;
     private final HeadLimit headLimit;
-    private final MemoryBudget budget;
+    private final Budget budget;
+    private final Scope scope;
     private final Queue<byte[]> waiting = new ArrayDeque<>();
     private final AtomicInteger unwritten = new AtomicInteger();
     private long waitingBytes;
@@ -63,12 +66,13 @@ final class GatewaySocket extends SimpleChannelInboundHandler<WebSocketFrame> im
     private Runnable whenGone = () -> {};
 
     /** @param budget limits the messages that the service has not asked for yet */
-    GatewaySocket(Gateway gateway, String path, CallHeaders headers, Channel channel, MemoryBudget budget) {
+    GatewaySocket(Gateway gateway, String path, CallHeaders headers, Channel channel, Budget budget) {
         this.gateway = gateway;
         this.path = path;
         this.headers = headers;
         this.channel = channel;
         this.budget = budget;
+        scope = ClientConnection.of(channel).scope();
         headLimit = Objects.requireNonNull(HeadLimit.of(channel));
     }
 
@@ -136,7 +140,7 @@ final class GatewaySocket extends SimpleChannelInboundHandler<WebSocketFrame> im
 
     private void enqueue(byte[] message) {
         int bytes = message.length + OBJECT_BYTES;
-        if (waitingBytes + bytes > HttpConnection.MAX_BODY_BYTES || !budget.take(bytes)) {
+        if (waitingBytes + bytes > HttpConnection.MAX_BODY_BYTES || !scope.take(budget, bytes)) {
             close(WebSocketCloseStatus.TRY_AGAIN_LATER);
             return;
         }
@@ -152,7 +156,7 @@ final class GatewaySocket extends SimpleChannelInboundHandler<WebSocketFrame> im
         byte[] message = waiting.poll();
         if (message != null) {
             waitingBytes -= message.length + OBJECT_BYTES;
-            budget.giveBack(message.length + (long) OBJECT_BYTES);
+            scope.giveBack(budget, message.length + (long) OBJECT_BYTES);
         }
         return message;
     }
@@ -228,9 +232,6 @@ final class GatewaySocket extends SimpleChannelInboundHandler<WebSocketFrame> im
     @Override
     public void channelInactive(ChannelHandlerContext context) {
         closed = true;
-        waiting.clear();
-        budget.giveBack(waitingBytes);
-        waitingBytes = 0;
         whenGone.run();
     }
 

@@ -1,7 +1,9 @@
 package dev.paxoskv.node.api.etcd.http;
 
+import dev.paxoskv.node.api.limits.ClientConnection;
 import dev.paxoskv.node.api.limits.HeadLimit;
-import dev.paxoskv.node.api.limits.MemoryBudget;
+import dev.paxoskv.node.scope.Budget;
+import dev.paxoskv.node.scope.Scope;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelFutureListener;
@@ -17,12 +19,10 @@ import io.netty.handler.codec.http.HttpUtil;
 import io.netty.handler.codec.http.HttpVersion;
 import io.netty.handler.codec.http.LastHttpContent;
 import io.netty.handler.timeout.IdleStateEvent;
-import io.netty.util.concurrent.ScheduledFuture;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -39,9 +39,10 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
     /** A body above the limit is read up to this size, since many clients read the answer only when they have sent all. */
     private static final long MAX_DISCARDED_BYTES = 64L << 20;
 
+    private final ClientConnection connection;
     private final HttpRequests requests;
     private final HeadLimit headLimit;
-    private final MemoryBudget budget;
+    private final Budget budget;
     private final Duration arrival;
     private @Nullable HttpRequest request;
     private @Nullable HttpAnswer answer;
@@ -49,7 +50,9 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
     private long received;
     private int rejection;
     private boolean closing;
-    private @Nullable ScheduledFuture<?> deadline;
+
+    /** Owns the memory and the deadline of the request that arrives, or of the next one. */
+    private Scope arriving;
 
     /**
      * A connection without a request.
@@ -57,11 +60,14 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
      * @param headLimit the handler that limits the heads of this connection
      * @param arrival the time in which a request has to arrive
      */
-    HttpConnection(HttpRequests requests, HeadLimit headLimit, MemoryBudget budget, Duration arrival) {
+    HttpConnection(
+            ClientConnection connection, HttpRequests requests, HeadLimit headLimit, Budget budget, Duration arrival) {
         this.requests = requests;
         this.headLimit = headLimit;
         this.budget = budget;
         this.arrival = arrival;
+        this.connection = connection;
+        arriving = connection.scope().child();
     }
 
     @Override
@@ -91,7 +97,7 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
         received = 0;
         rejection = 0;
         closing |= !HttpUtil.isKeepAlive(head);
-        deadline = context.executor().schedule(() -> late(context), arrival.toMillis(), TimeUnit.MILLISECONDS);
+        arriving.schedule(context.executor(), arrival, () -> late(context));
         if (HttpUtil.is100ContinueExpected(head)) {
             var _ = context.writeAndFlush(
                     new DefaultFullHttpResponse(HttpVersion.HTTP_1_1, HttpResponseStatus.CONTINUE));
@@ -111,7 +117,7 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
         received += length;
         if (rejection == 0 && received > MAX_BODY_BYTES) {
             reject(413);
-        } else if (rejection == 0 && !budget.take(length)) {
+        } else if (rejection == 0 && !arriving.take(budget, length)) {
             reject(429);
         }
         if (received > MAX_DISCARDED_BYTES) {
@@ -135,15 +141,18 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
     }
 
     private void release() {
-        budget.giveBack(body.size());
+        arriving.giveBack(budget, body.size());
         body = new ByteArrayOutputStream(0);
     }
 
     private void complete(ChannelHandlerContext context) {
-        stopDeadline();
+
         HttpRequest whole = request;
         byte[] bytes = body.toByteArray();
         release();
+        arriving.end();
+        arriving = connection.scope().child();
+        closing |= connection.credentials().certificateLapse() != null;
         HttpAnswer next = answer(context);
         if (rejection == 413) {
             next.sendText(rejection, "the body is larger than " + MAX_BODY_BYTES + " bytes\n");
@@ -151,13 +160,6 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
             next.sendText(rejection, "too many requests arrive at once; try again later, or at another node\n");
         } else if (whole != null) {
             requests.answer(whole, bytes, context.channel(), next);
-        }
-    }
-
-    private void stopDeadline() {
-        if (deadline != null) {
-            deadline.cancel(false);
-            deadline = null;
         }
     }
 
@@ -202,8 +204,7 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
 
     @Override
     public void channelInactive(ChannelHandlerContext context) {
-        stopDeadline();
-        release();
+
         HttpAnswer current = answer;
         answer = null;
         if (current != null) {

@@ -1,5 +1,6 @@
 package dev.paxoskv.node.api.etcd.http;
 
+import dev.paxoskv.node.api.limits.ClientConnection;
 import dev.paxoskv.node.api.limits.HeadLimit;
 import dev.paxoskv.node.api.limits.MemoryLimits;
 import dev.paxoskv.node.api.limits.UnreadBytes;
@@ -79,7 +80,7 @@ public final class HttpPort {
 
     /** Decides for each connection of the gRPC server which protocol it speaks. With TLS, it needs {@link #PROTOCOLS}. */
     public PortProtocols protocols() {
-        return PortProtocols.grpcOrHttp(calls, ClientConnection::addTo, this::serve);
+        return PortProtocols.grpcOrHttp(calls, CallAttributes::addTo, this::serve);
     }
 
     private void serve(Channel channel) {
@@ -91,7 +92,8 @@ public final class HttpPort {
                 .addLast(new HttpServerCodec(
                         new HttpDecoderConfig().setMaxInitialLineLength(8192).setMaxHeaderSize(MAX_HEADER_BYTES)))
                 .addLast(new IdleStateHandler(0, 0, IDLE_SECONDS))
-                .addLast(new HttpConnection(requests, headLimit, limits.requests(), limits.arrival()));
+                .addLast(new HttpConnection(
+                        ClientConnection.of(channel), requests, headLimit, limits.requests(), limits.arrival()));
     }
 
     /** Closes connections without a request. Other connections close after their response. */

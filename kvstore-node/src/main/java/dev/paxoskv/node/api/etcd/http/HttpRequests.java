@@ -2,8 +2,8 @@ package dev.paxoskv.node.api.etcd.http;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.paxoskv.node.api.limits.MemoryBudget;
 import dev.paxoskv.node.replica.NodeStatus;
+import dev.paxoskv.node.scope.Budget;
 import dev.paxoskv.node.service.members.EtcdProbe;
 import io.grpc.Status;
 import io.netty.channel.Channel;
@@ -28,7 +28,7 @@ final class HttpRequests {
     private final Supplier<NodeStatus> status;
     private final Supplier<Optional<String>> metrics;
     private final Executor worker;
-    private final MemoryBudget budget;
+    private final Budget budget;
 
     HttpRequests(
             WebPageGuard guard,
@@ -36,7 +36,7 @@ final class HttpRequests {
             Supplier<NodeStatus> status,
             Supplier<Optional<String>> metrics,
             Executor worker,
-            MemoryBudget budget) {
+            Budget budget) {
         this.guard = guard;
         this.gateway = gateway;
         this.status = status;

@@ -47,7 +47,7 @@ public record WebPageGuard(KnownHosts hosts, AuditLog audit) {
     }
 
     private void reject(HttpRequest request, SocketAddress client, HttpAnswer answer, int status, String text) {
-        new AuditedRequest(audit, "etcd", ClientConnection.text(client), request.method() + " " + request.uri())
+        new AuditedRequest(audit, "etcd", CallAttributes.text(client), request.method() + " " + request.uri())
                 .ended(Integer.toString(status), true);
         answer.sendText(status, text);
     }

@@ -2,7 +2,16 @@ package dev.paxoskv.node.api.etcd.limits;
 
 import dev.paxoskv.etcd.ElectionGrpc;
 import dev.paxoskv.etcd.LockGrpc;
-import dev.paxoskv.node.api.etcd.http.ClientConnection;
+import dev.paxoskv.node.api.etcd.http.CallAttributes;
+import dev.paxoskv.node.api.limits.CallKind;
+import dev.paxoskv.node.api.limits.ClientConnection;
+import dev.paxoskv.node.api.limits.PortBudgets;
+import dev.paxoskv.node.scope.Scope;
+import dev.paxoskv.node.service.RequestContext;
+import dev.paxoskv.node.tls.NodeTls;
+import io.grpc.Context;
+import io.grpc.Contexts;
+import io.grpc.Grpc;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
 import io.grpc.MethodDescriptor.MethodType;
@@ -15,82 +24,110 @@ import io.netty.channel.EventLoop;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicInteger;
+import org.jspecify.annotations.Nullable;
 
-/**
- * Applies the {@link ClientLimits} to all calls of a port.
- *
- * <p>A connection can have as many calls as the port has left. So a client with a few connections cannot use all calls, and
- * other clients can always start calls.
- */
+/** Gives each gRPC call its scope and applies the limits, on both ports and for the JSON gateway. */
 public final class CallLimits extends ServerStreamTracer.Factory implements ServerInterceptor {
     /** Calls with one answer that can take long. */
     private static final Set<String> WAITING = Set.of(
             LockGrpc.getLockMethod().getFullMethodName(),
             ElectionGrpc.getCampaignMethod().getFullMethodName());
 
-    private final ClientLimits limits;
-    private final AtomicInteger calls = new AtomicInteger();
+    private static final Set<String> WATCHING =
+            Set.of("etcdserverpb.Watch/Watch", "v3electionpb.Election/Observe", "grpc.health.v1.Health/Watch");
+
+    /**
+     * gRPC buffers 32 KiB for each stream whose client does not read, which no budget counts. So only this number of watch
+     * streams of a connection get that much. The events of the others wait in their outboxes, which have a common limit.
+     */
+    private static final int BUFFERED_STREAMS = 64;
+
+    private static final int SMALL_BUFFER_BYTES = 128;
+
+    private static final Context.Key<LimitedCall<?, ?>> LASTING = Context.key("lasting-call");
+
+    private final PortBudgets budgets;
+    private final NodeTls tls;
     private final Map<EventLoop, ArrivalDeadlines> deadlines = new ConcurrentHashMap<>();
 
-    public CallLimits(ClientLimits limits) {
-        this.limits = limits;
+    public CallLimits(PortBudgets budgets, NodeTls tls) {
+        this.budgets = budgets;
+        this.tls = tls;
+    }
+
+    /** Ties an identified request to the call that is starting, if that is a stream or can wait. Other calls own nothing. */
+    public static void adopt(RequestContext request) {
+        LimitedCall<?, ?> call = LASTING.get();
+        if (call != null) {
+            call.adopt(request);
+        }
     }
 
     @Override
     public ServerStreamTracer newServerStreamTracer(String method, Metadata headers) {
-        return new IncomingRequest(limits.memory());
+        return new IncomingRequest(budgets.memory());
     }
 
     @Override
     public <Q, A> ServerCall.Listener<Q> interceptCall(
             ServerCall<Q, A> call, Metadata headers, ServerCallHandler<Q, A> next) {
-        ClientConnection connection = ClientConnection.of(call);
-        boolean lasts = lasts(call.getMethodDescriptor());
-        LimitedCall<Q, A> limited =
-                new LimitedCall<>(call, connection, limits.memory().answers());
-        Runnable end = () -> count(connection, lasts, -1);
-        count(connection, lasts, 1);
-        if (calls.get() + connection.calls().get() > limits.calls()
-                || (lasts && connection.lastingCalls().get() > limits.lastingCallsOfConnection())) {
-            end.run();
-            limited.reject(Status.RESOURCE_EXHAUSTED.withDescription(tooMany(lasts)));
+        ClientConnection connection = CallAttributes.connectionOf(call);
+        connection.credentials().follow(tls, call.getAttributes().get(Grpc.TRANSPORT_ATTR_SSL_SESSION));
+        CallKind kind = kindOf(call.getMethodDescriptor());
+        Scope scope = connection.scope().child();
+        Status rejection = admit(connection, scope, kind);
+        if (rejection != null) {
+            scope.end();
+            call.close(rejection, new Metadata());
             return new ServerCall.Listener<>() {};
         }
+        if (kind == CallKind.WATCH && connection.calls(kind).used() > BUFFERED_STREAMS) {
+            call.setOnReadyThreshold(SMALL_BUFFER_BYTES);
+        }
+        LimitedCall<Q, A> limited =
+                new LimitedCall<>(call, connection, scope, budgets.memory().answers());
         IncomingRequest request = IncomingRequest.KEY.get();
         if (request != null) { // requests over HTTP/1.1 have arrived
-            request.belongsTo(limited, deadlinesOf(limited.loop()));
+            request.belongsTo(limited, deadlinesOf(connection.loop()));
         }
         try {
-            return limited.passOn(next.startCall(limited, headers), end);
+            return limited.passOn(
+                    kind == CallKind.SHORT
+                            ? next.startCall(limited, headers)
+                            : Contexts.interceptCall(
+                                    Context.current().withValue(LASTING, limited), limited, headers, next));
         } catch (RuntimeException defect) {
-            end.run();
+            scope.end();
             throw defect;
         }
     }
 
+    /** Returns the rejection; null if the call may start. */
+    private @Nullable Status admit(ClientConnection connection, Scope call, CallKind kind) {
+        if (kind == CallKind.SHORT) {
+            return budgets.admit(connection, call, kind) ? null : LimitedCall.TOO_MANY;
+        }
+        String lapse = connection.credentials().certificateLapse();
+        if (lapse != null) {
+            return Status.UNAVAILABLE.withDescription(lapse);
+        }
+        if (budgets.admit(connection, call, kind)) {
+            return null;
+        }
+        return Status.RESOURCE_EXHAUSTED.withDescription("etcdserver: too many requests; this connection has "
+                + connection.calls(kind).used()
+                + " streams of this kind: use one stream for several watches, more connections, or another node");
+    }
+
     private ArrivalDeadlines deadlinesOf(EventLoop loop) {
         return deadlines.computeIfAbsent(
-                loop, its -> new ArrivalDeadlines(its, limits.memory().arrival()));
+                loop, its -> new ArrivalDeadlines(its, budgets.memory().arrival()));
     }
 
-    private void count(ClientConnection connection, boolean lasts, int change) {
-        calls.addAndGet(change);
-        connection.calls().addAndGet(change);
-        if (lasts) {
-            connection.lastingCalls().addAndGet(change);
+    private static CallKind kindOf(MethodDescriptor<?, ?> method) {
+        if (method.getType() == MethodType.UNARY) {
+            return WAITING.contains(method.getFullMethodName()) ? CallKind.WAITING : CallKind.SHORT;
         }
-    }
-
-    private String tooMany(boolean lasts) {
-        return "etcdserver: too many requests"
-                + (lasts
-                        ? "; a connection can have " + limits.lastingCallsOfConnection()
-                                + " streams and waiting calls: use one stream for several watches, or more connections"
-                        : "");
-    }
-
-    private static boolean lasts(MethodDescriptor<?, ?> method) {
-        return method.getType() != MethodType.UNARY || WAITING.contains(method.getFullMethodName());
+        return WATCHING.contains(method.getFullMethodName()) ? CallKind.WATCH : CallKind.WAITING;
     }
 }

@@ -1,28 +1,26 @@
 package dev.paxoskv.node.api.etcd.limits;
 
+import dev.paxoskv.node.api.limits.ClientConnection;
+import dev.paxoskv.node.api.limits.PortBudgets;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
-import java.util.concurrent.atomic.AtomicInteger;
 
 /** Closes new connections of a port at once while it has too many. The first handler of the port. */
 public final class ConnectionLimit extends ChannelInboundHandlerAdapter {
-    private final AtomicInteger open = new AtomicInteger();
-    private final int limit;
+    private final PortBudgets budgets;
 
-    public ConnectionLimit(int limit) {
-        this.limit = limit;
+    public ConnectionLimit(PortBudgets budgets) {
+        this.budgets = budgets;
     }
 
     @Override
     public void channelRead(ChannelHandlerContext context, Object accepted) {
         Channel connection = (Channel) accepted;
-        if (open.incrementAndGet() > limit) {
-            open.decrementAndGet();
-            connection.unsafe().closeForcibly();
-        } else {
-            var _ = connection.closeFuture().addListener(_ -> open.decrementAndGet());
+        if (budgets.admit(ClientConnection.of(connection))) {
             context.fireChannelRead(connection);
+        } else {
+            connection.unsafe().closeForcibly();
         }
     }
 }

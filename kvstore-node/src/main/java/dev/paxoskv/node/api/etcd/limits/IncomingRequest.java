@@ -17,7 +17,7 @@ final class IncomingRequest extends ServerStreamTracer {
     static final Context.Key<IncomingRequest> KEY = Context.key("incoming-request");
 
     /** Less than this is not counted: the number of calls limits its memory. */
-    private static final int SMALL = 16 << 10;
+    private static final int SMALL = 4 << 10;
 
     private final MemoryLimits limits;
     private long arrived;
@@ -41,6 +41,7 @@ final class IncomingRequest extends ServerStreamTracer {
     void belongsTo(LimitedCall<?, ?> its, ArrivalDeadlines ofLoop) {
         call = its;
         deadlines = ofLoop;
+        its.scope().onEnd(this::release);
         if (its.getMethodDescriptor().getType().clientSendsOneMessage()) {
             ofLoop.begin(this);
         }
@@ -55,7 +56,7 @@ final class IncomingRequest extends ServerStreamTracer {
             return;
         }
         long more = arrived - taken;
-        if (!limits.requests().take(more)) {
+        if (!its.scope().take(limits.requests(), more)) {
             its.reject(Status.RESOURCE_EXHAUSTED.withDescription("etcdserver: too many requests"));
             release();
             return;
@@ -79,15 +80,10 @@ final class IncomingRequest extends ServerStreamTracer {
         release();
     }
 
-    @Override
-    public void streamClosed(Status status) {
-        release();
-    }
-
     private void release() {
         arrived = 0;
-        if (taken > 0) {
-            limits.requests().giveBack(taken);
+        if (taken > 0 && call != null) {
+            call.scope().giveBack(limits.requests(), taken);
             taken = 0;
         }
         if (deadlines != null) {

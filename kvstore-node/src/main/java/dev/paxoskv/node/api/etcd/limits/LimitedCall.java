@@ -1,24 +1,25 @@
 package dev.paxoskv.node.api.etcd.limits;
 
 import com.google.protobuf.MessageLite;
-import dev.paxoskv.node.api.etcd.http.ClientConnection;
+import dev.paxoskv.node.api.limits.ClientConnection;
+import dev.paxoskv.node.api.limits.CredentialCheck;
 import dev.paxoskv.node.api.limits.UnreadAnswers;
-import dev.paxoskv.node.api.limits.UnreadAnswers.Answer;
+import dev.paxoskv.node.scope.Scope;
+import dev.paxoskv.node.service.RequestContext;
 import io.grpc.ForwardingServerCall.SimpleForwardingServerCall;
-import io.grpc.ForwardingServerCallListener.SimpleForwardingServerCallListener;
 import io.grpc.Metadata;
 import io.grpc.ServerCall;
 import io.grpc.Status;
-import io.netty.channel.EventLoop;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A call of a client within the {@link ClientLimits}. It counts the answers that the client has not read. The call can
  * be rejected at any time: the service then gets no more requests, and its answers are dropped.
  */
 final class LimitedCall<Q, A> extends SimpleForwardingServerCall<Q, A> {
-    private static final Status TOO_MANY = Status.RESOURCE_EXHAUSTED.withDescription("etcdserver: too many requests");
+    static final Status TOO_MANY = Status.RESOURCE_EXHAUSTED.withDescription("etcdserver: too many requests");
 
     /** Clients of etcd resume a watch after this status, but not after the other one. */
     private static final Status INTERRUPTED =
@@ -27,39 +28,68 @@ final class LimitedCall<Q, A> extends SimpleForwardingServerCall<Q, A> {
     private final ClientConnection connection;
     private final UnreadAnswers answers;
     private final boolean oneAnswer;
-    private final List<Answer> unread = new ArrayList<>(0);
+    private final List<Scope> unread = new ArrayList<>(0);
+
+    /** Lasts until the transport has closed the stream, which takes long if the client does not read. */
+    private final Scope scope;
+
+    /** Owns what the service uses. It also ends when the call is rejected. */
+    private final Scope work;
+
+    private Listener<Q> service = new Listener<>() {};
+    private CredentialCheck.@Nullable Pass pass;
+    private boolean completed;
+    private volatile boolean closed;
     private volatile boolean rejected;
 
-    LimitedCall(ServerCall<Q, A> call, ClientConnection connection, UnreadAnswers answers) {
+    LimitedCall(ServerCall<Q, A> call, ClientConnection connection, Scope scope, UnreadAnswers answers) {
         super(call);
         this.connection = connection;
+        this.scope = scope;
         this.answers = answers;
         oneAnswer = call.getMethodDescriptor().getType().serverSendsOneMessage();
+        work = scope.onEnd(this::tellEnd);
     }
 
-    /** The event loop of the connection. */
-    EventLoop loop() {
-        return connection.channel().eventLoop();
+    Scope scope() {
+        return scope;
     }
 
-    /** Ends the call with an error. On the event loop. */
-    void reject(Status status) {
-        if (!rejected) {
+    /** etcd's clients give up a watch after UNAUTHENTICATED. After UNAVAILABLE they resume it with their current credentials. */
+    void adopt(RequestContext request) {
+        request.within(work);
+        pass = connection
+                .credentials()
+                .guard(work, request.tokenExpired(), reason -> reject(Status.UNAVAILABLE.withDescription(reason)));
+    }
+
+    /** Ends the call with an error, unless it is closed. Any thread. */
+    synchronized void reject(Status status) {
+        if (!closed) {
             rejected = true;
-            super.close(status, new Metadata());
+            connection.later(work::end);
+            close(status, new Metadata());
+        }
+    }
+
+    @Override
+    public synchronized void sendHeaders(Metadata headers) {
+        if (!closed) {
+            super.sendHeaders(headers);
         }
     }
 
     @Override
     public void sendMessage(A message) {
-        int size = ((MessageLite) message).getSerializedSize();
-        if (rejected) {
+        // a client that has won a lock must learn that
+        if (closed || !(oneAnswer || hasAccess())) {
             return;
         }
+        int size = ((MessageLite) message).getSerializedSize();
         if (!UnreadAnswers.isLarge(size)) {
-            super.sendMessage(message);
+            send(message);
         } else if (count(size)) {
-            super.sendMessage(message);
+            send(message);
             if (!oneAnswer && isReady()) {
                 release();
             }
@@ -68,8 +98,18 @@ final class LimitedCall<Q, A> extends SimpleForwardingServerCall<Q, A> {
         }
     }
 
+    private boolean hasAccess() {
+        return pass == null || pass.check();
+    }
+
+    private synchronized void send(A message) {
+        if (!closed) {
+            super.sendMessage(message);
+        }
+    }
+
     private boolean count(int size) {
-        Answer answer = answers.add(size, connection::close);
+        Scope answer = answers.add(scope, size, connection::close);
         if (answer == null) {
             return false;
         }
@@ -81,42 +121,50 @@ final class LimitedCall<Q, A> extends SimpleForwardingServerCall<Q, A> {
 
     private void release() {
         synchronized (unread) {
-            unread.forEach(Answer::release);
+            unread.forEach(Scope::end);
             unread.clear();
         }
     }
 
     @Override
-    public void close(Status status, Metadata trailers) {
-        if (!rejected) {
+    public synchronized void close(Status status, Metadata trailers) {
+        if (!closed) {
+            closed = true;
             super.close(status, trailers);
         }
     }
 
     /** Passes on the events of the client, as long as the call is not rejected. */
-    Listener<Q> passOn(Listener<Q> service, Runnable onEnd) {
-        return new Events(service, onEnd);
+    Listener<Q> passOn(Listener<Q> started) {
+        service = started;
+        return new Events();
     }
 
-    private final class Events extends SimpleForwardingServerCallListener<Q> {
-        private final Runnable onEnd;
-
-        Events(Listener<Q> service, Runnable onEnd) {
-            super(service);
-            this.onEnd = onEnd;
+    /** For the service, each call is canceled that it has not closed itself. */
+    private void tellEnd() {
+        if (completed && closed && !rejected) {
+            service.onComplete();
+        } else {
+            service.onCancel();
         }
+    }
 
+    private boolean isServed() {
+        return !rejected && !work.hasEnded();
+    }
+
+    private final class Events extends Listener<Q> {
         @Override
         public void onMessage(Q message) {
-            if (!rejected) {
-                super.onMessage(message);
+            if (isServed() && hasAccess()) {
+                service.onMessage(message);
             }
         }
 
         @Override
         public void onHalfClose() {
-            if (!rejected) {
-                super.onHalfClose();
+            if (isServed() && hasAccess()) {
+                service.onHalfClose();
             }
         }
 
@@ -125,28 +173,20 @@ final class LimitedCall<Q, A> extends SimpleForwardingServerCall<Q, A> {
             if (!oneAnswer) {
                 release(); // the client has read nearly all
             }
-            super.onReady();
+            if (isServed()) {
+                service.onReady();
+            }
         }
 
         @Override
         public void onCancel() {
-            end();
-            super.onCancel();
+            scope.end();
         }
 
         @Override
         public void onComplete() {
-            end();
-            if (rejected) {
-                super.onCancel(); // the service did not end the call itself
-            } else {
-                super.onComplete();
-            }
-        }
-
-        private void end() {
-            release();
-            onEnd.run();
+            completed = true;
+            scope.end();
         }
     }
 }

@@ -1,15 +1,17 @@
 package dev.paxoskv.node.api.rest.request;
 
-import dev.paxoskv.node.api.limits.MemoryBudget;
+import dev.paxoskv.node.memory.MemoryPlan;
+import dev.paxoskv.node.scope.Budget;
 import jakarta.inject.Singleton;
 import java.time.Duration;
 
 /** The limits for request bodies while they arrive: a memory budget for all connections together, and a timeout. */
 @Singleton
-public final class BodyBudget extends MemoryBudget {
+public final class BodyBudget extends Budget {
     private final Duration arrival;
 
     public BodyBudget() {
+        super(MemoryPlan.ofProcess()::requestBytes);
         arrival = Duration.ofMinutes(1);
     }
 

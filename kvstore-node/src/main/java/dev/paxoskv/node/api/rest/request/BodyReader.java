@@ -1,5 +1,6 @@
 package dev.paxoskv.node.api.rest.request;
 
+import dev.paxoskv.node.scope.Scope;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpHeaderValues;
 import io.netty.handler.codec.http2.Http2Error;
@@ -9,7 +10,6 @@ import io.vertx.core.http.HttpServerResponse;
 import io.vertx.core.http.HttpVersion;
 import io.vertx.ext.web.RoutingContext;
 import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Reads the body of a request with any Content-Type, up to a limit. If the body ends before its announced length, neither
@@ -27,15 +27,14 @@ public final class BodyReader {
 
     private final RoutingContext routing;
     private final HttpServerRequest request;
+    private final Scope scope;
     private final int limit;
     private final BodyBudget budget;
     private final Consumer<byte[]> whole;
     private final Consumer<Problem> rejected;
     private Buffer body = Buffer.buffer();
     private long seen;
-    private long taken;
 
-    private @Nullable Long deadline;
     private Problem problem = Problem.badRequest("");
     private State state = State.READING;
 
@@ -52,13 +51,22 @@ public final class BodyReader {
      * @param rejected receives the reason for a rejection
      */
     public BodyReader(
-            RoutingContext routing, int limit, BodyBudget budget, Consumer<byte[]> whole, Consumer<Problem> rejected) {
+            RoutingContext routing,
+            Scope call,
+            int limit,
+            BodyBudget budget,
+            Consumer<byte[]> whole,
+            Consumer<Problem> rejected) {
         this.routing = routing;
         this.request = routing.request();
         this.limit = limit;
         this.budget = budget;
         this.whole = whole;
         this.rejected = rejected;
+        scope = call.onEnd(() -> {
+            state = State.ENDED;
+            body = Buffer.buffer();
+        });
     }
 
     /** Starts to read. */
@@ -74,14 +82,15 @@ public final class BodyReader {
             return;
         }
         request.handler(this::chunk);
-        request.exceptionHandler(_ -> drop());
+        request.exceptionHandler(_ -> scope.end()); // there is no client to respond to
         request.endHandler(_ -> end());
         if (asks) {
             request.response().writeContinue();
         }
         request.resume();
         if (state != State.ENDED) {
-            deadline = routing.vertx().setTimer(budget.arrival().toMillis(), _ -> late());
+            long deadline = routing.vertx().setTimer(budget.arrival().toMillis(), _ -> late());
+            scope.onEnd(() -> routing.vertx().cancelTimer(deadline));
         }
     }
 
@@ -120,8 +129,7 @@ public final class BodyReader {
     private void take(Buffer chunk) {
         if (seen > limit) {
             discard(Problem.bodyTooLarge(limit));
-        } else if (budget.take(chunk.length())) {
-            taken += chunk.length();
+        } else if (scope.take(budget, chunk.length())) {
             body.appendBuffer(chunk);
         } else {
             discard(Problem.overloaded("too many bodies arrive at once; try again later, or at another node"));
@@ -129,7 +137,8 @@ public final class BodyReader {
     }
 
     private void discard(Problem why) {
-        release();
+        scope.giveBack(budget, body.length());
+        body = Buffer.buffer();
         problem = why;
         state = State.DISCARDING;
     }
@@ -142,7 +151,7 @@ public final class BodyReader {
 
     /** Stops the client from sending the rest. Over HTTP/2, the connection stays open for its other requests. */
     private void rejectUnread(Problem why) {
-        finish();
+        scope.end();
         HttpServerResponse response = request.response();
         if (isHttp2()) {
             routing.addEndHandler().onSuccess(_ -> response.reset(Http2Error.NO_ERROR.code()));
@@ -156,32 +165,11 @@ public final class BodyReader {
     private void end() {
         State was = state;
         byte[] bytes = body.getBytes();
-        finish();
+        scope.end();
         if (was == State.READING) {
             whole.accept(bytes);
         } else if (was == State.DISCARDING) {
             rejected.accept(problem);
         }
-    }
-
-    /** The connection broke, or the data was not HTTP, so there is no client to respond to. */
-    private void drop() {
-        if (state != State.ENDED) {
-            finish();
-        }
-    }
-
-    private void finish() {
-        state = State.ENDED;
-        if (deadline != null) {
-            routing.vertx().cancelTimer(deadline);
-        }
-        release();
-    }
-
-    private void release() {
-        budget.giveBack(taken);
-        taken = 0;
-        body = Buffer.buffer();
     }
 }

@@ -1,11 +1,12 @@
 package dev.paxoskv.node.api.rest.request;
 
+import dev.paxoskv.node.scope.Scope;
 import dev.paxoskv.node.service.Parts;
 import dev.paxoskv.node.service.metrics.RequestMetrics.Outcome;
 import io.netty.handler.codec.http.HttpHeaderNames;
-import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpServerResponse;
+import java.time.Duration;
 import java.util.Optional;
 
 /**
@@ -18,7 +19,6 @@ public abstract class ChunkedAnswer<T> {
     private final Exchange exchange;
     private final Parts<T> parts;
     private final String contentType;
-    private long timer = -1;
 
     protected ChunkedAnswer(Exchange exchange, Parts<T> parts, String contentType) {
         this.exchange = exchange;
@@ -35,14 +35,11 @@ public abstract class ChunkedAnswer<T> {
     /** How long the client may take from now until it reads on; 0 or less if its time is over. */
     protected abstract long patienceMillis();
 
-    /** Starts to send, and closes the parts in the end. */
+    /** Starts to send. The scope of the request closes the parts. */
     public final void start() {
-        if (exchange.isOver()) {
-            close(Outcome.REJECTED);
-        } else {
-            exchange.routing().addEndHandler(end -> close(end.failed() ? Outcome.REJECTED : Outcome.OK));
-            next();
-        }
+        exchange.scope().onEnd(() -> exchange.context().ended(Outcome.REJECTED));
+        exchange.endsWithCredentials(_ -> cutOff());
+        next();
     }
 
     private void next() {
@@ -54,14 +51,14 @@ public abstract class ChunkedAnswer<T> {
         Buffer bytes = part.map(this::encode).orElseGet(Buffer::buffer);
         boolean last = part.map(this::isLast).orElse(true);
         if (exchange.isOver()) {
-            close(Outcome.REJECTED);
             return;
         }
         if (!response.headWritten()) {
             response.setChunked(!last).putHeader(HttpHeaderNames.CONTENT_TYPE, contentType);
         }
         if (last) {
-            close(Outcome.OK);
+            parts.close();
+            exchange.context().ended(Outcome.OK);
             response.end(bytes);
         } else {
             response.write(bytes);
@@ -74,10 +71,10 @@ public abstract class ChunkedAnswer<T> {
         if (patience <= 0) {
             cutOff();
         } else if (response.writeQueueFull()) {
-            Vertx vertx = exchange.routing().vertx();
-            timer = vertx.setTimer(patience, _ -> cutOff());
+            Scope timer =
+                    exchange.scope().schedule(exchange.connection().loop(), Duration.ofMillis(patience), this::cutOff);
             response.drainHandler(_ -> {
-                if (vertx.cancelTimer(timer)) {
+                if (timer.end()) {
                     exchange.onEventLoop(this::next);
                 }
             });
@@ -92,19 +89,14 @@ public abstract class ChunkedAnswer<T> {
             cutOff();
         } else {
             exchange.end(problem);
-            parts.close();
         }
     }
 
     /** An incomplete answer must not look complete, so the connection is closed before the end of the response. */
     private void cutOff() {
-        close(Outcome.REJECTED);
-        exchange.response().reset();
-    }
-
-    private void close(Outcome outcome) {
-        exchange.routing().vertx().cancelTimer(timer);
-        parts.close();
-        exchange.context().ended(outcome);
+        exchange.scope().end();
+        if (!exchange.isOver()) {
+            exchange.response().reset();
+        }
     }
 }

@@ -1,10 +1,16 @@
 package dev.paxoskv.node.api.rest.request;
 
+import dev.paxoskv.node.api.limits.ClientConnection;
+import dev.paxoskv.node.api.limits.CredentialCheck;
+import dev.paxoskv.node.network.HttpChannels;
+import dev.paxoskv.node.replica.request.RequestException;
+import dev.paxoskv.node.scope.Scope;
 import dev.paxoskv.node.service.Logins;
 import dev.paxoskv.node.service.RequestContext;
 import dev.paxoskv.node.service.Services;
 import dev.paxoskv.node.service.metrics.RequestMetrics.Outcome;
 import dev.paxoskv.node.service.metrics.RequestMetrics.Recorder;
+import dev.paxoskv.node.statemachine.command.ErrorCode;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.vertx.core.Context;
 import io.vertx.core.Vertx;
@@ -14,9 +20,11 @@ import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.HttpServerResponse;
 import io.vertx.ext.web.RoutingContext;
 import java.util.Objects;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.jboss.logging.Logger;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A request and its response, for guards, raw routes and resources alike. It holds the context for the services, and cancels
@@ -34,6 +42,9 @@ public final class Exchange {
     private final BodyBudget budget;
     private final Context eventLoop;
     private final RequestContext context;
+    private final ClientConnection connection;
+    private final Scope scope;
+    private volatile @Nullable Problem lapse;
     private boolean onlyReads;
     private boolean textErrors;
 
@@ -47,14 +58,57 @@ public final class Exchange {
         context = logins.areAudited()
                 ? logins.begin("rest", String.valueOf(request.remoteAddress()), request.method() + " " + request.uri())
                 : new RequestContext();
-        context.on(this::onEventLoop).from(request.remoteAddress());
-        routing.put(KEY, this).addEndHandler(end -> {
-            if (end.failed()) {
+        connection = ClientConnection.of(HttpChannels.of(request.connection()));
+        // Vert.x does not report each end, such as that of a response that closes its connection
+        scope = connection.scope().onEnd(this::ended);
+        context.on(this::onEventLoop).from(request.remoteAddress()).within(scope);
+        routing.put(KEY, this).addEndHandler(_ -> scope.end());
+    }
+
+    private void ended() {
+        if (!response().ended()) {
+            context.cancel();
+        }
+        int status = response().getStatusCode();
+        context.answered(Integer.toString(status), status == 401 || status == 403 || status == 421);
+    }
+
+    /** Ends with the response, or when the client disconnects. */
+    public Scope scope() {
+        return scope;
+    }
+
+    public ClientConnection connection() {
+        return connection;
+    }
+
+    /**
+     * Cancels a stream or a waiting request when the certificate or the token of its client lapses. On the event loop.
+     *
+     * @param end ends a response that has begun, for a reason
+     */
+    public CredentialCheck.Pass endsWithCredentials(Consumer<String> end) {
+        return connection.credentials().guard(scope, context.tokenExpired(), reason -> {
+            if (lapse == null && !isOver()) {
+                lapse = leaveIfCertificateLapsed()
+                        ? Problem.of(new RequestException(RequestException.Kind.NOT_SERVING, reason))
+                        : Problem.denied(ErrorCode.INVALID_TOKEN);
                 context.cancel();
+                end.accept(reason);
             }
-            int status = routing.response().getStatusCode();
-            context.answered(Integer.toString(status), status == 401 || status == 403 || status == 421);
         });
+    }
+
+    /** Returns whether the certificate has lapsed. If so, this is the last request of a connection with HTTP/1.1. */
+    public boolean leaveIfCertificateLapsed() {
+        boolean lapsed = connection.credentials().certificateLapse() != null;
+        if (lapsed && !connection.isMultiplexed()) {
+            if (!response().headWritten()) {
+                response().putHeader(HttpHeaderNames.CONNECTION, "close");
+            }
+            scope.onEnd(() -> request().connection().close());
+        }
+        return lapsed;
     }
 
     /** Returns the exchange of a request that has passed the guards. */
@@ -117,7 +171,7 @@ public final class Exchange {
     }
 
     void readBody(int limit, Consumer<byte[]> next, Consumer<Problem> rejected) {
-        new BodyReader(routing, limit, budget, next, rejected).begin();
+        new BodyReader(routing, scope, limit, budget, next, rejected).begin();
     }
 
     /** Continues with the value of a future, on the event loop. A failure of either fails the request. */
@@ -176,6 +230,11 @@ public final class Exchange {
 
     /** Returns the error for an exception, and logs it if it is a bug. */
     public Problem problemOf(Throwable failure) {
+        Problem interruption = lapse;
+        if (interruption != null
+                && (failure instanceof CancellationException || failure.getCause() instanceof CancellationException)) {
+            return interruption;
+        }
         Problem problem = onlyReads ? Problem.ofRead(failure) : Problem.of(failure);
         if (problem.status() == 500) {
             LOG.error("Internal error in an HTTP request", failure);

@@ -4,6 +4,7 @@ import static dev.paxoskv.node.api.rest.request.Exchange.context;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import dev.paxoskv.node.api.rest.request.Exchange;
 import dev.paxoskv.node.api.rest.request.JsonBody;
 import dev.paxoskv.node.api.rest.request.Measured;
 import dev.paxoskv.node.api.rest.request.Parameters;
@@ -65,6 +66,7 @@ public class LockResource {
         long seconds = wait == null ? 0 : Math.min(Parameters.seconds("wait", wait, 0), MAX_WAIT_SECONDS);
         long lease = Parameters.leaseId("lease", body.lease());
         byte[] value = body.value().getBytes(UTF_8);
+        Exchange.of(http).endsWithCredentials(_ -> {});
         return locks.tryAcquire(context(http), name.getBytes(UTF_8), lease, value, Duration.ofSeconds(seconds))
                 .thenApply(LockResource::acquired);
     }

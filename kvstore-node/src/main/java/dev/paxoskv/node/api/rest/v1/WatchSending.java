@@ -1,5 +1,6 @@
 package dev.paxoskv.node.api.rest.v1;
 
+import dev.paxoskv.node.api.limits.CredentialCheck;
 import dev.paxoskv.node.api.rest.request.Exchange;
 import dev.paxoskv.node.api.rest.request.Problem;
 import dev.paxoskv.node.service.Services;
@@ -27,6 +28,7 @@ final class WatchSending implements Subscription.Client<Void> {
     private final HttpServerResponse response;
     private final Services services;
     private final Subscription<Void> subscription;
+    private final CredentialCheck.Pass pass;
     private boolean quiet = true;
     private boolean asked;
 
@@ -38,13 +40,19 @@ final class WatchSending implements Subscription.Client<Void> {
         this.services = services;
         response = exchange.response();
         subscription = services.subscriptions().open(exchange.context(), exchange::onEventLoop, this);
+        pass = exchange.endsWithCredentials(this::interrupt);
+    }
+
+    /** Clients give up after a problem event. After a plain end, they resume with their current credentials. */
+    private void interrupt(String reason) {
+        subscription.close();
+        response.end(large == null ? ": " + reason + "\n\n" : "");
     }
 
     void start(WatchRequest request, long storeRevision) {
         exchange.context().ended(Outcome.OK); // the request is counted here: the stream may take days
         // after an error of the connection, the end handlers have run although the response is still open
         if (exchange.isOver() || exchange.context().isCanceled()) {
-            subscription.close();
             exchange.end(503);
             return;
         }
@@ -57,10 +65,7 @@ final class WatchSending implements Subscription.Client<Void> {
         Watcher watcher = subscription.watch(request, 0);
         Vertx vertx = exchange.routing().vertx();
         long timer = vertx.setPeriodic(QUIET_MILLIS, _ -> reportIfQuiet(watcher));
-        exchange.routing().addEndHandler(_ -> {
-            vertx.cancelTimer(timer);
-            subscription.close();
-        });
+        exchange.scope().onEnd(() -> vertx.cancelTimer(timer));
         progress(0, Math.max(1, request.revision() - 1)); // the client can resume before the first change
     }
 
@@ -74,7 +79,7 @@ final class WatchSending implements Subscription.Client<Void> {
 
     @Override
     public boolean isReady() {
-        return !exchange.isOver() && !response.writeQueueFull();
+        return !exchange.isOver() && pass.check() && !response.writeQueueFull();
     }
 
     @Override

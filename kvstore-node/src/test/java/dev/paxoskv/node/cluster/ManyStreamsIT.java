@@ -1,0 +1,101 @@
+package dev.paxoskv.node.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.protobuf.ByteString;
+import io.etcd.jetcd.api.KVGrpc;
+import io.etcd.jetcd.api.LeaseGrantRequest;
+import io.etcd.jetcd.api.LeaseGrpc;
+import io.etcd.jetcd.api.LeaseKeepAliveRequest;
+import io.etcd.jetcd.api.PutRequest;
+import io.etcd.jetcd.api.WatchCreateRequest;
+import io.etcd.jetcd.api.WatchGrpc;
+import io.etcd.jetcd.api.WatchRequest;
+import io.etcd.jetcd.api.WatchResponse;
+import io.etcd.jetcd.api.lock.LockGrpc;
+import io.etcd.jetcd.api.lock.LockRequest;
+import io.grpc.CallOptions;
+import io.grpc.ManagedChannel;
+import io.grpc.netty.NettyChannelBuilder;
+import io.grpc.stub.BlockingClientCall;
+import io.grpc.stub.ClientCalls;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What real clients do on one connection stays below the limits of a node with the operator's heap, on both ports. */
+@Tag("full")
+@Timeout(300)
+class ManyStreamsIT {
+    private static final int STREAMS = 10_000;
+    private static final ByteString KEY = ByteString.copyFromUtf8("a");
+
+    @Test
+    void aConnectionHasTenThousandWatchStreamsAndCancelsThemAtOnce(@TempDir Path directory) throws Exception {
+        NodePorts ports = NodePorts.free(1).getFirst();
+        Path cluster = Files.writeString(
+                directory.resolve("cluster.json"),
+                "[" + ports.clusterLine(directory.resolve("data").toString()) + "]");
+        try (NodeProcess node = new NodeProcess(
+                        List.of("node", "--cluster", cluster.toString(), "--index", "0"), directory.resolve("log"))
+                .start()) {
+            for (int port : List.of(ports.http(), ports.grpc())) {
+                ManagedChannel channel = NettyChannelBuilder.forAddress(ports.host(), port)
+                        .usePlaintext()
+                        .directExecutor()
+                        .build();
+                try {
+                    watchAndCancel(channel);
+                } finally {
+                    channel.shutdownNow();
+                }
+            }
+            assertThat(node.output()).doesNotContain("\tat ");
+        }
+    }
+
+    private static void watchAndCancel(ManagedChannel channel) throws Exception {
+        long lease = LeaseGrpc.newBlockingStub(channel)
+                .withWaitForReady()
+                .leaseGrant(LeaseGrantRequest.newBuilder().setTTL(600).build())
+                .getID();
+        List<BlockingClientCall<WatchRequest, WatchResponse>> watches = new ArrayList<>();
+        for (int i = 0; i < STREAMS; i++) {
+            watches.add(
+                    ClientCalls.blockingBidiStreamingCall(channel, WatchGrpc.getWatchMethod(), CallOptions.DEFAULT));
+        }
+        for (var watch : watches) {
+            watch.write(WatchRequest.newBuilder()
+                    .setCreateRequest(WatchCreateRequest.newBuilder().setKey(KEY))
+                    .build());
+        }
+        for (var watch : watches) {
+            assertThat(watch.read().getCreated()).isTrue();
+        }
+        KVGrpc.newBlockingStub(channel).put(PutRequest.newBuilder().setKey(KEY).build());
+        for (var watch : watches) {
+            assertThat(watch.read().getEventsCount()).isEqualTo(1);
+        }
+
+        LockRequest lock = LockRequest.newBuilder()
+                .setName(ByteString.copyFromUtf8("lock" + lease))
+                .setLease(lease)
+                .build();
+        assertThat(LockGrpc.newBlockingStub(channel).lock(lock).getKey()).isNotEmpty();
+        var keepalive = ClientCalls.blockingBidiStreamingCall(
+                channel, LeaseGrpc.getLeaseKeepAliveMethod(), CallOptions.DEFAULT);
+        LeaseKeepAliveRequest renewal =
+                LeaseKeepAliveRequest.newBuilder().setID(lease).build();
+        keepalive.write(renewal);
+        assertThat(keepalive.read().getTTL()).isEqualTo(600);
+
+        watches.forEach(watch -> watch.cancel("closed", null));
+        keepalive.write(renewal);
+        assertThat(keepalive.read().getTTL()).as("the connection is still open").isEqualTo(600);
+    }
+}
