@@ -65,6 +65,7 @@ class MetricsReferenceTest {
         metrics.leases(new LeaseKeeper(new LocalKeyValueService(), RenewalBackup.NONE, System::nanoTime));
         metrics.data(new LocalKeyValueService(), () -> new DataMemory(0, 0, 0));
         IssuerMetrics.register(registry, "issuer", _ -> 0);
+        new RequestMetrics(registry).budget("grpc", "calls", () -> 0, () -> 1);
         CertificateMetrics.register(registry, TestCertificates.NODE.node());
         MemberId peer = new MemberId(2);
         metrics.fellBack("a checkpoint is not whole");

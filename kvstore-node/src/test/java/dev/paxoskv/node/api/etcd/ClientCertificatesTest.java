@@ -147,12 +147,18 @@ class ClientCertificatesTest {
         Path lists = Files.writeString(directory.resolve("crl.pem"), cluster.revoking());
         TlsIdentity identity = identity(null, lists, true);
         Issued alice = cluster.user("alice");
-        SSLSocketFactory sockets = sockets(alice.client(cluster));
+        RenewableKeys keys = new RenewableKeys(alice);
+        SSLSocketFactory sockets = sockets(keys.client(cluster));
         try (LocalEtcd etcd = serve(identity)) {
             assertThat(http(etcd, sockets, protocol, PUT)).startsWith("HTTP/1.1 200 ");
             Files.writeString(lists, cluster.revoking(alice.serial()));
             identity.reload();
             assertThat(http(etcd, sockets, protocol, PUT)).matches("(?s)|HTTP/1.1 401 .*is revoked.*");
+            keys.renew(cluster.user("alice"));
+            Await.until(
+                    "the client presents its new certificate",
+                    Duration.ofSeconds(5),
+                    () -> http(etcd, sockets, protocol, PUT).startsWith("HTTP/1.1 200 "));
         }
     }
 
