@@ -20,7 +20,8 @@ record Execution(Console console) implements IExecutionStrategy {
     public int execute(ParseResult parsed) {
         CommandLine command = parsed.asCommandLineList().getLast();
         ParseResult given = command.getParseResult();
-        if (given.matchedOptionValue("--password-file", "").equals(TextInput.STANDARD_INPUT)
+        if (List.of(given.matchedOptionValue("--password-file", ""), given.matchedOptionValue("--token-file", ""))
+                        .contains(TextInput.STANDARD_INPUT)
                 && given.matchedArgs().stream()
                                 .filter(Execution::readsStandardInput)
                                 .count()

@@ -35,6 +35,7 @@ public final class Variables {
             "LOCK_REVISION",
             "PASSWORD",
             "PASSWORD_FILE",
+            "TOKEN_FILE",
             "READY_FILE",
             "RESULT_FILE",
             "TIMEOUT",

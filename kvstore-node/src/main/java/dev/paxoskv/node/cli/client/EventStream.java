@@ -30,9 +30,10 @@ public final class EventStream implements AutoCloseable {
     private static final byte[] NO_BODY = {};
     private static final int LONGEST_PROBLEM = 64 << 10;
 
-    private final Http http;
+    private final EndpointOptions options;
     private final List<URI> endpoints;
     private final Waiting waiting;
+    private Http http;
     private String lastId = "";
 
     /**
@@ -42,6 +43,7 @@ public final class EventStream implements AutoCloseable {
      * @param waiting tells the user when no endpoint serves
      */
     public EventStream(EndpointOptions options, Waiting waiting) {
+        this.options = options;
         this.http = options.http();
         this.endpoints = options.addresses();
         this.waiting = waiting;
@@ -61,6 +63,7 @@ public final class EventStream implements AutoCloseable {
                     http.close(); // the connection may have failed within a response
                     rejections.add(endpoint + ": " + Causes.of(e));
                 }
+                readCertificatesAgain();
             }
             if (!rejections.isEmpty()) {
                 String text = "no endpoint serves the watch\n  " + String.join("\n  ", rejections);
@@ -69,6 +72,17 @@ public final class EventStream implements AutoCloseable {
                 }
                 waiting.pause(text + "\nretrying");
             }
+        }
+    }
+
+    /** A node ends the stream when the certificate of the client expires, and the file may have a new one by then. */
+    private void readCertificatesAgain() {
+        try {
+            Http renewed = options.http();
+            http.close();
+            http = renewed;
+        } catch (CommandFailure unreadable) {
+            // a pipe, or a file that is being replaced: the previous certificate stays in use
         }
     }
 

@@ -19,8 +19,8 @@ public final class Settings {
     private static final List<String> SELECTING = List.of("endpoints", "context", "current");
 
     /** The settings of a context. Each is also a variable. */
-    static final List<String> NAMES =
-            List.of("endpoints", "timeout", "cacert", "cert", "key", "user", PASSWORD, "password-file", "token");
+    static final List<String> NAMES = List.of(
+            "endpoints", "timeout", "cacert", "cert", "key", "user", PASSWORD, "password-file", "token", "token-file");
 
     private final Map<String, String> context;
     private final boolean selected;

@@ -13,6 +13,8 @@ import picocli.CommandLine.Option;
 
 /** The options for the user, for clusters with authentication. */
 public final class LoginOptions {
+    private static final int LONGEST_TOKEN = 64 << 10;
+
     @Option(
             names = "--user",
             paramLabel = "NAME[:PASSWORD]",
@@ -39,10 +41,19 @@ public final class LoginOptions {
             description = "Use a token of 'paxoskv login' instead of a password. Default: $PAXOSKV_TOKEN.")
     private @Nullable String token;
 
+    @Option(
+            names = "--token-file",
+            paramLabel = "FILE",
+            description =
+                    "Read the token from this file for each request, so that it can be renewed. Default: $PAXOSKV_TOKEN_FILE.")
+    private @Nullable String tokenFile;
+
     private final UnaryOperator<String> terminal;
     private @Nullable Console console;
     /** A password is asked for or read only once. */
     private @Nullable Credentials known;
+
+    private String lastToken = "";
 
     public LoginOptions() {
         this(prompt -> Passwords.ask(prompt, "--password-file FILE or PAXOSKV_PASSWORD"));
@@ -60,11 +71,12 @@ public final class LoginOptions {
 
     /** Uses the login of the shell, unless the command has its own. */
     public void inherit(LoginOptions shell) {
-        if (user != null || token != null) {
+        if (hasOption()) {
             return;
         }
         user = shell.user;
         token = shell.token;
+        tokenFile = shell.tokenFile;
         if (password == null && passwordFile == null) {
             known = shell.known;
         }
@@ -76,8 +88,25 @@ public final class LoginOptions {
         if (bearer != null) {
             return Login.withHeader("Bearer " + checked(bearer));
         }
+        String file = tokenFile(settings);
+        if (file != null) {
+            TextInput input = new TextInput(console != null ? console : Console.ofProcess(), file);
+            return (sender, request) -> sender.send(request.authorized("Bearer " + tokenIn(input)));
+        }
         Credentials credentials = passwordLogin(settings);
         return credentials == null ? Login.NONE : credentials.login(settings::warn);
+    }
+
+    /** A pipe is read once. A file can be empty or missing for a moment while it is replaced. */
+    private synchronized String tokenIn(TextInput file) {
+        if (lastToken.isEmpty() || file.isRegularFile()) {
+            String current = checked(file.read(LONGEST_TOKEN, ExitCode.USAGE));
+            lastToken = current.isEmpty() ? lastToken : current;
+        }
+        if (lastToken.isEmpty()) {
+            throw new CommandFailure(ExitCode.USAGE, file.name() + " is empty; expected a token");
+        }
+        return lastToken;
     }
 
     private static String checked(String bearer) {
@@ -91,12 +120,23 @@ public final class LoginOptions {
     }
 
     private @Nullable String bearer(Settings settings) {
-        return token != null || user != null ? token : settings.get("token");
+        if (token != null && tokenFile != null) {
+            throw new CommandFailure(ExitCode.USAGE, "give --token or --token-file, not both");
+        }
+        return hasOption() ? token : settings.get("token");
+    }
+
+    private @Nullable String tokenFile(Settings settings) {
+        return hasOption() || settings.get("user") != null ? tokenFile : settings.get("token-file");
+    }
+
+    private boolean hasOption() {
+        return user != null || token != null || tokenFile != null;
     }
 
     /** Returns the user and the password, or null if there is no user, or a token instead. */
     public @Nullable Credentials passwordLogin(Settings settings) {
-        boolean given = bearer(settings) == null && (user != null || settings.get("user") != null);
+        boolean given = bearer(settings) == null && tokenFile == null && (user != null || settings.get("user") != null);
         return given ? credentials(settings) : null;
     }
 

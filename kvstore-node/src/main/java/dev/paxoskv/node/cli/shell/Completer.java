@@ -95,7 +95,7 @@ final class Completer {
     private List<Candidate> beforeCommand(CommandLine parent, String previous, String word) {
         return switch (previous) {
             case "--context" -> matching(word, Contexts.ofUser().names());
-            case "--cacert", "--cert", "--key", "--password-file" -> List.of(FILES);
+            case "--cacert", "--cert", "--key", "--password-file", "--token-file" -> List.of(FILES);
             case String option when CommandWords.GLOBAL_OPTIONS.contains(option) -> List.of();
             case String _
             when word.startsWith("-") ->

@@ -27,6 +27,7 @@ public final class CommandWords {
             "--user",
             "--password",
             "--password-file",
+            "--token-file",
             "--token",
             "--output",
             "-o");

@@ -3,12 +3,18 @@ package dev.paxoskv.node.cli.client;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.paxoskv.node.cli.FakeNode;
+import dev.paxoskv.node.cli.http.Http;
 import dev.paxoskv.node.cli.login.Credentials;
 import dev.paxoskv.node.cli.login.LoginOptions;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 
 class LoginOptionsTest {
@@ -44,5 +50,22 @@ class LoginOptionsTest {
         assertThat(options("--user", "alice", "--token", "x").askForLogin()).isNull();
         assertThat(options("--user", "alice:known").askForLogin()).isEqualTo(new Credentials("alice", "known"));
         assertThat(prompts).isEmpty();
+    }
+
+    @Test
+    void readsATokenFileForEachRequest(@TempDir Path directory) throws IOException {
+        Path file = directory.resolve("token");
+        try (FakeNode node = new FakeNode().holding("k", "v")) {
+            EndpointOptions options = options("--token-file", file.toString(), "--endpoints", node.url());
+            try (Http http = options.http()) {
+                for (String content : List.of("\ufeffold\r\n", "", "new")) {
+                    Files.writeString(file, content);
+                    http.send(options.addresses().getFirst(), "GET", "/api/v1/kv/k", new byte[0], Map.of())
+                            .body()
+                            .close();
+                }
+            }
+            assertThat(node.authorizations()).containsExactly("Bearer old", "Bearer old", "Bearer new");
+        }
     }
 }
