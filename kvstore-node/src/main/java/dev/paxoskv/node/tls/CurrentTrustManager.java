@@ -9,6 +9,7 @@ import java.security.cert.X509Certificate;
 import java.util.List;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLEngine;
+import javax.net.ssl.SSLSession;
 import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509ExtendedTrustManager;
 
@@ -57,6 +58,7 @@ final class CurrentTrustManager extends X509ExtendedTrustManager {
             throws CertificateException {
         current.checkClientTrusted(chain, authType, engine);
         requireNotRevoked(chain);
+        withholdTicket(engine.getHandshakeSession());
     }
 
     @Override
@@ -90,6 +92,19 @@ final class CurrentTrustManager extends X509ExtendedTrustManager {
     public void checkServerTrusted(X509Certificate[] chain, String authType) throws CertificateException {
         current.checkServerTrusted(chain, authType);
         requireNotRevoked(chain);
+    }
+
+    /**
+     * A session ticket contains the certificate, and Java clients use tickets regardless of their lifetime. With one, they
+     * would never present a renewed certificate.
+     */
+    private static void withholdTicket(SSLSession session) {
+        if (session.getProtocol().equals("TLSv1.2")) {
+            // the handshake has announced a ticket already; for a session with a value, Java sends an empty one
+            session.putValue("paxoskv.no-ticket", true);
+        } else {
+            session.invalidate();
+        }
     }
 
     private void requireNotRevoked(X509Certificate[] chain) throws CertificateException {

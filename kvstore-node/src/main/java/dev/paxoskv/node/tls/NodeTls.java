@@ -1,5 +1,6 @@
 package dev.paxoskv.node.tls;
 
+import com.google.common.collect.MapMaker;
 import dev.paxoskv.node.network.PortProtocols;
 import io.grpc.Grpc;
 import io.grpc.ManagedChannel;
@@ -14,6 +15,7 @@ import io.netty.handler.ssl.SslContextBuilder;
 import io.netty.handler.ssl.SslProvider;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
+import java.util.Map;
 import java.util.Optional;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLSession;
@@ -25,12 +27,11 @@ public final class NodeTls implements AutoCloseable {
     /** Plain text everywhere. */
     public static final NodeTls OFF = new NodeTls(null, false);
 
-    private static final String CLIENT = "paxoskv.client";
     private static final String[] PROTOCOLS = {"TLSv1.3", "TLSv1.2"};
     /**
      * The time in seconds during which a client can resume a session without a new verification. It is short, because
      * certificates expire and CA certificates can be removed. Connections between nodes are long-lived, so they lose
-     * nothing. Java does not enforce it for clients with session tickets: see {@link Presented}.
+     * nothing. Java does not enforce it for session tickets, so clients with a certificate get none.
      */
     public static final int SESSION_SECONDS = 1;
 
@@ -39,6 +40,9 @@ public final class NodeTls implements AutoCloseable {
     private final boolean optional;
     private final boolean protectsAdministration;
     private final PlaintextPeers plaintextPeers = new PlaintextPeers();
+
+    /** Not a value of the session: Java would send a ticket for that value, and share it with each resumed session. */
+    private final Map<SSLSession, Presented> clients = new MapMaker().weakKeys().makeMap();
 
     /**
      * Returns TLS with this identity.
@@ -170,13 +174,8 @@ public final class NodeTls implements AutoCloseable {
         return identity == null ? null : ClientCertificate.in(session, identity);
     }
 
-    private static Presented client(SSLSession session, TlsIdentity identity) {
-        if (session.getValue(CLIENT) instanceof Presented known) {
-            return known;
-        }
-        Presented client = Presented.in(session, identity.clientTrustManager());
-        session.putValue(CLIENT, client);
-        return client;
+    private Presented client(SSLSession session, TlsIdentity identity) {
+        return clients.computeIfAbsent(session, _ -> Presented.in(session, identity.clientTrustManager()));
     }
 
     /** Applies {@link #rejectionOf} to the calls of a gRPC service for clients. */

@@ -10,7 +10,7 @@ import javax.net.ssl.X509TrustManager;
 
 /**
  * The certificates of the other side of a connection. Java verifies them only when a session begins. A caller can resume
- * the session much later, because its session ticket contains the certificates, so they are verified again here.
+ * the session later, so they are verified again here.
  *
  * @param chain empty if it has presented none
  * @param isValid whether they were valid when this was created

@@ -1,7 +1,9 @@
 package dev.paxoskv.node.service.auth;
 
+import com.google.common.collect.MapMaker;
 import dev.paxoskv.node.tls.NodeTls;
 import java.security.cert.X509Certificate;
+import java.util.Map;
 import javax.naming.NamingException;
 import javax.naming.directory.Attribute;
 import javax.naming.ldap.LdapName;
@@ -11,7 +13,9 @@ import org.jspecify.annotations.Nullable;
 
 /** The users that client certificates name. */
 public final class Certificates {
-    private static final String USER = "paxoskv.user";
+    /** Not a value of the session: Java would send a ticket for that value, and share it with each resumed session. */
+    private static final Map<SSLSession, String> USERS =
+            new MapMaker().weakKeys().makeMap();
 
     private Certificates() {}
 
@@ -24,14 +28,15 @@ public final class Certificates {
         if (session == null) {
             return "";
         }
-        if (session.getValue(USER) instanceof String known) {
+        String known = USERS.get(session);
+        if (known != null) {
             return known;
         }
         X509Certificate certificate = tls.clientOf(session);
         String user = certificate == null
                 ? ""
                 : commonName(certificate.getSubjectX500Principal().getName());
-        session.putValue(USER, user);
+        USERS.put(session, user);
         return user;
     }
 

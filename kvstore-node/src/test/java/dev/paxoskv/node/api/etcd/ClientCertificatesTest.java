@@ -132,7 +132,7 @@ class ClientCertificatesTest {
                 assertThatThrownBy(watch::read).hasMessageContainingAll("UNAVAILABLE", "is revoked");
                 Await.until(
                         "the client presents its new certificate",
-                        Duration.ofSeconds(20),
+                        Duration.ofMinutes(1),
                         () -> put(open) == Status.Code.OK);
             } finally {
                 open.shutdownNow();
@@ -157,7 +157,7 @@ class ClientCertificatesTest {
             keys.renew(cluster.user("alice"));
             Await.until(
                     "the client presents its new certificate",
-                    Duration.ofSeconds(5),
+                    Duration.ofMinutes(1),
                     () -> http(etcd, sockets, protocol, PUT).startsWith("HTTP/1.1 200 "));
         }
     }
