@@ -67,8 +67,10 @@ public final class RequestLimits {
         var _ = budgets.admit(ClientConnection.of(connection)); // Quarkus closes those above the limit
         connection
                 .pipeline()
-                .addFirst(new HeadLimit(
-                        budgets.memory().requests(), budgets.memory().arrival()));
+                .addFirst(
+                        new CanceledWrites(),
+                        new HeadLimit(
+                                budgets.memory().requests(), budgets.memory().arrival()));
     }
 
     private void begin(RoutingContext routing) {

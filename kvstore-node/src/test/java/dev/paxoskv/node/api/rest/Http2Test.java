@@ -2,6 +2,7 @@ package dev.paxoskv.node.api.rest;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 
 import dev.paxoskv.node.cluster.Await;
 import dev.paxoskv.node.network.RawHttp2;
@@ -106,6 +107,21 @@ class Http2Test extends HttpTestBase {
                 "the watchers of the connection are gone",
                 Duration.ofSeconds(60),
                 () -> store.watches().watchers() == 0);
+    }
+
+    @Test
+    void cancelingAnUnreadAnswerKeepsTheConnection() throws Exception {
+        put("a", "x".repeat(100_000));
+        try (RawHttp2 reader = new RawHttp2(port(), 1000)) {
+            for (int i = 0; i < 10; i++) {
+                int stream = i % 2 == 0 ? reader.get("/api/v1/kv/a") : reader.begin("etcdserverpb.KV/Range");
+                if (i % 2 != 0) {
+                    reader.sendRequest(stream, new byte[] {10, 1, 'a'});
+                }
+                assertThatCode(reader::awaitAnswer).as("answer %d", i).doesNotThrowAnyException();
+                reader.reset(stream);
+            }
+        }
     }
 
     /** Empty frames never reach the limit on the size of headers. */
