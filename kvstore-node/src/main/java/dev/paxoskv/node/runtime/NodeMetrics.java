@@ -14,6 +14,7 @@ import dev.paxoskv.node.replica.space.SpaceStatus;
 import dev.paxoskv.node.replica.space.SpaceStatus.State;
 import dev.paxoskv.node.service.metrics.EtcdMetrics;
 import dev.paxoskv.node.statemachine.LeaseTable;
+import dev.paxoskv.node.statemachine.ReadView;
 import dev.paxoskv.node.storage.StorageListener;
 import dev.paxoskv.node.transport.TransportListener;
 import dev.paxoskv.node.watch.Watches;
@@ -163,16 +164,17 @@ final class NodeMetrics implements StorageListener, TransportListener, ReplicaLi
 
     /** Registers the metrics of the keys, and of the memory for them and the leases. */
     void data(KeyValueService store, Supplier<DataMemory> memory) {
-        gauge(() -> store, "paxoskv.keys", "Keys", NodeMetrics::keys);
+        gauge(() -> store, "paxoskv.keys", "Keys", _ -> ofView(store, ReadView::size));
+        gauge(() -> store, "paxoskv.read.views", "Views that readers hold", _ -> ofView(store, ReadView::heldViews));
         gauge(memory, "paxoskv.memory.index.bytes", "Heap for the index of all keys", DataMemory::indexBytes);
         gauge(memory, "paxoskv.memory.leases.bytes", "Heap for the leases", DataMemory::leaseBytes);
         gauge(memory, "paxoskv.memory.limit.bytes", "Limit for the index and the leases", DataMemory::limitBytes);
     }
 
     /** Not a number while the state cannot be read. */
-    private static double keys(KeyValueService store) {
+    private static double ofView(KeyValueService store, ToDoubleFunction<ReadView> value) {
         return store.read(Consistency.STALE)
-                .thenApply(view -> (double) view.size())
+                .thenApply(value::applyAsDouble)
                 .exceptionally(_ -> Double.NaN)
                 .join();
     }
@@ -182,6 +184,7 @@ final class NodeMetrics implements StorageListener, TransportListener, ReplicaLi
         gauge(() -> watches, "paxoskv.watch.clients", "Clients with watchers", Watches::clients);
         gauge(() -> watches, "paxoskv.watchers", "Watchers", Watches::watchers);
         gauge(() -> watches, "paxoskv.watchers.lagging", "Watchers that read older changes", Watches::watchersBehind);
+        gauge(() -> watches, "paxoskv.watch.backlog.bytes", "Events that wait for clients", Watches::backlogBytes);
         FunctionCounter.builder("paxoskv.watch.events", watches, Watches::eventsSent)
                 .description("Events sent to watchers")
                 .register(registry);

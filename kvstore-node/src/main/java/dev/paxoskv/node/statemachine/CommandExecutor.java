@@ -90,8 +90,12 @@ final class CommandExecutor implements TxnPlan.Executor {
             return failure(error);
         }
         budget = limits.commandBudget(featureLevel);
+        long before = revisions.reached();
         Reply reply = run(operation);
         revisions.commit();
+        assert revisions.current() == (reply instanceof Failure ? before : reply.revision())
+                : reply.getClass().getSimpleName() + " after revision " + before + " left revision "
+                        + revisions.current();
         return reply;
     }
 

@@ -87,6 +87,7 @@ final class LeaseCommands {
             if (lease == null) {
                 break;
             }
+            assert lease.remaining(leases.time()) <= 0 : "lease " + lease.id() + " expires early";
             keys += end(lease);
             leases.countExpired();
         }

@@ -151,6 +151,7 @@ public final class LeaseTable {
         for (byte[] key : lease.attached()) {
             keyBytes -= KEY_BYTES + key.length;
         }
+        assert size > 0 ? keyBytes >= 0 : keyBytes == 0 : size + " leases count " + keyBytes + " bytes of keys";
     }
 
     /** See {@link StateMachine#discardLeases()}. */
@@ -183,6 +184,8 @@ public final class LeaseTable {
             addDated(lease);
         }
         datedRenewals = Math.max(datedRenewals, Math.min(seen, renewals));
+        assert byDeadline.size() + undated.size() == size : "a lease neither has a deadline nor waits for one";
+        assert encoded.size() == byDeadline.size() : "a checkpoint would not have the current leases";
     }
 
     /**

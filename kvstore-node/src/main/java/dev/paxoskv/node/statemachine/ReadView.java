@@ -209,6 +209,11 @@ public final class ReadView {
         }
     }
 
+    /** The number of open holds and captures of all views of this store. */
+    public long heldViews() {
+        return store.heldViews();
+    }
+
     /** The number of keys. */
     public long size() {
         return view.size();

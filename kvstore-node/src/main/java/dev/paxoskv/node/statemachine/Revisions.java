@@ -54,6 +54,7 @@ final class Revisions {
     }
 
     void compact(long newRevision) {
+        assert compactRevision < newRevision && newRevision <= revision : "compacts at " + newRevision;
         compactRevision = newRevision;
     }
 

@@ -189,6 +189,7 @@ public final class StateMachine {
         if (slot < appliedSlot()) {
             throw new IllegalArgumentException("log index " + slot + " is before the applied index " + appliedSlot());
         }
+        assert revisions.current() >= published.revision() : "the revision fell to " + revisions.current();
         published = viewAt(slot);
     }
 

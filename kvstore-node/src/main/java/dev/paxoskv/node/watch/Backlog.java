@@ -43,6 +43,10 @@ final class Backlog {
         }
     }
 
+    long bytes() {
+        return bytes.get();
+    }
+
     boolean isFull() {
         return bytes.get() > limit.getAsLong();
     }

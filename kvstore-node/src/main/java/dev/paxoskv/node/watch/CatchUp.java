@@ -33,7 +33,7 @@ final class CatchUp extends Loop {
             Consumer<Watcher> behind,
             ObjLongConsumer<Watcher> inParts,
             Consumer<Watcher> upToDate,
-            Consumer<RuntimeException> onFailure) {
+            Consumer<Throwable> onFailure) {
         super("watch-catch-up", onFailure);
         this.upToDate = upToDate;
         this.scan = new Scan(newest, behind, inParts);

@@ -81,7 +81,9 @@ public final class Change {
 
     /** An outbox does not have the change any more. Returns whether it was the last one. */
     boolean release() {
-        return HOLDERS.decrementAndGet(this) == 0;
+        int left = HOLDERS.decrementAndGet(this);
+        assert left >= 0 : "an event is released twice";
+        return left == 0;
     }
 
     /**

@@ -58,6 +58,7 @@ final class Distribution {
         long revision = from - 1;
         for (int count = 0; changes.next(); count++) {
             long next = changes.info().modRevision();
+            assert next >= revision : "the store has revision " + next + " after " + revision;
             if (next != revision && (count >= ENOUGH_CHANGES || bytes >= ENOUGH_BYTES)) {
                 return revision;
             }

@@ -35,7 +35,7 @@ final class Feed extends Loop {
             Supplier<ReadView> newest,
             Consumer<Watcher> behind,
             ObjLongConsumer<Watcher> inParts,
-            Consumer<RuntimeException> onFailure) {
+            Consumer<Throwable> onFailure) {
         super("watch-feed", onFailure);
         this.behind = behind;
         this.scan = new Scan(newest, this::leave, (watcher, revision) -> {
@@ -141,6 +141,9 @@ final class Feed extends Loop {
         for (ProgressRequest request : progress) {
             boolean upToDate =
                     request.watchers().stream().allMatch(watcher -> watcher.inFeed && watcher.next <= reached + 1);
+            if (upToDate) {
+                request.watchers().forEach(watcher -> watcher.progressed(reached));
+            }
             request.watchers().getFirst().outbox().report(request, upToDate ? reached : 0);
         }
         progress.clear();

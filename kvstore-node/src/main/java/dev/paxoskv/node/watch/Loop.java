@@ -13,7 +13,7 @@ abstract class Loop {
     private static final long RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
     private final ConcurrentLinkedQueue<Runnable> tasks = new ConcurrentLinkedQueue<>();
-    private final Consumer<RuntimeException> onFailure;
+    private final Consumer<Throwable> onFailure;
     private final Thread thread;
     private volatile boolean signaled;
     private volatile boolean stopped;
@@ -21,9 +21,9 @@ abstract class Loop {
     /**
      * Creates a thread that is not running.
      *
-     * @param onFailure receives unexpected exceptions; the thread continues
+     * @param onFailure receives unexpected exceptions and failed assertions; the thread continues
      */
-    Loop(String name, Consumer<RuntimeException> onFailure) {
+    Loop(String name, Consumer<Throwable> onFailure) {
         this.onFailure = onFailure;
         thread = Thread.ofPlatform().name(name).daemon(true).unstarted(this::run);
     }
@@ -57,7 +57,7 @@ abstract class Loop {
     private void run() {
         while (!stopped) {
             signaled = false;
-            if (!round() && !signaled) {
+            if (!guardedRound() && !signaled) {
                 LockSupport.park(this);
             }
         }
@@ -75,7 +75,14 @@ abstract class Loop {
         } catch (DamagedStateException | CompletionException unreadable) {
             LockSupport.parkNanos(RETRY_NANOS); // until the node has a state that can be read
             return true;
-        } catch (RuntimeException failure) {
+        }
+    }
+
+    /** The thread survives a defect, because otherwise all watchers of a ready node would wait forever. */
+    private boolean guardedRound() {
+        try {
+            return round();
+        } catch (RuntimeException | AssertionError failure) {
             onFailure.accept(failure);
             return false;
         }

@@ -88,6 +88,9 @@ public final class Outbox<M> {
         synchronized (this) {
             accepted = closed || bytes == 0 || (bytes < MOST_BYTES && !backlog.isFull());
             if (accepted && !closed && !watcher.isClosed()) {
+                watcher.delivered(
+                        changes.getFirst().version().modRevision(),
+                        changes.getLast().version().modRevision());
                 backlog.add(changes);
                 first = append(new Item.Events<>(watcher, changes, revision), size);
             }
@@ -125,6 +128,7 @@ public final class Outbox<M> {
         synchronized (this) {
             next = entries.poll();
             if (next == null) {
+                assert bytes == 0 : "an empty outbox counts " + bytes + " bytes";
                 drained = true;
             } else {
                 bytes -= next.bytes;

@@ -30,6 +30,9 @@ public final class Watcher {
     /** The first revision that it has not received. Not updated while it gets each revision. */
     long next;
 
+    /** Its outbox got all its events up to this revision. Only for assertions. */
+    private long complete;
+
     /** Whether the feed has it. */
     boolean inFeed;
 
@@ -122,6 +125,18 @@ public final class Watcher {
 
     boolean wants(long revision, boolean deletion) {
         return revision >= next && revision != skipped && (deletion ? request.deletes() : request.puts());
+    }
+
+    /** Its outbox gets the events of these revisions. */
+    void delivered(long first, long last) {
+        assert first > complete && first >= request.revision()
+                : "a watcher gets revision " + first + " after " + complete;
+        complete = last;
+    }
+
+    /** Its client is told that no event up to this revision follows. */
+    void progressed(long reached) {
+        complete = Math.max(complete, reached);
     }
 
     /** Adds a change of the current revisions. Returns whether it is the first one. */

@@ -157,6 +157,11 @@ public final class Watches implements AutoCloseable {
         return clients.size();
     }
 
+    /** The size of the events that wait for all clients. */
+    public long backlogBytes() {
+        return backlog.bytes();
+    }
+
     /** The number of events sent since the start. */
     public long eventsSent() {
         return counts.events().sum();
@@ -174,6 +179,7 @@ public final class Watches implements AutoCloseable {
     }
 
     private void sendInParts(Watcher watcher, long revision) {
+        watcher.delivered(revision, revision);
         watcher.outbox().large(new LargeRevision(watcher, revision, catchUp));
     }
 
@@ -182,7 +188,7 @@ public final class Watches implements AutoCloseable {
     }
 
     /** Clients start again after the last event that they received. */
-    private void failed(RuntimeException defect) {
+    private void failed(Throwable defect) {
         LOG.error("internal error in the watch threads; all clients must reconnect", defect);
         clients.forEach(Outbox::end);
     }

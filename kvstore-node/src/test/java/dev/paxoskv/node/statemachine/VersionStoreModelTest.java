@@ -3,6 +3,7 @@ package dev.paxoskv.node.statemachine;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.paxoskv.node.simulation.Tier;
+import dev.paxoskv.node.simulation.oracles.StateInvariants;
 import dev.paxoskv.node.statemachine.command.KeyValue;
 import dev.paxoskv.node.statemachine.command.Limits;
 import dev.paxoskv.node.statemachine.command.Operation;
@@ -120,6 +121,8 @@ class VersionStoreModelTest {
         }
 
         private void saveCheckpoint() {
+            store.checkInvariants();
+            StateInvariants.check(actual.view());
             actual.saveMeta();
             store.save();
             checkpoint = file.copy();

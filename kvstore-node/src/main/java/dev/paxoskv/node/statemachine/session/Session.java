@@ -88,6 +88,7 @@ public final class Session {
             ring[place] = null;
             kept--;
             keptBytes -= ReplySize.of(reply);
+            assert kept > 0 || keptBytes == 0 : "a session without replies counts " + keptBytes + " bytes";
         }
     }
 

@@ -54,4 +54,9 @@ public interface StateStore extends StateView {
 
     /** Returns a view of the current state that does not expire until it is closed. Until then, compaction cannot free space. */
     PinnedView pin();
+
+    /** The number of entered and pinned views, for which compaction must keep old versions. Any thread may call it. */
+    default long heldViews() {
+        return 0;
+    }
 }

@@ -276,6 +276,7 @@ final class MvNodeStorage implements NodeStorage {
     /** Starts to write the current state, whose last slot is this one. */
     private CompletableFuture<Void> commit(long applied) {
         failure.check();
+        assert log.firstSlot() <= applied + 1 : "saves slot " + applied + ", and the log starts at " + log.firstSlot();
         useMaps(() -> {
             states.removeUnused();
             states.current().save();

@@ -153,11 +153,13 @@ final class PaxosLog implements LogReader {
      * @param journalEnd the journal position after the batch
      */
     synchronized void put(List<JournalRecord> records, long first, long journalEnd) {
+        assert first >= position.journal() : "a batch at " + first + " overwrites the journal";
         long at = first;
         for (JournalRecord record : records) {
             put(record, at);
             at += record.size();
         }
+        assert at <= journalEnd : "records up to " + at + " are durable only up to " + journalEnd;
         reached(journalEnd);
     }
 

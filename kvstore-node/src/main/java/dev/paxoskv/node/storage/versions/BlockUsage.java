@@ -25,6 +25,7 @@ final class BlockUsage {
 
     /** Counts a version of the block as dead. */
     void release(int keyLength, int valueLength) {
+        assert hasLive() : "a version is released twice";
         deadVersions++;
         deadKeyBytes += keyLength;
         deadValueBytes += Math.min(valueLength, KeyEntry.MOST_VALUE_BYTES);
@@ -47,6 +48,10 @@ final class BlockUsage {
 
     boolean hasDead() {
         return deadVersions > 0;
+    }
+
+    int liveVersions() {
+        return versions - deadVersions;
     }
 
     boolean hasLive() {

@@ -303,9 +303,14 @@ final class Blocks {
         return BlockFormat.decode(content);
     }
 
+    /** Whether the version of a change is in no block yet. */
+    boolean isOpen(long change) {
+        return change >= open.firstChange;
+    }
+
     /** Records that the index no longer refers to the version of this change. */
     void released(long change, int keyLength, int valueLength) {
-        BlockUsage usage = change >= open.firstChange ? open.usage : directory.get(directory.indexOf(change)).usage;
+        BlockUsage usage = isOpen(change) ? open.usage : directory.get(directory.indexOf(change)).usage;
         usage.release(keyLength, valueLength);
     }
 

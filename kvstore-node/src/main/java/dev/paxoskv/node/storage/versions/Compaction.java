@@ -253,7 +253,9 @@ final class Compaction {
     private void rewrite(int from, int to) {
         List<StoredVersion> kept = new ArrayList<>();
         List<byte[]> cleaned = new ArrayList<>();
+        int live = 0;
         for (int i = from; i < to; i++) {
+            live += blocks.directory().get(i).usage.liveVersions();
             for (StoredVersion each : blocks.readToReplace(blocks.directory().get(i))) {
                 KeyEntry entry = index.find(each.key());
                 if (entry != null && entry.hasChange(each.change())) {
@@ -263,6 +265,7 @@ final class Compaction {
                 }
             }
         }
+        assert kept.size() == live : "a rewrite keeps " + kept.size() + " of " + live + " live versions";
         blocks.replace(from, to, kept);
         for (byte[] key : cleaned) {
             trim(key, trimmed);

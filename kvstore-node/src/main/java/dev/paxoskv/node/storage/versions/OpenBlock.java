@@ -35,6 +35,7 @@ final class OpenBlock {
     }
 
     void append(StoredVersion stored) {
+        assert stored.change() == firstChange + count : "change " + stored.change() + " is not the next one";
         versions[count++] = stored;
         usage.add(stored.key().length, stored.version().value().length);
         bytes += stored.size();

@@ -92,7 +92,8 @@ final class OpenViews {
         }
 
         void exit() {
-            readers.decrementAndGet();
+            int before = readers.getAndDecrement();
+            assert (before & ~EXPIRED) > 0 : "a view is released twice";
         }
 
         private boolean hasEnded(long now) {

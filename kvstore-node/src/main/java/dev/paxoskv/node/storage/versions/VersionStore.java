@@ -14,6 +14,7 @@ import dev.paxoskv.node.storage.versions.index.NewestVersions;
 import dev.paxoskv.node.storage.versions.index.StoredVersion;
 import java.nio.ByteBuffer;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.LongAdder;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -39,6 +40,7 @@ public final class VersionStore implements StateStore {
     private final OpenViews views;
     private final CountHistory counts;
     private final AtomicInteger pinned = new AtomicInteger();
+    private final LongAdder entered = new LongAdder();
     private long lastChange;
     private volatile long indexBytes;
     private volatile long deletionBytes;
@@ -117,6 +119,20 @@ public final class VersionStore implements StateStore {
         indexBytes = 0;
     }
 
+    /** Asserts that the index and the blocks agree. Visits the whole index, so only tests call it. Reads no file. */
+    public void checkInvariants() {
+        BlockDirectory directory = blocks.directory();
+        int[] live = new int[directory.size() + 1]; // the last one is the open block
+        index.checkInvariants(change -> {
+            assert change <= lastChange : "the index has change " + change + " of " + lastChange;
+            live[blocks.isOpen(change) ? directory.size() : directory.indexOf(change)]++;
+        });
+        for (int i = 0; i < live.length; i++) {
+            BlockUsage usage = i < directory.size() ? directory.get(i).usage : blocks.openUsage();
+            assert usage.liveVersions() == live[i] : "block " + i + " miscounts its " + live[i] + " live versions";
+        }
+    }
+
     /** Whether a view of a retired store may still be read. */
     public boolean isInUse() {
         return pinned.get() > 0 || views.areOpen();
@@ -136,6 +152,7 @@ public final class VersionStore implements StateStore {
     public void put(byte[] key, Version version) {
         KeyEntry entry = index.find(key);
         boolean existed = entry != null && entry.isLive();
+        assert entry == null || KeyEntry.number(entry.newest()) <= lastChange : "the index is ahead of the blocks";
         lastChange++;
         StoredVersion stored = new StoredVersion(lastChange, entry == null ? key : entry.key, version);
         blocks.append(stored);
@@ -193,6 +210,7 @@ public final class VersionStore implements StateStore {
         if (compactRevision > horizonRevision) {
             horizonRevision = compactRevision;
             horizon = blocks.lastChangeByHead(compactRevision);
+            assert horizon <= lastChange : "compacted up to change " + horizon + " of " + lastChange;
         }
         measure();
         return new PublishedView(views.publish(horizon));
@@ -202,6 +220,11 @@ public final class VersionStore implements StateStore {
     public PinnedView pin() {
         pinned.incrementAndGet();
         return new PinnedView(view(), pinned::decrementAndGet);
+    }
+
+    @Override
+    public long heldViews() {
+        return entered.sum() + pinned.get();
     }
 
     /** Returns the current state, which later writes do not change. */
@@ -273,12 +296,17 @@ public final class VersionStore implements StateStore {
 
         @Override
         public boolean enter() {
-            return group.enter();
+            boolean readable = group.enter();
+            if (readable) {
+                entered.increment();
+            }
+            return readable;
         }
 
         @Override
         public void exit() {
             group.exit();
+            entered.decrement();
         }
     }
 }

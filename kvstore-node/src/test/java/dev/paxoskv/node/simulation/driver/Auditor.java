@@ -9,6 +9,7 @@ import dev.paxoskv.node.simulation.SeededRandom;
 import dev.paxoskv.node.simulation.Violation;
 import dev.paxoskv.node.simulation.clients.Operations;
 import dev.paxoskv.node.simulation.driver.Lifetimes.Grant;
+import dev.paxoskv.node.simulation.oracles.StateInvariants;
 import dev.paxoskv.node.statemachine.Lease;
 import dev.paxoskv.node.statemachine.ReadView;
 import dev.paxoskv.node.statemachine.command.KeyValue;
@@ -124,6 +125,7 @@ final class Auditor {
 
     private Stored stored(Replica replica) {
         ReadView view = read(replica, Consistency.LINEARIZABLE);
+        StateInvariants.checkVersions(view);
         Map<Long, Leased> leases = new TreeMap<>();
         for (Lease lease : view.leases().all()) {
             List<String> keys = lease.keys().stream().map(Operations::text).toList();

@@ -8,6 +8,7 @@ import dev.paxoskv.node.simulation.clients.Call;
 import dev.paxoskv.node.simulation.clients.Operations;
 import dev.paxoskv.node.simulation.clients.Operations.ClientWrite;
 import dev.paxoskv.node.simulation.oracles.ReferenceStore;
+import dev.paxoskv.node.simulation.oracles.StateInvariants;
 import dev.paxoskv.node.statemachine.ReadView;
 import dev.paxoskv.node.statemachine.ReadView.Hold;
 import dev.paxoskv.node.statemachine.store.VersionCursor;
@@ -44,6 +45,7 @@ final class Judge {
             return;
         }
         ReadView view = replica.read(Consistency.STALE).join();
+        StateInvariants.checkVersions(view);
         List<Change> changes = new ArrayList<>();
         try (Hold _ = view.hold()) {
             VersionCursor cursor = view.changes(1, 0);

@@ -20,6 +20,8 @@ import java.util.TreeSet;
  * failed.
  */
 public final class ApplyOracle {
+    private static final int WHOLE_STATE_EVERY = 64;
+
     private final Operations operations;
     private final ReferenceStore reference = new ReferenceStore();
     private final List<Entry> entries = new ArrayList<>();
@@ -53,6 +55,9 @@ public final class ApplyOracle {
 
     /** A member applied a slot. */
     void applied(String member, long slot, Entry entry, List<CommandOutcome> outcomes, ReplicaState state) {
+        if (slot % WHOLE_STATE_EVERY == 0) {
+            StateInvariants.check(state.view());
+        }
         require(
                 slot <= entries.size() + 1L,
                 "no gap",
@@ -83,6 +88,7 @@ public final class ApplyOracle {
                 snapshot.state().stateHash() == snapshot.hash(),
                 "snapshot equals its source",
                 () -> member + " installs a snapshot of slot " + slot + " that differs from its source");
+        StateInvariants.check(snapshot.state().view());
     }
 
     private void checkFirst(String member, long slot, Entry entry, List<CommandOutcome> outcomes, ReplicaState state) {

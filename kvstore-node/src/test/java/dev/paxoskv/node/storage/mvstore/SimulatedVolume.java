@@ -1,9 +1,12 @@
 package dev.paxoskv.node.storage.mvstore;
 
+import dev.paxoskv.node.replica.StorageAround;
 import dev.paxoskv.node.storage.NodeStorage;
 import dev.paxoskv.node.storage.StorageOptions;
 import dev.paxoskv.node.storage.mvstore.chunk.SafeFileStore;
+import dev.paxoskv.node.storage.versions.VersionStore;
 import java.io.IOException;
+import java.util.concurrent.CompletableFuture;
 import java.util.random.RandomGenerator;
 
 /** The volume of one simulated node, which keeps its files over restarts. For tests outside of this package. */
@@ -43,11 +46,19 @@ public final class SimulatedVolume {
         return new SimulatedVolume(disk.copy(), ofCopy);
     }
 
-    /** Opens the data directory on this volume. */
+    /** Opens the data directory on this volume. Each checkpoint checks the invariants of the state store. */
     public NodeStorage open(StorageOptions options) {
         disk.setHook(new Hook(faults));
         disk.setCapacity(capacity);
-        return DataDirectory.open(disk, () -> {}, options, SafeFileStore::new);
+        return new StorageAround(DataDirectory.open(disk, () -> {}, options, SafeFileStore::new)) {
+            @Override
+            public CompletableFuture<Void> checkpoint(long appliedSlot) {
+                if (stateDamage().isEmpty()) {
+                    ((VersionStore) state()).checkInvariants();
+                }
+                return super.checkpoint(appliedSlot);
+            }
+        };
     }
 
     /**

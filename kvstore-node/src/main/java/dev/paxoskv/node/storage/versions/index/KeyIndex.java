@@ -174,4 +174,27 @@ public final class KeyIndex {
             entryBytes -= ENTRY_BYTES + key.length;
         }
     }
+
+    /** Counts everything again, asserts that the counters agree, and passes on the number of each stored change. */
+    public void checkInvariants(LongConsumer changes) {
+        assert marked == null : "a transaction is open";
+        long versions = 0;
+        long keys = 0;
+        long liveBytes = 0;
+        long allBytes = 0;
+        EntryCursor entries = EntryCursor.ofAll(freeze(), new byte[0], null);
+        for (KeyEntry entry = entries.next(); entry != null; entry = entries.next()) {
+            assert entry.equals(find(entry.key)) : "a search misses a key of the tree";
+            for (long change : entry.upTo(KeyEntry.number(entry.newest()))) {
+                changes.accept(KeyEntry.number(change));
+                versions++;
+            }
+            keys += entry.isLive() ? 1 : 0;
+            liveBytes += entry.isLive() ? entry.key.length : 0;
+            allBytes += ENTRY_BYTES + entry.key.length;
+        }
+        assert versions == versionCount : "the index counts " + versionCount + " of " + versions + " versions";
+        assert keys == size() : "the index counts " + size() + " of " + keys + " keys";
+        assert liveBytes == keyBytes && allBytes == entryBytes : "the index miscounts its memory";
+    }
 }
