@@ -34,14 +34,17 @@ class Peaks:
     leases: float = 0
     index: float = 0
     disk: float = 0
+    used: float = 0  # without the free space inside the data file
     memory: float = 0
 
     def sample(self, system: System, client: Client) -> None:
-        leases, index, disk = system.largest("paxoskv_leases", INDEX_BYTES, "paxoskv_stored_bytes")
+        names = ("paxoskv_leases", INDEX_BYTES, "paxoskv_stored_bytes", "paxoskv_space_used_bytes")
+        leases, index, disk, used = system.largest(*names)
         self.keys = max(self.keys, client.count(b"/registry/"))
         self.leases = max(self.leases, leases or 0)
         self.index = max(self.index, index or 0)
         self.disk = max(self.disk, disk or 0)
+        self.used = max(self.used, used or 0)
         self.memory = max(self.memory, largest_node(system))
 
 
@@ -52,7 +55,7 @@ def growth(periods: list[Peaks]) -> dict[str, float]:
         return {}
     fifth = max(1, len(steady) // 5)
     ratios = {}
-    for name in ("index", "disk", "memory"):
+    for name in ("index", "disk", "used", "memory"):
         values = [getattr(peaks, name) for peaks in steady]
         if first := max(values[:fifth]):
             ratios[name] = max(values[-fifth:]) / first
@@ -114,8 +117,8 @@ class Churn:
         self.controllers = [Controller(system.clients.client(each), each, options) for each in range(CONTROLLERS)]
 
     def run(self) -> None:
-        print("| minute | pods created | keys | leases | index, MiB | disk, MiB | memory, MiB", end="")
-        print(" | longest pause of writes, s |\n|---|---|---|---|---|---|---|---|", flush=True)
+        print("| minute | pods created | keys | leases | index, MiB | disk, MiB | used, MiB | memory, MiB", end="")
+        print(" | longest pause of writes, s |\n|---|---|---|---|---|---|---|---|---|", flush=True)
         self.writers.take_longest_pause()
         with self.system.clients.client(0) as client, Workers([each.next_pod for each in self.controllers]) as workers:
             periods = []
@@ -143,7 +146,7 @@ class Churn:
 
         self.system.wait_for(sample, self.period / SAMPLES_PER_PERIOD)
         counts = [f"{each:,.0f}" for each in (self.created(), peaks.keys, peaks.leases)]
-        sizes = [mib(each) for each in (peaks.index, peaks.disk, peaks.memory)]
+        sizes = [mib(each) for each in (peaks.index, peaks.disk, peaks.used, peaks.memory)]
         cells = [f"{number * self.period / 60:.3g}", *counts, *sizes, f"{self.writers.take_longest_pause():.2f}"]
         print(f"| {' | '.join(cells)} |", flush=True)
         return peaks

@@ -1,0 +1,200 @@
+package dev.paxoskv.node.storage.mvstore;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.paxoskv.node.simulation.Tier;
+import dev.paxoskv.node.simulation.oracles.StateInvariants;
+import dev.paxoskv.node.statemachine.ReadView;
+import dev.paxoskv.node.statemachine.StateMachine;
+import dev.paxoskv.node.statemachine.command.Limits;
+import dev.paxoskv.node.statemachine.command.Operation;
+import dev.paxoskv.node.statemachine.command.Outcome;
+import dev.paxoskv.node.statemachine.command.Reply;
+import dev.paxoskv.node.statemachine.store.VersionCursor;
+import dev.paxoskv.node.storage.NodeStorage;
+import dev.paxoskv.node.storage.StorageListener;
+import dev.paxoskv.node.storage.StorageOptions;
+import dev.paxoskv.node.storage.mvstore.chunk.SafeFileStore;
+import dev.paxoskv.node.storage.mvstore.disk.Disk;
+import dev.paxoskv.node.storage.versions.VersionStore;
+import java.io.IOException;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SplittableRandom;
+import java.util.concurrent.TimeUnit;
+import java.util.function.ToLongFunction;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/**
+ * Runs a load like that of Kubernetes on the real state machine and storage, with a simulated clock and disk, and checks
+ * the bound for the data file in sizing.md. Pods with new names live for about a minute, and each has a leased event. A few
+ * keys live for hours between them, and so keep old chunks in use. The node never restarts or defragments.
+ *
+ * <p>Properties: {@code churn.hours}, and {@code churn.rate} for the average number of new pods in a second.
+ */
+class WeekOfChurnTest {
+    private static final int HOURS = Integer.getInteger("churn.hours", Tier.size(7, 7 * 24));
+    private static final int RATE = Integer.getInteger("churn.rate", 1);
+    private static final int PERIODS = 7;
+    private static final int CHECKPOINT_SECONDS = 30;
+    private static final int COMPACTION_SECONDS = 300;
+    private static final int POD_SECONDS = 60;
+    private static final int LASTING_KEYS = 500 * RATE;
+    private static final int MOST_VALUE_BYTES = 1000;
+    private static final long SESSION = 1;
+    private static final double MIB = 1 << 20;
+
+    /** {@link FileCompaction} leaves this much in chunks that are almost empty. */
+    private static final long TOLERATED_WASTE_BYTES = 1 << 20;
+
+    private final SplittableRandom random = new SplittableRandom(1);
+    private final ArrayDeque<byte[]> pods = new ArrayDeque<>();
+    private final SimulatedDisk disk = new SimulatedDisk();
+    private long seconds;
+    private long slot;
+    private long nextCompaction = 1;
+    private final NodeStorage storage = DataDirectory.open(
+            disk,
+            () -> {},
+            new StorageOptions(
+                    StorageOptions.MIN_SEGMENT_BYTES,
+                    8,
+                    42,
+                    StorageListener.NONE,
+                    () -> TimeUnit.SECONDS.toNanos(seconds)),
+            SafeFileStore::new);
+    private final StateMachine machine = new StateMachine(storage.state(), Limits.DEFAULT);
+
+    /** The largest sizes in a period, in bytes. */
+    private static final class Peaks {
+        long data;
+        long used;
+        long file;
+        long index;
+    }
+
+    @AfterEach
+    void close() {
+        storage.close();
+    }
+
+    @Test
+    void theDataFileStaysWithinItsBound() throws IOException {
+        machine.featureLevel(Limits.EXAMINED_BYTES_LEVEL);
+        apply(new Operation.OpenSession(1, 1));
+        apply(new Operation.SetQuota(new byte[0], Integer.MAX_VALUE, 0)); // counts the current data
+        for (int key = 0; key < LASTING_KEYS; key++) {
+            put(key("secrets", key), 0);
+        }
+
+        List<Peaks> periods = new ArrayList<>();
+        System.out.println("| until hour | data, MiB | used, MiB | file, MiB | index, MiB |");
+        for (int period = 1; period <= PERIODS; period++) {
+            Peaks peaks = runUntil(TimeUnit.HOURS.toSeconds(HOURS) * period / PERIODS);
+            System.out.printf(
+                    "| %d | %.1f | %.1f | %.1f | %.2f |%n",
+                    seconds / 3600, peaks.data / MIB, peaks.used / MIB, peaks.file / MIB, peaks.index / MIB);
+            StateInvariants.check(machine.view());
+            ((VersionStore) storage.state()).checkInvariants();
+            periods.add(peaks);
+        }
+
+        long data = most(periods, peaks -> peaks.data);
+        assertThat(most(periods, peaks -> peaks.file)).isBetween(data, 4 * data + TOLERATED_WASTE_BYTES);
+        List<Peaks> early = periods.subList(0, 3);
+        List<Peaks> late = periods.subList(PERIODS - 3, PERIODS);
+        assertThat(most(late, peaks -> peaks.file)).isLessThan(most(early, peaks -> peaks.file) * 6 / 5);
+        assertThat(most(late, peaks -> peaks.index)).isLessThan(most(early, peaks -> peaks.index) * 6 / 5);
+    }
+
+    private static long most(List<Peaks> periods, ToLongFunction<Peaks> size) {
+        return periods.stream().mapToLong(size).max().orElseThrow();
+    }
+
+    private Peaks runUntil(long end) throws IOException {
+        Peaks peaks = new Peaks();
+        while (seconds < end) {
+            seconds += CHECKPOINT_SECONDS;
+            createPods();
+            if (seconds % COMPACTION_SECONDS == 0) {
+                peaks.data = Math.max(peaks.data, dataBytes());
+                apply(new Operation.Compact(nextCompaction)); // Kubernetes keeps the history of one period
+                nextCompaction = machine.revision();
+            }
+            checkpoint();
+            try (Disk.File file = disk.open(StoreFile.NAME, Disk.Access.READ)) {
+                peaks.file = Math.max(peaks.file, file.size());
+                peaks.used = Math.max(
+                        peaks.used, file.size() - storage.space().usage().reusable());
+            }
+            peaks.index = Math.max(peaks.index, storage.space().indexBytes());
+        }
+        return peaks;
+    }
+
+    /** Their number varies, so that a new chunk seldom fits the gap of an old one exactly. */
+    private void createPods() {
+        long lease = seconds;
+        apply(new Operation.GrantLease(lease, POD_SECONDS));
+        int average = RATE * CHECKPOINT_SECONDS;
+        for (int left = random.nextInt(average / 2, average * 3 / 2 + 1); left > 0; left--) {
+            long name = random.nextLong();
+            pods.add(key("pods", name));
+            put(pods.getLast(), 0);
+            put(pods.getFirst(), 0);
+            put(key("events", name), lease);
+            if (pods.size() > RATE * POD_SECONDS) {
+                apply(Operation.DeleteRange.of(pods.removeFirst()));
+            }
+            if (random.nextInt(30) == 0) {
+                put(key("secrets", random.nextInt(LASTING_KEYS)), 0);
+            }
+        }
+        apply(new Operation.LeaseTime(1000 * seconds, machine.view().leases().renewals()));
+        machine.finishSlot(slot);
+    }
+
+    private void checkpoint() {
+        machine.finishSlot(slot);
+        while (machine.compactStep(1000)) {
+            // frees what neither a view nor the last checkpoint needs
+        }
+        machine.saveMeta();
+        storage.checkpoint(slot).join();
+    }
+
+    /** The size of the keys and values that were written since the compacted revision, and of the older current ones. */
+    private long dataBytes() {
+        ReadView view = machine.view();
+        long bytes = view.quotas().iterator().next().bytes();
+        VersionCursor changes = view.changes(view.compactRevision() + 1, 0);
+        while (changes.next()) {
+            byte[] key = changes.key();
+            if (!changes.info().equals(storage.state().info(key))) {
+                bytes += key.length + changes.info().valueBytes();
+            }
+        }
+        return bytes;
+    }
+
+    private static byte[] key(String resource, long name) {
+        return ("/registry/" + resource + "/default/" + Long.toHexString(name)).getBytes(UTF_8);
+    }
+
+    private void put(byte[] key, long lease) {
+        apply(new Operation.Put(key, new byte[random.nextInt(MOST_VALUE_BYTES)], lease, false, false, false));
+    }
+
+    private void apply(Operation operation) {
+        long before = machine.revision();
+        Outcome outcome = machine.apply(SESSION, slot, slot, operation);
+        if (!(outcome instanceof Outcome.Applied applied) || applied.reply() instanceof Reply.Failure) {
+            throw new AssertionError(operation + " failed: " + outcome);
+        }
+        machine.date(before, 1_800_000_000_000L + 1000 * seconds, 0);
+        slot++;
+    }
+}
