@@ -49,7 +49,7 @@ public final class NodeProcess implements AutoCloseable {
     }
 
     /** Uses this launcher from the next start on. */
-    NodeProcess launchedBy(Path launcher) {
+    public NodeProcess launchedBy(Path launcher) {
         command.set(0, launcher.toString());
         return this;
     }
@@ -85,6 +85,10 @@ public final class NodeProcess implements AutoCloseable {
         } catch (IOException failure) {
             throw new UncheckedIOException(failure);
         }
+    }
+
+    public long pid() {
+        return running().pid();
     }
 
     public boolean isAlive() {
