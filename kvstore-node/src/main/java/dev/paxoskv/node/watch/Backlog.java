@@ -16,6 +16,7 @@ import java.util.function.LongSupplier;
 final class Backlog {
     private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(1);
     private static final long CHECK_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+    private static final int ENTRY_BYTES = 150;
 
     private final AtomicLong bytes = new AtomicLong();
     private final AtomicLong lastCheck = new AtomicLong(System.nanoTime() - CHECK_NANOS);
@@ -28,6 +29,7 @@ final class Backlog {
     }
 
     void add(List<Change> changes) {
+        bytes.addAndGet(entryBytes(changes));
         for (Change change : changes) {
             if (change.hold()) {
                 bytes.addAndGet(change.bytes());
@@ -36,11 +38,17 @@ final class Backlog {
     }
 
     void remove(List<Change> changes) {
+        bytes.addAndGet(-entryBytes(changes));
         for (Change change : changes) {
             if (change.release()) {
                 bytes.addAndGet(-change.bytes());
             }
         }
+    }
+
+    /** The memory that an outbox needs for itself, even if it shares all changes with others. */
+    private static long entryBytes(List<Change> changes) {
+        return ENTRY_BYTES + (long) Integer.BYTES * changes.size();
     }
 
     long bytes() {

@@ -85,4 +85,22 @@ class FeedTest {
         watches.round();
         assertThat(client.next(expected.size())).isEqualTo(expected);
     }
+
+    @Test
+    void sharedChangesCountForEachOutboxUntilItIsClosed() {
+        apply(0, new Operation.OpenSession(1, 1));
+        List<Outbox<String>> outboxes = new ArrayList<>();
+        for (int i = 0; i < 100; i++) {
+            outboxes.add(watches.open(() -> {}));
+            watches.watch(WatchRequest.ofKey(new byte[] {'a'}, 2), outboxes.getLast(), 1);
+        }
+        apply(1, Operation.Put.of(new byte[] {'a'}, new byte[1]));
+        watches.round();
+        assertThat(watches.backlogBytes()).isGreaterThan(100L * outboxes.size());
+        assertThat(machine.view().heldViews()).as("the view of the feed").isOne();
+
+        outboxes.forEach(watches::close);
+
+        assertThat(watches.backlogBytes()).isZero();
+    }
 }
