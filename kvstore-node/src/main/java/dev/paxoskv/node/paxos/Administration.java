@@ -218,6 +218,11 @@ final class Administration {
         return transfer != null;
     }
 
+    /** Whether this leader started a transfer without a request. */
+    boolean isTransferringUnasked() {
+        return transfer != null && transfer.request() == NO_REQUEST;
+    }
+
     /** Whether the last slot in flight was chosen just now, so that the target can lead. */
     boolean isDrained(int slotsInFlight) {
         return transfer != null && transfer.drainsNow(slotsInFlight);

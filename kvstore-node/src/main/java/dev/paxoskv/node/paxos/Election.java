@@ -1,5 +1,6 @@
 package dev.paxoskv.node.paxos;
 
+import dev.paxoskv.node.paxos.ElectionCause.Reason;
 import dev.paxoskv.node.paxos.message.Message.ElectionReply;
 import dev.paxoskv.node.paxos.message.Message.ElectionRequest;
 import dev.paxoskv.node.paxos.model.Ballot;
@@ -9,8 +10,10 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -63,6 +66,8 @@ final class Election {
 
     private final Tuning tuning;
     private final Outbox outbox;
+    private final BallotHistory history;
+    private final Supplier<@Nullable Reason> ownReason;
     private final Map<MemberId, Peer> peers = new TreeMap<>();
     private final TreeMap<Long, Long> askedAt = new TreeMap<>();
     private Ballot leader = Ballot.ZERO;
@@ -97,9 +102,16 @@ final class Election {
      */
     private record Peer(ElectionReply reply, long askedAt, long heardAt, long backSince, double roundTrip) {}
 
-    Election(Tuning tuning, Outbox outbox) {
+    /**
+     * Creates an election without a leader.
+     *
+     * @param ownReason why this node gives up its ballot; null if it does not do so by itself
+     */
+    Election(Tuning tuning, Outbox outbox, BallotHistory history, Supplier<@Nullable Reason> ownReason) {
         this.tuning = tuning;
         this.outbox = outbox;
+        this.history = history;
+        this.ownReason = ownReason;
     }
 
     /** The ballot that this node follows or leads under; {@link Ballot#ZERO} for none. */
@@ -133,10 +145,25 @@ final class Election {
     void follow(Ballot ballot) {
         noteBallot(ballot);
         if (ballot.isAbove(leader)) {
+            history.replaced(ballot, reasonForChange());
             leader = ballot;
             servedAt = now;
             quorumConnected = true;
         }
+    }
+
+    private Reason reasonForChange() {
+        if (leader.equals(Ballot.ZERO)) {
+            return Reason.START;
+        }
+        if (leader.member().equals(outbox.self())) {
+            return Objects.requireNonNullElse(
+                    ownReason.get(), quorumConnected ? Reason.UNSEEN : Reason.OWN_QUORUM_LOST);
+        }
+        if (servedAt == NEVER) {
+            return peers.containsKey(leader.member()) ? Reason.STEPPED_DOWN : Reason.PROCESS_ENDED;
+        }
+        return quorumConnected ? Reason.UNSEEN : Reason.SILENCE;
     }
 
     /**
@@ -144,6 +171,9 @@ final class Election {
      * leader hears this node. So it only counts while a response may be late, on a link whose responses have been slow.
      */
     void onHeartbeat(Ballot ballot) {
+        if (ballot.equals(leader)) {
+            history.succeeded();
+        }
         Peer sender = peers.get(ballot.member());
         if (ballot.equals(leader)
                 && sender != null
@@ -184,6 +214,7 @@ final class Election {
         // a response with a lower ballot is from before the leader's election, or from a restarted member: ignore it
         if (from.equals(leader.member()) && !reply.leader().isBelow(leader)) {
             servedAt = reply.quorumConnected() ? now : NEVER;
+            history.heard();
         }
     }
 
@@ -219,6 +250,9 @@ final class Election {
                 leader.member().equals(outbox.self()) ? leading && servesMajority(configuration) : hearsLeader();
         if (wasQuorumConnected && !quorumConnected) {
             disconnectedSince = now;
+        }
+        if (leading && quorumConnected) {
+            history.heard();
         }
         boolean isDue = configuration.isVoter(outbox.self()) && isElectionDue(configuration);
         if (disconnectedSince == now || askedAt.isEmpty() || isRoundDue()) {

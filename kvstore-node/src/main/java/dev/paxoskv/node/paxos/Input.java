@@ -101,6 +101,14 @@ public sealed interface Input {
     record ConnectionRefused(MemberId member) implements Report {}
 
     /**
+     * The process did not run for some time, and the driver has dropped these ticks. They count for the deadlines of
+     * requests, but not against peers, whose responses this node could not read.
+     *
+     * @param ticks the number of ticks
+     */
+    record Paused(long ticks) implements Report {}
+
+    /**
      * The digest of this node's state machine. All members report it for the same slots.
      *
      * @param slot the last applied slot

@@ -291,6 +291,11 @@ final class Leader {
         }
     }
 
+    /** Whether {@link #leaveSlowDisk} started the current transfer. */
+    boolean isLeavingSlowDisk() {
+        return administration.isTransferringUnasked();
+    }
+
     /** Whether this node's disk hangs, while other members choose values without it. */
     boolean isDiskHanging() {
         return outbox.disk().isStuck(tuning) && knowsEarlierSlots() && replicator.othersChoose();

@@ -1,5 +1,6 @@
 package dev.paxoskv.node.paxos;
 
+import dev.paxoskv.node.paxos.ElectionCause.Reason;
 import dev.paxoskv.node.paxos.message.Envelope;
 import dev.paxoskv.node.paxos.message.Message;
 import dev.paxoskv.node.paxos.message.Message.Accept;
@@ -55,6 +56,7 @@ public final class PaxosNode {
     private final Learner learner;
     private final Proposer proposer;
     private final Election election;
+    private final BallotHistory history;
     private long now;
     private Effect.Role reportedRole = Effect.Role.FOLLOWER;
     private Ballot reportedLeader = Ballot.ZERO;
@@ -87,7 +89,8 @@ public final class PaxosNode {
         this.acceptor = new Acceptor(tuning, outbox, recovered);
         this.learner = new Learner(tuning, outbox, acceptor, configurations, recovered.chosenUpTo());
         this.proposer = new Proposer(tuning, outbox, acceptor, learner, configurations);
-        this.election = new Election(tuning, outbox);
+        this.history = new BallotHistory(tuning);
+        this.election = new Election(tuning, outbox, history, proposer::reasonToLeave);
         this.audit = new DivergenceCheck(outbox, configurations);
         election.noteBallot(recovered.promised());
         this.checkedChosen = recovered.chosenUpTo();
@@ -106,6 +109,7 @@ public final class PaxosNode {
                 }
             }
             case Input.Tick() -> tick();
+            case Input.Paused(long ticks) -> history.paused(ticks);
             case Input.Propose(var commands) -> proposer.propose(commands, now);
             case Input.Read(long request, MemberId from, Ballot acknowledged) ->
                 proposer.read(request, from, acknowledged);
@@ -241,6 +245,7 @@ public final class PaxosNode {
         if (isValid && governing().isVoter(self) && !outbox.disk().isStuck(tuning)) {
             election.follow(offered);
             proposer.start(election.nextBallot(acceptor.promised()), now);
+            history.explain(Reason.TRANSFER);
         }
     }
 
@@ -292,6 +297,7 @@ public final class PaxosNode {
             return;
         }
         outbox.disk().tick();
+        history.tick();
         learner.tick(now);
         proposer.tick(now);
         elect();
@@ -323,10 +329,14 @@ public final class PaxosNode {
         // without its disk a node cannot even promise, so it leaves the leadership to other members
         boolean hangs = outbox.disk().isStuck(tuning);
         if (shouldPrepare && !hangs) {
+            Reason retry = isPreempted() ? Reason.PREEMPTED : Reason.PHASE_ONE_TIMEOUT;
             proposer.start(election.nextBallot(acceptor.promised()), now);
+            if (!isElectionDue) {
+                history.explain(retry);
+            }
         } else if (wasFollowed
                 && (election.isAbandoned() || shouldPrepare || (hangs && proposer.role() == Effect.Role.CANDIDATE))) {
-            proposer.stop(proposer.ballot());
+            proposer.giveUp(election.isAbandoned() ? Reason.OWN_QUORUM_LOST : Reason.OWN_DISK);
         }
     }
 
@@ -372,6 +382,9 @@ public final class PaxosNode {
         if (reportedRole != proposer.role() || !reportedLeader.equals(election.leader())) {
             reportedRole = proposer.role();
             reportedLeader = election.leader();
+            if (reportedRole == Effect.Role.LEADER) {
+                history.succeeded();
+            }
             outbox.add(new Effect.LeadershipChanged(reportedRole, reportedLeader));
         }
     }
@@ -405,7 +418,8 @@ public final class PaxosNode {
                 settledEpoch() >= configurations.latest().epoch(),
                 outbox.durableUpTo(),
                 removed,
-                proposer.progress(now));
+                proposer.progress(now),
+                history.cause());
     }
 
     private Configuration lastSettled() {
@@ -439,6 +453,7 @@ public final class PaxosNode {
      * @param durableUpTo the chosen prefix as far as this node's disk has it
      * @param removed whether this member was removed
      * @param progress the progress of the members, by id; empty if this node is not the leader
+     * @param election why it follows its current ballot
      */
     public record Status(
             Effect.Role role,
@@ -456,7 +471,8 @@ public final class PaxosNode {
             boolean settled,
             long durableUpTo,
             boolean removed,
-            Map<MemberId, Progress> progress) {}
+            Map<MemberId, Progress> progress,
+            ElectionCause election) {}
 
     /**
      * The progress of a member, as the leader knows it.

@@ -1,5 +1,6 @@
 package dev.paxoskv.node.paxos;
 
+import dev.paxoskv.node.paxos.ElectionCause.Reason;
 import dev.paxoskv.node.paxos.message.Message.Commit;
 import dev.paxoskv.node.paxos.message.Message.HeartbeatAck;
 import dev.paxoskv.node.paxos.message.Message.Promise;
@@ -38,6 +39,9 @@ final class Proposer {
     /** The reads of the current ballot. */
     private ReadIndexQueue reads;
 
+    /** Why this node gave up its last ballot; null if it did not. */
+    private @Nullable Reason left;
+
     Proposer(Tuning tuning, Outbox outbox, Acceptor acceptor, Learner learner, Configurations configurations) {
         this.tuning = tuning;
         this.outbox = outbox;
@@ -66,6 +70,7 @@ final class Proposer {
     /** Starts Phase 1 under a new ballot of this node. Waiting commands remain in the queue. */
     void start(Ballot ballot, long now) {
         endBallot(ballot);
+        left = null;
         Candidate started = new Candidate(tuning, outbox, learner, configurations, ballot, now);
         candidate = started;
         reads = new ReadIndexQueue(outbox, configurations);
@@ -96,9 +101,23 @@ final class Proposer {
     }
 
     /** Steps down, and tells a member to start an election immediately. */
-    private void leaveTo(MemberId successor) {
+    private void leaveTo(MemberId successor, Reason reason) {
         outbox.send(successor, new TimeoutNow(ballot()));
+        giveUp(reason);
+    }
+
+    /** Ends the ballot although there is no higher one. */
+    void giveUp(Reason reason) {
+        left = reason;
         stop(ballot());
+    }
+
+    /** Why this node gives up its ballot, or gave up the last one; null if it does not do so by itself. */
+    @Nullable Reason reasonToLeave() {
+        if (leader != null && leader.isTransferring()) {
+            return leader.isLeavingSlowDisk() ? Reason.OWN_DISK : Reason.TRANSFER;
+        }
+        return left;
     }
 
     // Phase 1
@@ -134,7 +153,7 @@ final class Proposer {
         if (better == null) {
             current.fetchMissing(now);
         } else {
-            leaveTo(better);
+            leaveTo(better, Reason.TRANSFER);
         }
     }
 
@@ -245,7 +264,7 @@ final class Proposer {
         }
         MemberId successor = current.successor(now);
         if (successor != null) {
-            leaveTo(successor);
+            leaveTo(successor, Reason.OWN_DISK);
         }
     }
 
@@ -253,7 +272,7 @@ final class Proposer {
     private void leaveIfRemoved(Leader current, long now) {
         MemberId successor = current.isNoVoter() ? current.successor(now) : null;
         if (successor != null) {
-            leaveTo(successor);
+            leaveTo(successor, Reason.TRANSFER);
         }
     }
 

@@ -1,9 +1,12 @@
 package dev.paxoskv.node.replica;
 
 import dev.paxoskv.node.paxos.Effect;
+import dev.paxoskv.node.paxos.ElectionCause;
 import dev.paxoskv.node.paxos.PaxosNode;
 import dev.paxoskv.node.paxos.model.Configuration;
 import dev.paxoskv.node.paxos.model.Member;
+import dev.paxoskv.node.paxos.model.MemberId;
+import java.time.Duration;
 import java.util.Locale;
 import java.util.stream.Collectors;
 import org.jboss.logging.Logger;
@@ -14,12 +17,15 @@ final class Announcer {
 
     private final String name;
     private final ReplicaListener listener;
+    private final Duration tick;
+    private ElectionCause toldElection = ElectionCause.NONE;
     private long toldSettled;
     private long toldLatest;
 
-    Announcer(String name, ReplicaListener listener) {
+    Announcer(String name, ReplicaListener listener, Duration tick) {
         this.name = name;
         this.listener = listener;
+        this.tick = tick;
     }
 
     void leadershipChanged(Effect.LeadershipChanged change) {
@@ -45,10 +51,44 @@ final class Announcer {
         return member.name() + " (" + member.id() + ") " + member.role().name().toLowerCase(Locale.ROOT);
     }
 
-    /** The newest configuration may have changed, or the previous one may no longer be needed. */
+    private String describe(ElectionCause cause, Configuration members) {
+        String former = nameOf(cause.former(), members);
+        String time = tick.multipliedBy(cause.ticks()).toMillis() + " ms";
+        return switch (cause.reason()) {
+            case START -> "this node has had no leader since its start " + time + " ago";
+            case SILENCE -> former + " did not respond for " + time;
+            case PROCESS_ENDED -> former + " refuses connections, and did not respond for " + time;
+            case STEPPED_DOWN -> former + " stepped down or lost its quorum";
+            case TRANSFER -> former + " transferred the leadership";
+            case UNSEEN ->
+                "this node saw no fault of " + former + "; see the log of "
+                        + nameOf(cause.ballot().member(), members);
+            case OWN_PAUSE -> "this node did not run for " + time;
+            case OWN_QUORUM_LOST -> "this node had no quorum for " + time;
+            case OWN_DISK -> "the disk of this node was too slow";
+            case PREEMPTED -> "a member had promised a higher ballot";
+            case PHASE_ONE_TIMEOUT -> "the previous ballot timed out";
+        };
+    }
+
+    private static String nameOf(MemberId id, Configuration members) {
+        return members.members().stream()
+                .filter(member -> member.id().equals(id))
+                .map(Member::name)
+                .findFirst()
+                .orElse("member " + id);
+    }
+
+    /** The ballot or the newest configuration may have changed, or the previous configuration may no longer be needed. */
     void status(PaxosNode.Status status) {
         Configuration lastSettled = status.lastSettled();
         Configuration latest = status.latest();
+        if (!status.election().equals(toldElection)) {
+            toldElection = status.election();
+            String reason = describe(toldElection, latest);
+            LOG.infof("%s: reason for the election with ballot %s: %s", name, toldElection.ballot(), reason);
+            listener.election(toldElection, reason);
+        }
         if (lastSettled.epoch() != toldSettled || latest.epoch() != toldLatest) {
             toldSettled = lastSettled.epoch();
             toldLatest = latest.epoch();

@@ -1,6 +1,7 @@
 package dev.paxoskv.node.replica;
 
 import dev.paxoskv.node.paxos.Effect.Role;
+import dev.paxoskv.node.paxos.ElectionCause;
 import dev.paxoskv.node.paxos.model.Ballot;
 import dev.paxoskv.node.paxos.model.Configuration;
 import dev.paxoskv.node.paxos.model.MemberId;
@@ -18,6 +19,21 @@ public interface ReplicaListener {
      * @param leader the ballot that it follows
      */
     default void leadershipChanged(Role role, Ballot leader) {}
+
+    /**
+     * This node follows or prepares a new ballot. Called once for the ballot, after {@link #leadershipChanged}.
+     *
+     * @param cause the ballot, and why it replaced the previous one
+     * @param reason the same in words, such as "n1 did not respond for 320 ms"
+     */
+    default void election(ElectionCause cause, String reason) {}
+
+    /**
+     * The core did not run in time, and has dropped ticks.
+     *
+     * @param ticks their number
+     */
+    default void ticksDropped(long ticks) {}
 
     /**
      * Every slot up to this one is applied.

@@ -318,7 +318,7 @@ final class ReplicaThreads {
     /** Receives the effects of the core. */
     private final class Wiring implements CoreLoop.Outlets {
         private final ChosenQueue chosen;
-        private final Announcer announcer = new Announcer(name, listener);
+        private final Announcer announcer = new Announcer(name, listener, options.tick());
 
         Wiring(ChosenQueue chosen) {
             this.chosen = chosen;

@@ -1,6 +1,7 @@
 package dev.paxoskv.node.runtime;
 
 import dev.paxoskv.node.paxos.Effect.Role;
+import dev.paxoskv.node.paxos.ElectionCause;
 import dev.paxoskv.node.paxos.model.Ballot;
 import dev.paxoskv.node.paxos.model.Configuration;
 import dev.paxoskv.node.paxos.model.MemberId;
@@ -23,6 +24,16 @@ record ReplicaEvents(ReplicaListener metrics, PeerTransport transport, Formation
     @Override
     public void leadershipChanged(Role role, Ballot leader) {
         metrics.leadershipChanged(role, leader);
+    }
+
+    @Override
+    public void election(ElectionCause cause, String reason) {
+        metrics.election(cause, reason);
+    }
+
+    @Override
+    public void ticksDropped(long ticks) {
+        metrics.ticksDropped(ticks);
     }
 
     @Override

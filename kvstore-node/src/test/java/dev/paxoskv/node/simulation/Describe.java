@@ -111,6 +111,7 @@ public final class Describe {
             case SessionInput.Protocol<Reply>(Input.InstallFailed()) -> "install failed";
             case SessionInput.Protocol<Reply>(Input.Truncated(long slot)) -> "truncated " + slot;
             case SessionInput.Protocol<Reply>(Input.Damaged(long slot)) -> "damaged " + slot;
+            case SessionInput.Protocol<Reply>(Input.Paused(long ticks)) -> "paused " + ticks;
             case SessionInput.Protocol<Reply>(Input.ConnectionRefused(var member)) ->
                 "connection refused by " + member(member);
             case SessionInput.Protocol<Reply>(Input.Digest(long slot, long hash)) -> "digest " + slot;
