@@ -15,6 +15,8 @@ import org.jspecify.annotations.Nullable;
  * <p>It continues to ask while the node leads, if a later configuration or a faulty slot needs more promises.
  */
 final class Candidate {
+    private static final int MOST_DOUBLINGS = 4;
+
     private final Tuning tuning;
     private final Outbox outbox;
     private final Learner learner;
@@ -115,9 +117,18 @@ final class Candidate {
         }
     }
 
-    /** Whether Phase 1 has waited much longer than an election takes, for promises or values that no member delivers. */
-    boolean isStuck(long now) {
-        boolean isLate = now - progressedAt > 4L * tuning.electionTicks();
+    /**
+     * Whether Phase 1 has waited much longer than an election takes, for promises or values that no member delivers. A promise
+     * waits for a disk, so its timeout doubles with each failed ballot, and is longer if this node's disk is slow.
+     */
+    boolean isStuck(long now, long failedBallots) {
+        long timeout = 4L * tuning.electionTicks();
+        if (!hasMajority) {
+            timeout = Math.max(
+                    timeout << Math.min(failedBallots, MOST_DOUBLINGS),
+                    outbox.disk().patience(tuning));
+        }
+        boolean isLate = now - progressedAt > timeout;
         return isLate && (!hasMajority || learner.isStalled(now));
     }
 

@@ -24,6 +24,14 @@ final class DiskLatency {
     /** The time after which the disk counts as hung, in election timeouts. */
     private static final int HUNG_TIMEOUTS = 5;
 
+    /** The maximum of {@link #patience}, in election timeouts. */
+    private static final int MOST_PATIENT_TIMEOUTS = 64;
+
+    /** A slow write is remembered for at least this time, a minute with ticks of 20 ms, and this number of syncs. */
+    private static final int PERIOD_TICKS = 3_000;
+
+    private static final int PERIOD_SYNCS = 32;
+
     private static final double TICKS_WEIGHT = 1.0 / 16;
     private static final double MICROS_WEIGHT = 1.0 / 32;
 
@@ -33,6 +41,13 @@ final class DiskLatency {
     private long lastIssued;
     private double usualTicks;
     private double usualMicros;
+
+    /** The longest write of this period and of the previous one, in ticks. */
+    private long slowest;
+
+    private long slowestBefore;
+    private long periodStart;
+    private long periodSyncs;
 
     private record Write(long id, long bytes, long issuedAt) {}
 
@@ -60,22 +75,45 @@ final class DiskLatency {
         while (!waiting.isEmpty() && waiting.getFirst().id <= id) {
             Write write = waiting.removeFirst();
             waitingBytes -= write.bytes;
+            slowest = Math.max(slowest, now - write.issuedAt);
             usualTicks += (now - write.issuedAt - usualTicks) * TICKS_WEIGHT;
         }
         if (micros > 0) {
             usualMicros = usualMicros == 0 ? micros : usualMicros + (micros - usualMicros) * MICROS_WEIGHT;
+            periodSyncs++;
+        }
+        if (periodSyncs >= PERIOD_SYNCS && now - periodStart >= PERIOD_TICKS) {
+            slowestBefore = slowest;
+            slowest = 0;
+            periodStart = now;
+            periodSyncs = 0;
         }
     }
 
+    /** How long a write may take on a disk that is slow but works: three times as long as its slowest recent write. */
+    long patience(Tuning tuning) {
+        return patienceAfter(tuning, Math.max(slowest, slowestBefore));
+    }
+
+    /** How long a write may take if another one took this number of ticks. */
+    static long patienceAfter(Tuning tuning, long ticks) {
+        return Math.min(3 * ticks, (long) MOST_PATIENT_TIMEOUTS * tuning.electionTicks());
+    }
+
     /** Whether the oldest write has been pending for much longer than usual. */
-    boolean isStuck(Tuning tuning) {
+    boolean isLate(Tuning tuning) {
         double late = tuning.electionTicks() + LATE_FACTOR * usualTicks;
         return pendingTicks() > Math.min(late, MOST_TIMEOUTS * tuning.electionTicks());
     }
 
+    /** Whether the oldest write is late, and recent slow writes do not explain that. */
+    boolean isStuck(Tuning tuning) {
+        return isLate(tuning) && pendingTicks() > patience(tuning);
+    }
+
     /** Whether the oldest write has been pending for so long that requests should not wait for it. */
     boolean isHung(Tuning tuning) {
-        return pendingTicks() > (long) HUNG_TIMEOUTS * tuning.electionTicks();
+        return pendingTicks() > Math.max((long) HUNG_TIMEOUTS * tuning.electionTicks(), patience(tuning));
     }
 
     /** Whether no write is pending, and none was issued for a heartbeat interval. */
@@ -83,7 +121,8 @@ final class DiskLatency {
         return waiting.isEmpty() && now - lastIssued >= tuning.heartbeatTicks();
     }
 
-    private long pendingTicks() {
+    /** The age of the oldest pending write; 0 if there is none. */
+    long pendingTicks() {
         return waiting.isEmpty() ? 0 : now - waiting.getFirst().issuedAt;
     }
 

@@ -14,6 +14,7 @@ import java.util.Objects;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.function.Supplier;
+import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -99,8 +100,10 @@ final class Election {
      * @param backSince when the member became reachable again after an outage; responses to older questions say nothing
      *     about the link
      * @param roundTrip the round-trip time; slow values decay gradually
+     * @param stalls its recent stalls
      */
-    private record Peer(ElectionReply reply, long askedAt, long heardAt, long backSince, double roundTrip) {}
+    private record Peer(
+            ElectionReply reply, long askedAt, long heardAt, long backSince, double roundTrip, Stalls stalls) {}
 
     /**
      * Creates an election without a leader.
@@ -220,13 +223,14 @@ final class Election {
 
     private Peer answered(@Nullable Peer before, ElectionReply reply, long asked) {
         if (before == null) {
-            return new Peer(reply, asked, now, now, 0);
+            return new Peer(reply, asked, now, now, 0, Stalls.NONE);
         }
         boolean isBack = now - before.heardAt > (long) MOST_TIMEOUTS * tuning.electionTicks();
         long backSince = isBack ? now : before.backSince;
         double usual = before.roundTrip * ROUND_TRIP_MEMORY;
         double roundTrip = asked < backSince ? usual : Math.max((double) (now - asked), usual);
-        return new Peer(reply, asked, now, backSince, roundTrip);
+        return new Peer(
+                reply, asked, now, backSince, roundTrip, before.stalls.answered(tuning, asked, before.heardAt, now));
     }
 
     /**
@@ -299,13 +303,13 @@ final class Election {
     }
 
     private boolean hearsLeader() {
-        return now - servedAt <= patience(peers.get(leader.member()));
+        return now - servedAt <= patienceWithStalls(peers.get(leader.member()));
     }
 
     /** A new leader, or a leader with new voters, gets an election timeout to hear a majority. */
     private boolean servesMajority(Configuration configuration) {
         boolean isNew = now - Math.max(servedAt, inForceSince) <= tuning.electionTicks();
-        return isNew || configuration.isMajority(heard(now));
+        return isNew || configuration.isMajority(heard(now, this::patienceWithStalls));
     }
 
     private boolean isElectionDue(Configuration configuration) {
@@ -357,14 +361,23 @@ final class Election {
 
     /** The members that count as reachable at this time, including this one. */
     private List<MemberId> heard(long time) {
+        return heard(time, this::patience);
+    }
+
+    private List<MemberId> heard(long time, ToLongFunction<Peer> patience) {
         List<MemberId> heard = new ArrayList<>();
         heard.add(outbox.self());
         peers.forEach((member, peer) -> {
-            if (time - peer.heardAt <= patience(peer)) {
+            if (time - peer.heardAt <= patience.applyAsLong(peer)) {
                 heard.add(member);
             }
         });
         return heard;
+    }
+
+    /** The timeout between a leader and a follower. An election does not wait that long for the opinion of a stalled peer. */
+    private long patienceWithStalls(@Nullable Peer peer) {
+        return Math.max(patience(peer), peer == null ? 0 : peer.stalls.patience());
     }
 
     /** The timeout after which a silent peer counts as unreachable. */

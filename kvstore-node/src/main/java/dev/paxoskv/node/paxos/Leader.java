@@ -46,6 +46,9 @@ final class Leader {
     /** The chosen prefix that the other members were last told. */
     private long announced;
 
+    /** For how long this node's write had been pending when the other members began to choose values without it. */
+    private long othersTook;
+
     Leader(
             Tuning tuning,
             Outbox outbox,
@@ -182,6 +185,8 @@ final class Leader {
 
     void tick(long now) {
         replicator.tick(now);
+        long pending = outbox.disk().pendingTicks();
+        othersTook = replicator.othersChoose() ? Math.min(othersTook, pending) : pending;
         if (now % tuning.heartbeatTicks() == 0) {
             heartbeat();
             if (knowsEarlierSlots()) {
@@ -296,9 +301,12 @@ final class Leader {
         return administration.isTransferringUnasked();
     }
 
-    /** Whether this node's disk hangs, while other members choose values without it. */
+    /** Whether this node's disk hangs, while other members choose values without it, and much faster. */
     boolean isDiskHanging() {
-        return outbox.disk().isStuck(tuning) && knowsEarlierSlots() && replicator.othersChoose();
+        return outbox.disk().isStuck(tuning)
+                && knowsEarlierSlots()
+                && replicator.othersChoose()
+                && outbox.disk().pendingTicks() > DiskLatency.patienceAfter(tuning, othersTook);
     }
 
     /** Whether this node is no voter any more: it was removed by a change that was made too early. */

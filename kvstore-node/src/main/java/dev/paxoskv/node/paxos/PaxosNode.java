@@ -242,7 +242,7 @@ public final class PaxosNode {
         boolean isValid = from.equals(offered.member())
                 && !offered.isBelow(acceptor.promised())
                 && proposer.ballot().isBelow(offered);
-        if (isValid && governing().isVoter(self) && !outbox.disk().isStuck(tuning)) {
+        if (isValid && governing().isVoter(self) && !outbox.disk().isLate(tuning)) {
             election.follow(offered);
             proposer.start(election.nextBallot(acceptor.promised()), now);
             history.explain(Reason.TRANSFER);
@@ -325,9 +325,10 @@ public final class PaxosNode {
         boolean isElectionDue =
                 election.tick(governing(), configurations.activeMembers(learner.chosenUpTo() + 1), wasFollowed, now);
         boolean isFollowed = wasFollowed && election.isQuorumConnected();
-        boolean shouldPrepare = isElectionDue || (isFollowed && (isPreempted() || proposer.isStuck(now)));
+        boolean shouldPrepare =
+                isElectionDue || (isFollowed && (isPreempted() || proposer.isStuck(now, history.failedBallots())));
         // without its disk a node cannot even promise, so it leaves the leadership to other members
-        boolean hangs = outbox.disk().isStuck(tuning);
+        boolean hangs = isDiskTooSlow();
         if (shouldPrepare && !hangs) {
             Reason retry = isPreempted() ? Reason.PREEMPTED : Reason.PHASE_ONE_TIMEOUT;
             proposer.start(election.nextBallot(acceptor.promised()), now);
@@ -338,6 +339,13 @@ public final class PaxosNode {
                 && (election.isAbandoned() || shouldPrepare || (hangs && proposer.role() == Effect.Role.CANDIDATE))) {
             proposer.giveUp(election.isAbandoned() ? Reason.OWN_QUORUM_LOST : Reason.OWN_DISK);
         }
+    }
+
+    /** A member with a slow disk gives way to faster ones. After a failed ballot, there may be none, so it waits for its disk. */
+    private boolean isDiskTooSlow() {
+        return history.failedBallots() == 0
+                ? outbox.disk().isLate(tuning)
+                : outbox.disk().isStuck(tuning);
     }
 
     /**

@@ -28,7 +28,8 @@ final class ProgressTracker {
     private final NavigableMap<Long, Long> chosenAtRound = new TreeMap<>();
 
     /** The last response of a member, and its time. */
-    private record Heard(long at, long chosenUpTo, long durableUpTo, long writeMicros, long behind, int version) {}
+    private record Heard(
+            long at, long chosenUpTo, long durableUpTo, long writeMicros, long behind, int version, Stalls stalls) {}
 
     ProgressTracker(Tuning tuning, Outbox outbox, Learner learner, Configurations configurations) {
         this.tuning = tuning;
@@ -59,16 +60,20 @@ final class ProgressTracker {
                             Math.max(before.durableUpTo, ack.durableUpTo()),
                             ack.writeMicros(),
                             behind,
-                            version));
+                            version,
+                            before.stalls.answered(tuning, before.at, before.at, now)));
         } else {
-            heard.put(from, new Heard(now, ack.chosenUpTo(), ack.durableUpTo(), ack.writeMicros(), behind, version));
+            heard.put(
+                    from,
+                    new Heard(
+                            now, ack.chosenUpTo(), ack.durableUpTo(), ack.writeMicros(), behind, version, Stalls.NONE));
         }
     }
 
-    /** Whether a member responded within an election timeout; always true for this node. */
+    /** Whether a member responded within an election timeout, or longer if it keeps stalling; always true for this node. */
     boolean isHeard(MemberId member, long now) {
         Heard last = heard.get(member);
-        return isSelf(member) || (last != null && now - last.at <= patience());
+        return isSelf(member) || (last != null && now - last.at <= Math.max(patience(), last.stalls.patience()));
     }
 
     /** Whether a member is unreachable, although it had enough time to respond since this leader was elected. */

@@ -309,8 +309,8 @@ final class Proposer {
     }
 
     /** Whether Phase 1 has waited too long. */
-    boolean isStuck(long now) {
-        return candidate != null && leader == null && candidate.isStuck(now);
+    boolean isStuck(long now, long failedBallots) {
+        return candidate != null && leader == null && candidate.isStuck(now, failedBallots);
     }
 
     int slotsInFlight() {

@@ -376,6 +376,11 @@ final class ReplicaThreads {
         }
 
         @Override
+        public void ticksDropped(long ticks) {
+            listener.ticksDropped(ticks);
+        }
+
+        @Override
         public void rejected(SessionEffect.Failure failure) {
             if (failure == SessionEffect.Failure.OVERLOADED) {
                 listener.overloaded();

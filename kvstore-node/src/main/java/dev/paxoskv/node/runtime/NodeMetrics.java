@@ -53,6 +53,7 @@ final class NodeMetrics implements StorageListener, TransportListener, ReplicaLi
     private final Timer checkpoints;
     private final Counter checkpointBytes;
     private final Counter leaderChanges;
+    private final Counter droppedTicks;
     private final Counter overloaded;
     private final Counter framesSent;
     private final Counter messagesSent;
@@ -88,6 +89,8 @@ final class NodeMetrics implements StorageListener, TransportListener, ReplicaLi
                 .register(registry);
         checkpointBytes = counter("paxoskv.checkpoint.bytes", "Bytes written for checkpoints");
         leaderChanges = counter("paxoskv.leader.changes", "Leader changes that this node has seen");
+        droppedTicks =
+                counter("paxoskv.ticks.dropped", "Ticks of the protocol that were dropped because it did not run");
         overloaded = counter("paxoskv.requests.overloaded", "Requests rejected because too many are pending");
         framesSent = counter("paxoskv.peer.sent.frames", "Frames sent to peers");
         messagesSent = counter("paxoskv.peer.sent.messages", "Messages sent to peers");
@@ -305,6 +308,11 @@ final class NodeMetrics implements StorageListener, TransportListener, ReplicaLi
             leaderChanges.increment();
             etcd.leaderChanged();
         }
+    }
+
+    @Override
+    public void ticksDropped(long ticks) {
+        droppedTicks.increment((double) ticks);
     }
 
     @Override

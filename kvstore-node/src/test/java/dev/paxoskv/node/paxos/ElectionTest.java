@@ -2,6 +2,7 @@ package dev.paxoskv.node.paxos;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.paxoskv.node.paxos.ElectionCause.Reason;
 import dev.paxoskv.node.paxos.message.Envelope;
 import dev.paxoskv.node.paxos.message.Message;
 import dev.paxoskv.node.paxos.model.ClusterId;
@@ -11,6 +12,7 @@ import dev.paxoskv.node.paxos.model.Member;
 import dev.paxoskv.node.paxos.model.MemberId;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.SplittableRandom;
@@ -38,6 +40,7 @@ class ElectionTest {
     private long now;
     private long silentUntil;
     private int elections;
+    private MemberId frozen = MemberId.NONE;
     private final Map<Stream, Integer> questions = new TreeMap<>();
 
     /** A connection delivers its messages in order, so a lost packet delays all later ones. */
@@ -104,6 +107,48 @@ class ElectionTest {
         assertThat(questions).hasSize(6);
     }
 
+    @Test
+    void followersReportTheSilenceInRealTime() {
+        electLeader();
+        assertThat(cause(1).reason()).isEqualTo(Reason.START);
+        frozen = cause(1).ballot().member();
+        step(new MemberId(1), new Input.Paused(100));
+        run(2 * TUNING.electionTicks());
+        assertThat(List.of(cause(1), cause(2)))
+                .allMatch(cause ->
+                        cause.reason() == Reason.SILENCE && cause.former().equals(frozen));
+        assertThat(cause(2).ticks()).isBetween(16L, 20L);
+        assertThat(cause(1).ticks()).isBetween(116L, 120L);
+
+        frozen = MemberId.NONE;
+        step(new MemberId(3), new Input.Paused(30));
+        run(TUNING.heartbeatTicks());
+        assertThat(cause(3)).isEqualTo(new ElectionCause(cause(2).ballot(), new MemberId(3), Reason.OWN_PAUSE, 30));
+    }
+
+    @Test
+    void followersReportThatTheLeadersProcessHasEnded() {
+        electLeader();
+        frozen = cause(1).ballot().member();
+        nodes.keySet().forEach(member -> step(member, new Input.ConnectionRefused(frozen)));
+        run(TUNING.electionTicks());
+        assertThat(List.of(cause(1), cause(2))).map(ElectionCause::reason).containsOnly(Reason.PROCESS_ENDED);
+    }
+
+    @Test
+    void bothEndsReportATransfer() {
+        electLeader();
+        step(new MemberId(3), new Input.Transfer(1, new MemberId(1)));
+        run(TUNING.electionTicks());
+        assertThat(List.of(cause(1), cause(2), cause(3)))
+                .map(ElectionCause::reason)
+                .containsExactly(Reason.TRANSFER, Reason.UNSEEN, Reason.TRANSFER);
+    }
+
+    private ElectionCause cause(long member) {
+        return node(new MemberId(member)).status().election();
+    }
+
     private void electLeader() {
         Genesis genesis = genesis();
         for (MemberId member : genesis.configuration().voters()) {
@@ -151,6 +196,9 @@ class ElectionTest {
     }
 
     private void step(MemberId member, Input input) {
+        if (member.equals(frozen)) {
+            return;
+        }
         PaxosNode node = node(member);
         node.step(input).forEach(effect -> execute(member, effect));
         while (!toSelf.isEmpty()) {

@@ -29,6 +29,9 @@ public final class Simulation {
     /** After that, the leader must not change for this many ticks. */
     static final int STABLE_TICKS = 100;
 
+    /** A leader whose disk has been slow before may need this number of election timeouts to conclude that it hangs. */
+    private static final int HUNG_LEADER_TIMEOUTS = 64;
+
     private static final int CHECK_EVERY = 5;
 
     private final long seed;
@@ -207,6 +210,10 @@ public final class Simulation {
 
     /** Checks that the leader does not change, and that it is a node without faults. */
     private void staysStable(Survivors survivors) {
+        int patience = HUNG_LEADER_TIMEOUTS * plan.tuning().electionTicks();
+        for (int i = 0; i < patience && survivors.nodes().stream().noneMatch(Node::leads); i++) {
+            world.runTicks(1);
+        }
         world.runTicks(4L * plan.tuning().missedRounds() * plan.tuning().heartbeatTicks());
         int before = survivors.leadershipChanges();
         world.runTicks(STABLE_TICKS);

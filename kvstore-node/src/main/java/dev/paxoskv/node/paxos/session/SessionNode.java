@@ -49,6 +49,7 @@ public final class SessionNode<R> {
     private final ClientReads<R> reads;
     private final ClientChanges<R> changes;
     private final int version;
+    private final Tuning tuning;
     private final Genesis genesis;
     private Effect.Role role = Effect.Role.FOLLOWER;
     private Ballot leader = Ballot.ZERO;
@@ -102,6 +103,7 @@ public final class SessionNode<R> {
             LongFunction<byte[]> openSessionPayload) {
         this.node = new PaxosNode(tuning, genesis, self, version, recovered);
         this.version = version;
+        this.tuning = tuning;
         this.self = self;
         this.genesis = genesis;
         this.writes = new ClientWrites<>(tuning, sessionIds, knownIncarnation + 1, openSessionPayload);
@@ -118,6 +120,10 @@ public final class SessionNode<R> {
         switch (input) {
             case SessionInput.Received<R>(Envelope envelope) -> receive(envelope);
             case SessionInput.Tick<R>() -> tick();
+            case SessionInput.Protocol<R>(Input.Paused pause) -> {
+                now += pause.ticks();
+                run(pause);
+            }
             case SessionInput.Protocol<R>(Input.Report report) -> run(report);
             case SessionInput.Writes<R>(var batch) -> writes.add(batch, now, effects);
             case SessionInput.Reads<R>(var batch) -> reads.add(batch, now, effects);
@@ -342,6 +348,11 @@ public final class SessionNode<R> {
     public int quietTicks() {
         boolean isIdle = writes.isOpen() && writes.size() == 0 && reads.isIdle() && changes.isEmpty();
         return isIdle ? node.quietTicks() : 0;
+    }
+
+    /** The number of ticks that a driver may pass on at once after a pause: so few that one pause makes no peer look silent. */
+    public int ticksPerPause() {
+        return Math.max(1, tuning.electionTicks() / 3);
     }
 
     /** The session of this node's writes; it changes when a new one has to be opened. */

@@ -98,6 +98,9 @@ public final class CoreLoop implements Worker.Task {
         /** A client's request was rejected and had no effect. */
         void rejected(SessionEffect.Failure failure);
 
+        /** The core did not run in time, and has dropped ticks. */
+        void ticksDropped(long ticks);
+
         /** Time to publish the node's status: after a tick, and after a change of leadership or configuration. */
         void statusDue(SessionNode<Reply> node);
     }
@@ -237,12 +240,17 @@ public final class CoreLoop implements Worker.Task {
         inRound = true;
         round = inputs;
         long now = nanoTime.getAsLong();
+        long dropped = ticks.dropMissed(now, node.ticksPerPause());
+        if (dropped > 0) {
+            step(new SessionInput.Protocol<>(new Input.Paused(dropped)));
+            outlets.ticksDropped(dropped);
+        }
         while (ticks.takeQuiet(now)) {
             step(new SessionInput.Tick<>());
         }
         readClock();
         takeAll(inputs, now);
-        if (ticks.take(nanoTime.getAsLong())) {
+        while (ticks.take(now)) {
             step(new SessionInput.Tick<>());
             outlets.statusDue(node);
         }

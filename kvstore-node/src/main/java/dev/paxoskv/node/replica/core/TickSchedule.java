@@ -2,7 +2,8 @@ package dev.paxoskv.node.replica.core;
 
 /**
  * Says when the core gets its ticks. Quiet ticks have no effect, so no thread wakes for them: they are made up for before the
- * next input. Other missed ticks are dropped, so that a process that was frozen does not conclude that its peers are silent.
+ * next input. After a pause, the core gets only a few of the missed ticks. So a process that was frozen does not conclude
+ * that its peers are silent, but one that runs only now and then does after a few attempts to hear them.
  */
 final class TickSchedule {
     private final long tickNanos;
@@ -24,6 +25,17 @@ final class TickSchedule {
         return next + quiet * tickNanos;
     }
 
+    /**
+     * Drops the ticks of a pause, and returns their number.
+     *
+     * @param kept how many ticks remain to be taken. The quiet ones and one more always do
+     */
+    long dropMissed(long now, int kept) {
+        long dropped = Math.max(0, Math.floorDiv(now - next, tickNanos) + 1 - Math.max(kept, quiet + 1));
+        next += dropped * tickNanos;
+        return dropped;
+    }
+
     /** Takes a quiet tick, if its time has come. */
     boolean takeQuiet(long now) {
         if (quiet == 0 || now - next < 0) {
@@ -39,7 +51,7 @@ final class TickSchedule {
         if (now - next < 0) {
             return false;
         }
-        next = now - next > tickNanos ? now + tickNanos : next + tickNanos;
+        next += tickNanos;
         return true;
     }
 }

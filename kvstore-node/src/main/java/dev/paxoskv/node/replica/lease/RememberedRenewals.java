@@ -4,15 +4,18 @@ import dev.paxoskv.node.replica.KeyValueService;
 import dev.paxoskv.node.replica.KeyValueService.Consistency;
 import dev.paxoskv.node.statemachine.Lease;
 import dev.paxoskv.node.statemachine.LeaseTable;
+import dev.paxoskv.node.statemachine.command.Operation.KeepLeases;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.function.LongConsumer;
+import java.util.Set;
 
 /**
  * Renewals that clients rely on although they may not be in the log yet: those of this member's clients, and those that other
  * members asked it to remember. Usually they are in the log a moment later, and this member forgets them. If their command was lost
- * with a leader, this member renews the leases again.
+ * with a leader, this member renews the leases again. A repetition goes only to the log: if it were remembered like a
+ * client's renewal, members with slow disks would renew a lease for each other forever.
  *
  * <p>Thread-safe.
  */
@@ -23,23 +26,25 @@ final class RememberedRenewals {
     private static final long PAUSE_MILLIS = 200;
 
     private final KeyValueService service;
-    private final LongConsumer renew;
+
     private final Timer timer;
 
     /** The leases, each with the number of renewals in the log after the newest of these renewals had arrived. */
     private final Map<Long, Long> renewalsBefore = new HashMap<>();
+
+    /** The leases whose repetition waits for the log. */
+    private final Set<Long> repeating = new HashSet<>();
 
     private boolean checking;
 
     /**
      * No renewals yet.
      *
-     * @param renew renews a lease, or fails without consequences
      * @param timer runs the pauses between two checks of the log
      */
-    RememberedRenewals(KeyValueService service, LongConsumer renew, Timer timer) {
+    RememberedRenewals(KeyValueService service, Timer timer) {
         this.service = service;
-        this.renew = renew;
+
         this.timer = timer;
     }
 
@@ -65,7 +70,7 @@ final class RememberedRenewals {
         var _ = service.read(Consistency.LINEARIZABLE).whenComplete((view, _) -> {
             try {
                 if (view != null) {
-                    notLogged(view.leases()).forEach(renew::accept);
+                    repeat(notLogged(view.leases()));
                 }
             } finally { // a snapshot may have replaced these leases
                 synchronized (this) {
@@ -76,8 +81,19 @@ final class RememberedRenewals {
         });
     }
 
+    private void repeat(List<Long> leases) {
+        for (int from = 0; from < leases.size(); from += Renewals.MAX_BATCH) {
+            List<Long> batch = leases.subList(from, Math.min(leases.size(), from + Renewals.MAX_BATCH));
+            var _ = service.write(new KeepLeases(batch)).whenComplete((_, _) -> repeated(batch));
+        }
+    }
+
+    private synchronized void repeated(List<Long> leases) {
+        leases.forEach(repeating::remove);
+    }
+
     /**
-     * Forgets the renewals that are in the log, and returns the other ones.
+     * Forgets the renewals that are in the log, and returns the other ones, unless they are being repeated.
      *
      * <p>Any later renewal of a lease will do, because its TTL starts after the remembered one had arrived.
      */
@@ -86,6 +102,10 @@ final class RememberedRenewals {
             Lease lease = leases.find(remembered.getKey());
             return lease == null || lease.renewal() > remembered.getValue();
         });
-        return List.copyOf(renewalsBefore.keySet());
+        List<Long> due = renewalsBefore.keySet().stream()
+                .filter(lease -> !repeating.contains(lease))
+                .toList();
+        repeating.addAll(due);
+        return due;
     }
 }

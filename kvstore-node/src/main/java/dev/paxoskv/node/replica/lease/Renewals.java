@@ -34,7 +34,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class Renewals {
     private static final int MAX_WAITING = 200_000;
-    private static final int MAX_BATCH = 20_000;
+    static final int MAX_BATCH = 20_000;
 
     /** The maximum number of commands that are not in the log yet. */
     private static final int MAX_COMMANDS = 8;
@@ -71,12 +71,7 @@ final class Renewals {
         this.otherMember = otherMember;
         this.remaining = remaining;
         this.timer = timer;
-        remembered = new RememberedRenewals(
-                service,
-                lease -> {
-                    var _ = renew(lease);
-                },
-                timer);
+        remembered = new RememberedRenewals(service, timer);
     }
 
     /** Remembers renewals of another member's clients. Returns false if there are too many. */

@@ -266,6 +266,9 @@ class CoreLoopTest {
         public void leadershipChanged(Effect.LeadershipChanged change) {}
 
         @Override
+        public void ticksDropped(long ticks) {}
+
+        @Override
         public void fetchSnapshot(MemberId from) {}
 
         @Override

@@ -3,10 +3,10 @@ package dev.paxoskv.node.replica.lease;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.paxoskv.node.api.LocalKeyValueService;
+import dev.paxoskv.node.replica.KeyValueService.Consistency;
 import dev.paxoskv.node.replica.request.RequestException.Kind;
 import dev.paxoskv.node.statemachine.command.Operation.GrantLease;
 import dev.paxoskv.node.statemachine.command.Operation.KeepLeases;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
@@ -16,8 +16,8 @@ import org.junit.jupiter.api.Test;
 class RememberedRenewalsTest {
     private final LocalKeyValueService store = new LocalKeyValueService();
     private final ManualTimer timer = new ManualTimer();
-    private final List<Long> renewed = new ArrayList<>();
-    private final RememberedRenewals remembered = new RememberedRenewals(store, renewed::add, timer);
+
+    private final RememberedRenewals remembered = new RememberedRenewals(store, timer);
 
     @BeforeEach
     void grant() {
@@ -30,12 +30,16 @@ class RememberedRenewalsTest {
         store.watches().close();
     }
 
+    private long renewals() {
+        return store.read(Consistency.STALE).join().leases().renewals();
+    }
+
     @Test
     void renewsOnlyLeasesWhoseRenewalIsNotInTheLog() {
         assertThat(remembered.add(List.of(7L, 8L, 9L), 2)).isTrue();
         store.write(new KeepLeases(List.of(8L))).join();
         timer.endPauses();
-        assertThat(renewed).containsExactly(7L);
+        assertThat(store.lastWrite()).isEqualTo(new KeepLeases(List.of(7L)));
     }
 
     @Test
@@ -43,14 +47,11 @@ class RememberedRenewalsTest {
         remembered.add(List.of(7L), 2);
         store.failWith(Kind.NO_LEADER);
         timer.endPauses();
-        assertThat(renewed).isEmpty();
         store.failWith(null);
+        assertThat(renewals()).isEqualTo(2);
         timer.endPauses();
         timer.endPauses();
-        assertThat(renewed).containsExactly(7L, 7L);
-        store.write(new KeepLeases(List.of(7L))).join();
-        timer.endPauses();
-        assertThat(renewed).hasSize(2);
+        assertThat(renewals()).isEqualTo(3);
         assertThat(timer.isIdle()).isTrue();
     }
 
@@ -60,7 +61,7 @@ class RememberedRenewalsTest {
         remembered.add(List.of(7L), 3);
         remembered.add(List.of(7L), 2);
         timer.endPauses();
-        assertThat(renewed).containsExactly(7L);
+        assertThat(renewals()).isEqualTo(4);
     }
 
     @Test

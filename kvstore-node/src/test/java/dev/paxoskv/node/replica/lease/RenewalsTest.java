@@ -72,7 +72,9 @@ class RenewalsTest {
         assertThat(remembered).hasSize(MAX_COMMANDS).containsOnly(7L);
         CompletableFuture<Long> next = renewals.renew(7);
         timer.endPauses();
-        assertThat(store.heldAnswers()).isEqualTo(MAX_COMMANDS);
+        assertThat(store.heldAnswers())
+                .as("the commands of clients, and one repetition")
+                .isEqualTo(MAX_COMMANDS + 1);
         assertThat(next).isNotDone();
         store.answer();
         timer.endPauses();
@@ -112,6 +114,19 @@ class RenewalsTest {
         timer.endPauses();
         timer.endPauses();
         assertThat(lost).hasSizeGreaterThanOrEqualTo(2);
+    }
+
+    @Test
+    void aRepetitionIsNotRememberedAndIsSentAgainOnlyIfItFails() {
+        new Renewals(new LosingWrites(), otherMember, Lease::ttl, timer).remember(List.of(7L), 2);
+        for (int i = 0; i < 5; i++) {
+            timer.endPauses();
+        }
+        assertThat(remembered).isEmpty();
+        assertThat(lost).hasSize(1);
+        lost.getFirst().completeExceptionally(new RequestException(Kind.UNKNOWN, "the leader has failed"));
+        timer.endPauses();
+        assertThat(lost).hasSize(2);
     }
 
     @Test

@@ -105,6 +105,39 @@ class DriverMutationTest {
                         1));
     }
 
+    /** Defects that show only on slow hardware. */
+    static Stream<Defect> slowDefects() {
+        return Stream.of(
+                new Defect(
+                        "timeouts ignore that the disk is slow",
+                        new Patch("paxos/DiskLatency.java", "3 * ticks", "0"),
+                        2),
+                new Defect(
+                        "the timeout of Phase 1 does not back off",
+                        new Patch("paxos/Candidate.java", "MOST_DOUBLINGS = 4", "MOST_DOUBLINGS = 0"),
+                        31),
+                new Defect(
+                        "timeouts ignore that a peer keeps stalling",
+                        new Patch("paxos/Stalls.java", "MOST_TIMEOUTS = 16", "MOST_TIMEOUTS = 0"),
+                        7),
+                new Defect(
+                        "a pause counts as one tick",
+                        new Patch("replica/core/CoreLoop.java", "node.ticksPerPause()", "1"),
+                        8),
+                new Defect(
+                        "pauses extend the request timeout",
+                        new Patch("paxos/session/SessionNode.java", "now += pause.ticks();", ""),
+                        6),
+                new Defect(
+                        "a repeated renewal is remembered again",
+                        new Patch(
+                                "replica/lease/RememberedRenewals.java",
+                                "repeat(notLogged(view.leases()));",
+                                "List<Long> due = notLogged(view.leases()); repeat(due);"
+                                        + "timer.after(1000, () -> add(due, view.leases().renewals()));"),
+                        1));
+    }
+
     @BeforeAll
     static void muteNodeLog() {
         NodeLog.mute();
@@ -125,6 +158,12 @@ class DriverMutationTest {
     @MethodSource("churnDefects")
     void findsDefectWithChurn(Defect defect) {
         requireFound(defect, ChurnRun.class);
+    }
+
+    @ParameterizedTest
+    @MethodSource("slowDefects")
+    void findsDefectOnSlowHardware(Defect defect) {
+        requireFound(defect, SlowRun.class);
     }
 
     private static void requireFound(Defect defect, Class<? extends BiFunction<Long, Boolean, Outcome>> kind) {

@@ -20,7 +20,11 @@ class DriverPatchesTest {
 
     @Test
     void eachDefectFitsTheSource() {
-        assertThat(Stream.concat(DriverMutationTest.defects(), DriverMutationTest.churnDefects()))
+        assertThat(Stream.of(
+                                DriverMutationTest.defects(),
+                                DriverMutationTest.churnDefects(),
+                                DriverMutationTest.slowDefects())
+                        .flatMap(defects -> defects))
                 .allSatisfy(defect -> assertThat(PatchedCore.patchedTexts(List.of(defect.patch())))
                         .isNotEmpty());
     }

@@ -254,6 +254,12 @@ final class Host {
         }
     }
 
+    void resume() {
+        if (process != null) {
+            process.resume();
+        }
+    }
+
     /** Fills the volume except for this number of bytes. */
     void fill(long free) {
         cluster.note(index, "has " + free + " bytes free");

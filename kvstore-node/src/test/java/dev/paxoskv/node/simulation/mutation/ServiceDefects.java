@@ -42,7 +42,7 @@ final class ServiceDefects {
                         "leases.md, renewals",
                         List.of(new Patch(
                                 "replica/lease/RememberedRenewals.java",
-                                "notLogged(view.leases()).forEach(renew::accept);",
+                                "repeat(notLogged(view.leases()));",
                                 "notLogged(view.leases());"))),
                 new Defect(
                         "lease time stops",
