@@ -58,6 +58,28 @@ public record NodeStatus(
                 && space.state() != SpaceStatus.State.STALLED;
     }
 
+    /** Returns this status with a reason why the node serves no linearizable requests. */
+    public NodeStatus withDetail(String reason) {
+        return new NodeStatus(
+                state,
+                reason,
+                member,
+                name,
+                genesis,
+                role,
+                leader,
+                promised,
+                commitIndex,
+                appliedIndex,
+                revision,
+                members,
+                sessionOpen,
+                pendingWrites,
+                pendingReads,
+                storedBytes,
+                space);
+    }
+
     /** Returns the leader, if the members include one. */
     public Optional<Member> leaderMember() {
         return members.stream()

@@ -18,9 +18,11 @@ import dev.paxoskv.node.replica.ReplicaDependencies;
 import dev.paxoskv.node.replica.peers.PeerReports;
 import dev.paxoskv.node.replica.peers.RenewalBackup;
 import dev.paxoskv.node.replica.space.SpaceQuota;
+import dev.paxoskv.node.storage.HistoryFile;
 import dev.paxoskv.node.storage.NodeStorage;
 import dev.paxoskv.node.storage.StorageEngines;
 import dev.paxoskv.node.transport.AddressBook;
+import dev.paxoskv.node.transport.HistoryKeeper;
 import dev.paxoskv.node.transport.LocalMember;
 import dev.paxoskv.node.transport.PeerChannels;
 import dev.paxoskv.node.transport.PeerEndpoint;
@@ -61,6 +63,7 @@ final class ClusterMember implements RenewalBackup {
     private final Thread starter;
     private @Nullable NodeStorage storage;
     private @Nullable Scrubber scrubber;
+    private @Nullable HistoryKeeper history;
     private @Nullable FormationRunner formation;
     private volatile @Nullable ClusterDiscovery discovery;
     private volatile @Nullable PeerTransport transport;
@@ -198,7 +201,10 @@ final class ClusterMember implements RenewalBackup {
         Recovered recovered = opened.recovered();
         AddressBook book =
                 AddressBook.atStart(Configurations.of(genesis, recovered.configurations()), recovered.chosenUpTo());
-        PeerTransport started = new PeerTransport(self, book, endpoint, channels, config.transport(), metrics);
+        HistoryKeeper keeper = history(self, opened);
+        history = keeper;
+        PeerTransport started =
+                new PeerTransport(self, book, keeper.start(), endpoint, channels, config.transport(), metrics);
         DirectorySize size = new DirectorySize(config.dataDirectory());
         SpaceQuota space = new SpaceQuota(opened.space(), size::bytes, config.space(), System::nanoTime);
         planMemory(space);
@@ -220,6 +226,8 @@ final class ClusterMember implements RenewalBackup {
         started.start(running, running.snapshots(), space);
         started.hint(membership.latest());
         discovery = new ClusterDiscovery(identify, runner::introduction, () -> acquaintances(runner), started);
+        service.excludeWhile(started::exclusion);
+        metrics.exclusion(started::exclusion);
         service.serve(running);
         AutoCompaction compacting = new AutoCompaction(
                 service,
@@ -231,6 +239,12 @@ final class ClusterMember implements RenewalBackup {
         compaction = compacting;
         compacting.start();
         LOG.infof("%s: member %s of cluster %s", config.name(), opened.member(), genesis.cluster());
+    }
+
+    private HistoryKeeper history(LocalMember self, NodeStorage opened) {
+        HistoryFile file = new HistoryFile(config.dataDirectory());
+        boolean hasDirectory = opened.journalEnd() > 0;
+        return new HistoryKeeper(self, opened::journalEnd, file::read, hasDirectory ? file::write : _ -> {});
     }
 
     private void planMemory(SpaceQuota space) {
@@ -292,6 +306,9 @@ final class ClusterMember implements RenewalBackup {
         }
         if (transport != null) {
             transport.stop(Duration.ofMillis(500));
+        }
+        if (history != null) {
+            history.close();
         }
         if (storage != null) {
             storage.close();

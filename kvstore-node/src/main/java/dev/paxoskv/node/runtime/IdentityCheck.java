@@ -41,7 +41,7 @@ final class IdentityCheck {
         String own = config.formation().own().peer();
         if (!isSame(own, listed.get().peerAddress())) {
             LOG.warnf(
-                    "%s listens for peers at %s, but its cluster has the address %s: check that other members reach it there",
+                    "%s listens for peers at %s, but its cluster has the address %s: other members admit it only if they reach it there",
                     name, own, listed.get().peerAddress());
         }
     }

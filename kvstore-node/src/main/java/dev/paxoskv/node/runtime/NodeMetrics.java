@@ -16,6 +16,7 @@ import dev.paxoskv.node.service.metrics.EtcdMetrics;
 import dev.paxoskv.node.statemachine.LeaseTable;
 import dev.paxoskv.node.statemachine.ReadView;
 import dev.paxoskv.node.storage.StorageListener;
+import dev.paxoskv.node.transport.Exclusion;
 import dev.paxoskv.node.transport.TransportListener;
 import dev.paxoskv.node.watch.Watches;
 import io.micrometer.core.instrument.Counter;
@@ -28,6 +29,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
@@ -340,6 +342,28 @@ final class NodeMetrics implements StorageListener, TransportListener, ReplicaLi
         messagesReceived.increment(messages);
         bytesReceived.increment((double) bytes);
         etcd.received(from.value(), bytes);
+    }
+
+    /** Registers the gauges that say why this node stays out of its cluster. */
+    void exclusion(Supplier<Optional<Exclusion>> exclusion) {
+        for (Exclusion.Cause cause : Exclusion.Cause.values()) {
+            Gauge.builder(
+                            "paxoskv.excluded",
+                            () -> exclusion
+                                            .get()
+                                            .filter(now -> now.cause() == cause)
+                                            .isPresent()
+                                    ? 1
+                                    : 0)
+                    .description("1 while this node stays out because its data directory is a copy")
+                    .tag("reason", cause.name().toLowerCase(Locale.ROOT))
+                    .register(registry);
+        }
+    }
+
+    @Override
+    public void rejected(Exclusion.Cause cause) {
+        countEvent("paxoskv.peer.rejected", "reason", cause.name().toLowerCase(Locale.ROOT));
     }
 
     @Override

@@ -26,6 +26,7 @@ import dev.paxoskv.node.statemachine.ReadView;
 import dev.paxoskv.node.statemachine.command.Operation;
 import dev.paxoskv.node.statemachine.command.Principal;
 import dev.paxoskv.node.statemachine.command.Reply;
+import dev.paxoskv.node.transport.Exclusion;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -43,6 +44,7 @@ public final class StartupGate implements KeyValueService, ClusterAdmin, NodeAdm
 
     private volatile @Nullable Replica replica;
     private volatile @Nullable NodeAdmin admin;
+    private volatile Supplier<Optional<Exclusion>> exclusion = Optional::empty;
     private volatile Supplier<NodeStatus> before = () -> notServing(State.STARTING, MemberId.NONE, "", STARTING);
 
     /** The status of a node without a replica. */
@@ -77,6 +79,16 @@ public final class StartupGate implements KeyValueService, ClusterAdmin, NodeAdm
         admin = local;
     }
 
+    /** Rejects requests that need a quorum, and reports the reason, while the node must stay out of its cluster. */
+    void excludeWhile(Supplier<Optional<Exclusion>> reason) {
+        exclusion = reason;
+    }
+
+    /** Returns the replica, unless there is none or it must stay out. */
+    private @Nullable Replica admitted() {
+        return exclusion.get().isPresent() ? null : replica;
+    }
+
     /** Sends all further requests to this replica. */
     void serve(Replica running) {
         replica = running;
@@ -84,13 +96,13 @@ public final class StartupGate implements KeyValueService, ClusterAdmin, NodeAdm
 
     @Override
     public CompletableFuture<Reply> write(Operation operation) {
-        Replica running = replica;
+        Replica running = admitted();
         return running == null ? rejected() : running.write(operation);
     }
 
     @Override
     public CompletableFuture<ReadView> read(Consistency consistency, Principal reader) {
-        Replica running = replica;
+        Replica running = consistency == Consistency.STALE ? replica : admitted();
         return running == null ? rejected() : running.read(consistency, reader);
     }
 
@@ -103,36 +115,48 @@ public final class StartupGate implements KeyValueService, ClusterAdmin, NodeAdm
     @Override
     public NodeStatus status() {
         Replica running = replica;
-        return running == null ? before.get() : running.status();
+        return running == null ? before.get() : explained(running.status());
+    }
+
+    private NodeStatus explained(NodeStatus status) {
+        return exclusion
+                .get()
+                .filter(_ -> status.state() == State.SERVING)
+                .map(reason -> status.withDetail(reason.text()))
+                .orElse(status);
     }
 
     @Override
     public ClusterView view() {
         Replica running = replica;
-        return running == null ? new ClusterView(status(), Optional.empty(), false, Map.of()) : running.view();
+        if (running == null) {
+            return new ClusterView(status(), Optional.empty(), false, Map.of());
+        }
+        ClusterView view = running.view();
+        return new ClusterView(explained(view.node()), view.configuration(), view.configCommitted(), view.peers());
     }
 
     @Override
     public CompletableFuture<ClusterView> confirmed() {
-        Replica running = replica;
+        Replica running = admitted();
         return running == null ? rejected() : running.confirmed();
     }
 
     @Override
     public CompletableFuture<ChangeOutcome> change(long expectedEpoch, Change change) {
-        Replica running = replica;
+        Replica running = admitted();
         return running == null ? rejected() : running.change(expectedEpoch, change);
     }
 
     @Override
     public CompletableFuture<ChangeOutcome> transfer(MemberId target) {
-        Replica running = replica;
+        Replica running = admitted();
         return running == null ? rejected() : running.transfer(target);
     }
 
     @Override
     public CompletableFuture<SnapshotHandle> snapshot(SnapshotFormat newest) {
-        Replica running = replica;
+        Replica running = admitted();
         return running == null ? rejected() : running.snapshot(newest);
     }
 
@@ -198,6 +222,10 @@ public final class StartupGate implements KeyValueService, ClusterAdmin, NodeAdm
 
     private RequestException notServing() {
         return new RequestException(
-                RequestException.Kind.NOT_SERVING, before.get().detail() + "; nothing was done");
+                RequestException.Kind.NOT_SERVING,
+                exclusion
+                                .get()
+                                .map(Exclusion::text)
+                                .orElseGet(() -> before.get().detail()) + "; nothing was done");
     }
 }

@@ -77,6 +77,14 @@ public interface NodeStorage extends AutoCloseable {
     long journaledBytes();
 
     /**
+     * The position up to which the journal is durable. It grows with each {@link #append}, and no crash lowers it. Always 0
+     * if the engine keeps nothing across a restart.
+     */
+    default long journalEnd() {
+        return 0;
+    }
+
+    /**
      * Whether so many changes are in memory that a checkpoint should be made now, regardless of {@link CheckpointPolicy}.
      * Check it after every group of commands, because each may change much. Thread-safe.
      */

@@ -8,8 +8,8 @@ import javax.net.ssl.SSLSession;
 import javax.net.ssl.X509TrustManager;
 
 /**
- * Verifies each connection to the peer port once, so that a resumed session cannot outlive a revocation. A connection stays
- * valid after that, because a member keeps it when it renews its certificate.
+ * Verifies each connection to the peer port once, so that a resumed session cannot outlive a revocation. After that, the
+ * transport asks {@link NodeTls#hasLapsed} with each probe.
  */
 final class MemberVerification extends ServerTransportFilter {
     private static final Attributes.Key<String> REJECTION = Attributes.Key.create("paxoskv.rejection");

@@ -16,8 +16,11 @@ import io.netty.handler.ssl.SslProvider;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
 import java.util.Map;
+import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import javax.net.ssl.SSLException;
+import javax.net.ssl.SSLPeerUnverifiedException;
 import javax.net.ssl.SSLSession;
 import org.jspecify.annotations.Nullable;
 
@@ -126,6 +129,19 @@ public final class NodeTls implements AutoCloseable {
         return optional
                 ? PortProtocols.grpc(context).orPlaintext(PortProtocols.grpc()).serve(server)
                 : server.sslContext(context);
+    }
+
+    /** Whether the certificate of a connected member has expired by this time, or is revoked. */
+    public boolean hasLapsed(SSLSession member, Instant now) {
+        try {
+            List<X509Certificate> chain = Stream.of(member.getPeerCertificates())
+                    .map(X509Certificate.class::cast)
+                    .toList();
+            return now.isAfter(chain.getFirst().getNotAfter().toInstant())
+                    || (identity != null && identity.isRevoked(chain));
+        } catch (SSLPeerUnverifiedException none) {
+            return true;
+        }
     }
 
     /**

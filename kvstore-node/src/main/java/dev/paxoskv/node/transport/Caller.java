@@ -20,10 +20,14 @@ import org.jspecify.annotations.Nullable;
  *
  * @param address the address from which it has connected
  * @param certificate the verified certificate; null over plain text
+ * @param session the TLS session; null over plain text
  */
-record Caller(@Nullable SocketAddress address, @Nullable X509Certificate certificate) {
+record Caller(
+        @Nullable SocketAddress address,
+        @Nullable X509Certificate certificate,
+        @Nullable SSLSession session) {
 
-    private static final Context.Key<Caller> CURRENT = Context.keyWithDefault("caller", new Caller(null, null));
+    private static final Context.Key<Caller> CURRENT = Context.keyWithDefault("caller", new Caller(null, null, null));
 
     /** Returns the caller of the current gRPC method. */
     static Caller current() {
@@ -47,7 +51,8 @@ record Caller(@Nullable SocketAddress address, @Nullable X509Certificate certifi
             SSLSession session = call.getAttributes().get(Grpc.TRANSPORT_ATTR_SSL_SESSION);
             Caller caller = new Caller(
                     call.getAttributes().get(Grpc.TRANSPORT_ATTR_REMOTE_ADDR),
-                    session == null ? null : certificate(session));
+                    session == null ? null : certificate(session),
+                    session);
             return Contexts.interceptCall(Context.current().withValue(CURRENT, caller), call, headers, next);
         }
 

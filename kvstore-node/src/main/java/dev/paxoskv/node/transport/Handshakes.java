@@ -3,9 +3,12 @@ package dev.paxoskv.node.transport;
 import dev.paxoskv.node.paxos.message.Envelope;
 import dev.paxoskv.node.paxos.model.MemberId;
 import dev.paxoskv.peer.v1.Handshake;
+import java.util.regex.Pattern;
 
 /** Creates the handshakes with which a member introduces itself to a peer. */
 final class Handshakes {
+    private static final Pattern CONTROL = Pattern.compile("\\p{Cntrl}");
+
     private Handshakes() {}
 
     /**
@@ -25,5 +28,11 @@ final class Handshakes {
                 .setName(self.name())
                 .setPeerAddress(ownAddress)
                 .build();
+    }
+
+    /** Returns a caller's text in a form that is safe for the log. */
+    static String printable(String text, int maxLength) {
+        return CONTROL.matcher(text.substring(0, Math.min(text.length(), maxLength)))
+                .replaceAll("?");
     }
 }

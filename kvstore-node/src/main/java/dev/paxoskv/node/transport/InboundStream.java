@@ -10,15 +10,18 @@ import dev.paxoskv.node.paxos.model.Command;
 import dev.paxoskv.node.paxos.model.MemberId;
 import dev.paxoskv.node.replica.peers.MemberSpace;
 import dev.paxoskv.peer.v1.ConnectReply;
+import dev.paxoskv.peer.v1.ConnectReply.Reason;
 import dev.paxoskv.peer.v1.ConnectRequest;
 import dev.paxoskv.peer.v1.Frame;
 import dev.paxoskv.peer.v1.Handshake;
+import dev.paxoskv.peer.v1.Mark;
 import dev.paxoskv.peer.v1.PeerMessage;
 import dev.paxoskv.peer.v1.Probe;
 import io.grpc.Status;
 import io.grpc.stub.StreamObserver;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import org.jboss.logging.Logger;
 
 /**
@@ -29,6 +32,10 @@ import org.jboss.logging.Logger;
 final class InboundStream implements StreamObserver<ConnectRequest> {
     private static final Logger LOG = Logger.getLogger(InboundStream.class);
 
+    /** The rejections after which it is certain that the caller has reached the member that it expects. */
+    private static final Set<Reason> WITH_INSTANCE =
+            Set.of(Reason.REASON_VERIFYING, Reason.REASON_OTHER_ADDRESS, Reason.REASON_ROLLED_BACK);
+
     private final InboundStreams streams;
     private final StreamObserver<ConnectReply> replies;
     private final Caller caller;
@@ -36,6 +43,10 @@ final class InboundStream implements StreamObserver<ConnectRequest> {
     private volatile boolean closed;
     private volatile MemberId from = MemberId.NONE;
     private volatile int version;
+    private Handshake handshake = Handshake.getDefaultInstance();
+
+    /** Whether the caller was verified against an address of the configuration, which a guest cannot be. */
+    private boolean located;
 
     InboundStream(InboundStreams streams, StreamObserver<ConnectReply> replies, Caller caller, long openedNanos) {
         this.streams = streams;
@@ -77,24 +88,49 @@ final class InboundStream implements StreamObserver<ConnectRequest> {
 
     private void probe(Probe probe) {
         if (!from.equals(MemberId.NONE)) {
+            if (!isStillAdmitted()) {
+                return;
+            }
+            heard(probe.getMarksList());
             streams.guests().hasSpace(from, new MemberSpace(probe.getNoSpace(), Math.max(0, probe.getUsedBytes())));
             streams.guests().tokenUses().heard().accept(probe.getUsedTokensList());
         }
         reply(ConnectReply.newBuilder()
-                .setProbe(probe.toBuilder().clearUsedTokens())
+                .setProbe(probe.toBuilder().clearUsedTokens().clearMarks())
                 .build());
+    }
+
+    /** Ends the stream if the member has moved, a certificate has lapsed, or this node must stay out. */
+    private boolean isStillAdmitted() {
+        located = streams.guests().addressOf(from).isPresent();
+        streams.verify(handshake, caller).ifPresent(denied -> reject(denied, streams.epoch()));
+        return !closed;
+    }
+
+    private void heard(List<Mark> marks) {
+        if (located) {
+            identities().rollbacks().heard(marks);
+        } else {
+            identities().rollbacks().checkOwn(marks);
+        }
+    }
+
+    private PeerIdentities identities() {
+        return streams.guests().identities();
     }
 
     private void hello(Handshake hello) {
         if (!from.equals(MemberId.NONE)) {
             throw new MalformedException("a second handshake on one stream");
         }
+        handshake = hello;
         switch (streams.admit(this, hello)) {
             case Admission.Denied denied -> reject(denied, streams.epoch());
             case Admission.Admitted admitted ->
                 reply(ConnectReply.newBuilder()
                         .setAccepted(ConnectReply.Accepted.newBuilder()
                                 .setVersion(admitted.version())
+                                .setInstance(identities().instanceFor(from))
                                 .putAllOrigins(streams.origins(from)))
                         .build());
         }
@@ -109,6 +145,12 @@ final class InboundStream implements StreamObserver<ConnectRequest> {
     private void frame(ConnectRequest request) {
         if (from.equals(MemberId.NONE)) {
             throw new MalformedException("a frame before the handshake");
+        }
+        if ((!located || identities().rollbacks().isRolledBack()) && !isStillAdmitted()) {
+            return;
+        }
+        if (request.getFrame().hasMark()) {
+            heard(List.of(request.getFrame().getMark()));
         }
         List<Envelope> envelopes = decode(request.getFrame());
         streams.listener().received(from, envelopes.size(), request.getSerializedSize());
@@ -155,12 +197,15 @@ final class InboundStream implements StreamObserver<ConnectRequest> {
 
     /** Rejects a handshake, and ends the stream. */
     private void reject(Admission.Denied denied, long epoch) {
-        reply(ConnectReply.newBuilder()
-                .setRejected(ConnectReply.Rejected.newBuilder()
-                        .setReason(denied.reason())
-                        .setText(denied.text())
-                        .setConfigEpoch(epoch))
-                .build());
+        ConnectReply.Rejected.Builder rejected = ConnectReply.Rejected.newBuilder()
+                .setReason(denied.reason())
+                .setText(denied.text())
+                .setConfigEpoch(epoch);
+        if (WITH_INSTANCE.contains(denied.reason())) {
+            // without marks, because a copy that lags would tell its administrator to replace the original
+            rejected.setInstance(identities().instanceFor(MemberId.NONE));
+        }
+        reply(ConnectReply.newBuilder().setRejected(rejected).build());
         close(Status.OK);
     }
 

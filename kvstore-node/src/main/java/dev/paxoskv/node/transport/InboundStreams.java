@@ -62,6 +62,12 @@ final class InboundStreams {
         /** Returns the address of a member in the cluster's configuration; empty if it has none. */
         Optional<String> addressOf(MemberId member);
 
+        /** Returns why the process that calls may not act as the member that it names; empty if it may. */
+        Optional<Admission.Denied> verify(Handshake hello, Caller caller);
+
+        /** Returns the checks for copied and rolled-back directories. */
+        PeerIdentities identities();
+
         /** A member or a guest has connected, so it can be reached. */
         void connected(MemberId member, Caller caller);
 
@@ -165,13 +171,16 @@ final class InboundStreams {
 
     /** Decides about a handshake. An accepted stream replaces an older one of the same member. */
     Admission admit(InboundStream stream, Handshake hello) {
+        if (admit(hello, stream.caller()) instanceof Admission.Denied denied) {
+            return denied;
+        }
         MemberId from = new MemberId(hello.getFromMember());
         InboundStream older = null;
         Admission admission;
         boolean guest;
         Optional<String> address = guests.addressOf(from);
         synchronized (this) {
-            admission = check(hello, stream.caller(), address);
+            admission = check(hello, stream.caller(), address); // again, because the book may have changed
             guest = admission instanceof Admission.Admitted && isGuest(from);
             switch (admission) {
                 case Admission.Admitted admitted -> {
@@ -195,19 +204,30 @@ final class InboundStreams {
         return admission;
     }
 
-    /** Decides about the handshake of a call that is not a stream of messages. */
+    /** Decides about the handshake of any call. */
     Admission admit(Handshake hello, Caller caller) {
         MemberId from = new MemberId(hello.getFromMember());
         Optional<String> address = guests.addressOf(from);
+        Admission admission;
         synchronized (this) {
-            Admission admission = stopped
+            admission = stopped
                     ? new Admission.Denied(ConnectReply.Reason.REASON_NOT_READY, self.name() + " is stopping")
                     : check(hello, caller, address);
             if (admission instanceof Admission.Denied denied) {
                 tell(hello, from, denied);
             }
-            return admission;
         }
+        return admission instanceof Admission.Denied
+                ? admission
+                : verify(hello, caller).map(Admission.class::cast).orElse(admission);
+    }
+
+    /** Runs the checks whose result can change while a stream is open. Returns why the caller is rejected. */
+    Optional<Admission.Denied> verify(Handshake hello, Caller caller) {
+        Optional<Admission.Denied> denied = guests.verify(hello, caller);
+        denied.filter(each -> each.reason() != ConnectReply.Reason.REASON_VERIFYING)
+                .ifPresent(each -> tell(hello, new MemberId(hello.getFromMember()), each));
+        return denied;
     }
 
     /**
@@ -254,7 +274,7 @@ final class InboundStreams {
                 || byMember.keySet().stream().filter(this::isGuest).count() < MAX_GUESTS;
     }
 
-    private void tell(Handshake hello, MemberId from, Admission.Denied denied) {
+    private synchronized void tell(Handshake hello, MemberId from, Admission.Denied denied) {
         if (rejections.hasChanged(from, denied.text())) {
             LOG.warnf("rejected peer %s (member %s): %s", name(hello), from, denied.text());
         }
@@ -263,7 +283,7 @@ final class InboundStreams {
     /** Returns the caller's name in a form that is safe for the log. */
     private static String name(Handshake hello) {
         String name = hello.getName().isEmpty() ? "without a name" : hello.getName();
-        return name.substring(0, Math.min(name.length(), 64)).replaceAll("\\p{Cntrl}", "?");
+        return Handshakes.printable(name, 64);
     }
 
     private boolean isKeptOut(MemberId from) {

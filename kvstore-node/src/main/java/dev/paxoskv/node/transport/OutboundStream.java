@@ -8,11 +8,18 @@ import dev.paxoskv.node.replica.peers.PeerReports;
 import dev.paxoskv.peer.v1.ConnectReply;
 import dev.paxoskv.peer.v1.ConnectRequest;
 import dev.paxoskv.peer.v1.Handshake;
+import dev.paxoskv.peer.v1.Instance;
+import dev.paxoskv.peer.v1.Mark;
 import dev.paxoskv.peer.v1.PeerGrpc;
 import dev.paxoskv.peer.v1.Probe;
+import io.grpc.Attributes;
+import io.grpc.CallOptions;
+import io.grpc.ClientCall;
+import io.grpc.Grpc;
 import io.grpc.ManagedChannel;
 import io.grpc.Status;
 import io.grpc.stub.ClientCallStreamObserver;
+import io.grpc.stub.ClientCalls;
 import io.grpc.stub.ClientResponseObserver;
 import io.netty.util.concurrent.ScheduledFuture;
 import java.net.ConnectException;
@@ -20,8 +27,10 @@ import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -50,8 +59,14 @@ final class OutboundStream implements ClientResponseObserver<ConnectRequest, Con
         /** Returns the digests of the login tokens that were just used at this node. */
         List<Long> usedTokens();
 
-        /** The peer rejects this member, because it was removed from the cluster. The end of the stream follows. */
-        void removed(OutboundStream stream, long epoch);
+        /** Returns why the stream must not be used, although this process has accepted it; empty if it may. */
+        Optional<String> objection(Instance callee);
+
+        /** Returns the marks of all members. */
+        List<Mark> marks();
+
+        /** The peer rejects this member. The end of the stream follows. */
+        void rejected(ConnectReply.Rejected rejected);
 
         /** The host of the peer refuses connections. The end of the stream follows. */
         void connectionRefused(OutboundStream stream);
@@ -66,6 +81,7 @@ final class OutboundStream implements ClientResponseObserver<ConnectRequest, Con
     private final ManagedChannel channel;
     private @Nullable ClientCallStreamObserver<ConnectRequest> requests;
     private @Nullable ScheduledFuture<?> timer;
+    private Supplier<Attributes> connection = () -> Attributes.EMPTY;
     private int version;
     private boolean ended;
     private long probe;
@@ -81,12 +97,14 @@ final class OutboundStream implements ClientResponseObserver<ConnectRequest, Con
     }
 
     /** Connects and sends the handshake. */
-    void start(LocalMember self, String ownAddress, Peer peer) {
+    void start(Handshake hello) {
         timer = after(
                 options.connectTimeout(),
                 () -> end("no response to the handshake within " + seconds(options.connectTimeout())));
-        PeerGrpc.newStub(channel).connect(this);
-        Handshake hello = Handshakes.hello(self, ownAddress, peer.member());
+        ClientCall<ConnectRequest, ConnectReply> call =
+                channel.newCall(PeerGrpc.getConnectMethod(), CallOptions.DEFAULT);
+        connection = call::getAttributes;
+        var _ = ClientCalls.asyncBidiStreamingCall(call, this);
         send(ConnectRequest.newBuilder().setHello(hello).build());
     }
 
@@ -122,20 +140,29 @@ final class OutboundStream implements ClientResponseObserver<ConnectRequest, Con
             return;
         }
         switch (reply.getKindCase()) {
-            case ACCEPTED -> {
-                accepted(reply.getAccepted().getVersion());
-                reply.getAccepted().getOriginsMap().forEach(this::origin);
-            }
+            case ACCEPTED ->
+                objection(reply.getAccepted()).ifPresentOrElse(this::end, () -> {
+                    accepted(reply.getAccepted().getVersion());
+                    reply.getAccepted().getOriginsMap().forEach(this::origin);
+                });
             case REJECTED -> rejected(reply.getRejected());
             case PROBE -> answered(reply.getProbe().getNumber());
             case KIND_NOT_SET -> end("unknown kind of response from the peer");
         }
     }
 
+    private Optional<String> objection(ConnectReply.Accepted accepted) {
+        return lapse().or(() -> owner.objection(accepted.getInstance()));
+    }
+
+    private Optional<String> lapse() {
+        return channels.hasLapsed(connection.get().get(Grpc.TRANSPORT_ATTR_SSL_SESSION))
+                ? Optional.of("the certificate of the peer's connection is expired or revoked")
+                : Optional.empty();
+    }
+
     private void rejected(ConnectReply.Rejected rejected) {
-        if (rejected.getReason() == ConnectReply.Reason.REASON_REMOVED_MEMBER) {
-            owner.removed(this, rejected.getConfigEpoch());
-        }
+        owner.rejected(rejected);
         end("rejected: " + rejected.getText());
     }
 
@@ -162,6 +189,7 @@ final class OutboundStream implements ClientResponseObserver<ConnectRequest, Con
     }
 
     private void probe() {
+        lapse().ifPresent(this::end);
         if (ended) {
             return;
         }
@@ -192,6 +220,7 @@ final class OutboundStream implements ClientResponseObserver<ConnectRequest, Con
                 .setProbe(Probe.newBuilder()
                         .setNumber(probe)
                         .addAllUsedTokens(usedTokens)
+                        .addAllMarks(owner.marks())
                         .setNoSpace(space.isFull())
                         .setUsedBytes(space.usedBytes()))
                 .build());

@@ -10,7 +10,9 @@ import io.netty.channel.EventLoop;
 import io.netty.channel.EventLoopGroup;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.time.InstantSource;
 import java.util.concurrent.TimeUnit;
+import javax.net.ssl.SSLSession;
 import org.jspecify.annotations.Nullable;
 
 /** Creates the connections to peers. All of them and their callbacks run on one thread, {@link #loop()}. */
@@ -20,14 +22,25 @@ public final class PeerChannels implements AutoCloseable {
     private final EventLoopGroup group = Sockets.eventLoops(1, "peers");
     private final EventLoop loop = group.next();
     private final NodeTls tls;
+    private final InstantSource clock;
 
     /** Creates connections that use the TLS settings of this node's ports. */
     public PeerChannels(NodeTls tls) {
+        this(tls, InstantSource.system());
+    }
+
+    PeerChannels(NodeTls tls, InstantSource clock) {
         this.tls = tls;
+        this.clock = clock;
     }
 
     NodeTls tls() {
         return tls;
+    }
+
+    /** Whether the certificate at the other end of a connection has expired or was revoked; false for plain text. */
+    boolean hasLapsed(@Nullable SSLSession session) {
+        return session != null && tls.hasLapsed(session, clock.instant());
     }
 
     /** The thread, for tasks that run now or later. */

@@ -7,12 +7,17 @@ import dev.paxoskv.node.replica.peers.MemberSpace;
 import dev.paxoskv.node.replica.peers.PeerReports;
 import dev.paxoskv.node.replica.peers.TokenUses;
 import dev.paxoskv.node.transport.TransportListener.Drop;
+import dev.paxoskv.peer.v1.ConnectReply;
 import dev.paxoskv.peer.v1.ConnectRequest;
 import dev.paxoskv.peer.v1.Frame;
+import dev.paxoskv.peer.v1.Handshake;
+import dev.paxoskv.peer.v1.Instance;
+import dev.paxoskv.peer.v1.Mark;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -31,7 +36,6 @@ final class PeerLink implements OutboundStream.Owner {
 
     private static final Duration DRAIN_CHECK = Duration.ofMillis(5);
 
-    private final LocalMember self;
     private final Home home;
     private final PeerChannels channels;
     private final TransportOptions options;
@@ -50,6 +54,7 @@ final class PeerLink implements OutboundStream.Owner {
     private volatile Peer peer;
     private @Nullable OutboundStream stream;
     private @Nullable String lastReason;
+    private long failures;
 
     /** The IP address of the latest attempt; null if it used the configured address. */
     private @Nullable InetAddress detour;
@@ -57,8 +62,11 @@ final class PeerLink implements OutboundStream.Owner {
     /** The functions of the transport that a link needs. */
     interface Home {
 
-        /** host:port of this node for peers. */
-        String ownAddress();
+        /** Returns the handshake of this node for a peer. */
+        Handshake hello(MemberId to);
+
+        /** Returns the checks for copied and rolled-back directories. */
+        PeerIdentities identities();
 
         /** The state of this node's volume, as reported to peers. */
         MemberSpace ownSpace();
@@ -77,14 +85,12 @@ final class PeerLink implements OutboundStream.Owner {
     }
 
     PeerLink(
-            LocalMember self,
             Peer peer,
             Home home,
             PeerChannels channels,
             TransportOptions options,
             TransportListener listener,
             RandomGenerator random) {
-        this.self = self;
         this.peer = peer;
         this.home = home;
         this.channels = channels;
@@ -134,7 +140,7 @@ final class PeerLink implements OutboundStream.Owner {
         return CompletableFuture.supplyAsync(() -> stream, channels.loop())
                 .thenCompose(to -> to == null
                         ? CompletableFuture.completedFuture(false)
-                        : to.remember(Handshakes.hello(self, home.ownAddress(), peer.member()), leases, renewals));
+                        : to.remember(home.hello(peer.member()), leases, renewals));
     }
 
     /** Asks the peer for a report. */
@@ -142,7 +148,7 @@ final class PeerLink implements OutboundStream.Owner {
         return CompletableFuture.supplyAsync(() -> stream, channels.loop())
                 .thenCompose(to -> to == null
                         ? PeerReports.NONE.ask(peer.member(), question)
-                        : to.ask(Handshakes.hello(self, home.ownAddress(), peer.member()), question));
+                        : to.ask(home.hello(peer.member()), question));
     }
 
     private void tooLarge(Message message, long bytes) {
@@ -178,6 +184,16 @@ final class PeerLink implements OutboundStream.Owner {
             }
             if (stream == null) {
                 backoff.reset();
+                connect();
+            }
+        });
+    }
+
+    /** A caller says that it is the peer: finds out without delay who answers at the configured address. */
+    void verify() {
+        channels.loop().execute(() -> {
+            if (stream == null) {
+                route.connected();
                 connect();
             }
         });
@@ -228,7 +244,7 @@ final class PeerLink implements OutboundStream.Owner {
         detour = route.next();
         try {
             stream = new OutboundStream(this, channels, channels.open(peer.address(), detour), options);
-            stream.start(self, home.ownAddress(), peer);
+            stream.start(home.hello(peer.member()));
         } catch (IllegalArgumentException unusable) {
             lost("invalid address: " + unusable.getMessage());
         }
@@ -273,9 +289,20 @@ final class PeerLink implements OutboundStream.Owner {
     }
 
     @Override
-    public void removed(OutboundStream rejected, long epoch) {
-        if (rejected == stream) {
-            home.removed(peer.member(), epoch);
+    public Optional<String> objection(Instance callee) {
+        return home.identities().checkCallee(peer, detour, callee);
+    }
+
+    @Override
+    public List<Mark> marks() {
+        return home.identities().rollbacks().all();
+    }
+
+    @Override
+    public void rejected(ConnectReply.Rejected rejected) {
+        home.identities().rejectedBy(peer, detour, rejected);
+        if (rejected.getReason() == ConnectReply.Reason.REASON_REMOVED_MEMBER) {
+            home.removed(peer.member(), rejected.getConfigEpoch());
         }
     }
 
@@ -301,6 +328,7 @@ final class PeerLink implements OutboundStream.Owner {
         boolean failedDetour = detour != null && version == 0;
         version = 0;
         stream = null;
+        home.identities().disconnected(peer.member());
         int lost = queue.clear();
         if (lost > 0) {
             listener.dropped(peer.member(), Drop.NOT_CONNECTED, lost);
@@ -316,13 +344,22 @@ final class PeerLink implements OutboundStream.Owner {
                     "no connection to peer %s (member %s) at %s: %s; retrying",
                     peer.name(), peer.member(), target(), reason);
         }
-        later(this::connect, backoff.nextNanos());
+        long failure = ++failures;
+        later(() -> retryAfter(failure), backoff.nextNanos());
+    }
+
+    /** Skips a retry that an earlier attempt has overtaken, or each such attempt would add a series of retries. */
+    private void retryAfter(long failure) {
+        if (failure == failures) {
+            connect();
+        }
     }
 
     private void drain() {
         drainScheduled.set(false);
         OutboundStream to = stream;
         if (to != null && to.isReady()) {
+            home.identities().ownRollback().ifPresent(to::end);
             to.reportChangeOfSpace();
         }
         while (to != null && to.isReady() && !queue.isEmpty()) {
@@ -333,8 +370,9 @@ final class PeerLink implements OutboundStream.Owner {
         }
     }
 
-    private static ConnectRequest frame(List<Message> messages) {
-        Frame.Builder frame = Frame.newBuilder();
+    private ConnectRequest frame(List<Message> messages) {
+        Frame.Builder frame =
+                Frame.newBuilder().setMark(home.identities().rollbacks().own());
         for (Message message : messages) {
             frame.addMessages(MessageCodec.encode(message));
         }

@@ -17,6 +17,8 @@ import dev.paxoskv.node.replica.peers.SpaceExchange;
 import dev.paxoskv.node.replica.peers.TokenUses;
 import dev.paxoskv.node.snapshot.FramePosition;
 import dev.paxoskv.node.transport.TransportListener.Drop;
+import dev.paxoskv.peer.v1.ConnectReply.Reason;
+import dev.paxoskv.peer.v1.Handshake;
 import dev.paxoskv.peer.v1.SnapshotRequest;
 import java.net.InetAddress;
 import java.time.Duration;
@@ -55,9 +57,8 @@ public final class PeerTransport implements PeerNetwork, RenewalBackup, PeerRepo
     private final TransportListener listener;
     private final SplittableRandom random = new SplittableRandom();
 
-    private AddressBook book;
-    private AddressBook hint = AddressBook.EMPTY;
-    private final Map<MemberId, Peer> guests = new HashMap<>();
+    private final PeerIdentities identities;
+    private final KnownPeers known;
     private final Map<MemberId, PeerLink> leaving = new HashMap<>();
     private @Nullable InboundStreams inbound;
     private @Nullable SnapshotStreams outboundSnapshots;
@@ -70,6 +71,7 @@ public final class PeerTransport implements PeerNetwork, RenewalBackup, PeerRepo
      *
      * @param self the identity of this node
      * @param book its peers
+     * @param rollbacks the history of its data directory
      * @param endpoint the service on the peer port
      * @param channels creates the connections; the caller closes it after {@link #stop}
      * @param options limits and times
@@ -78,12 +80,14 @@ public final class PeerTransport implements PeerNetwork, RenewalBackup, PeerRepo
     public PeerTransport(
             LocalMember self,
             AddressBook book,
+            RollbackGuard rollbacks,
             PeerEndpoint endpoint,
             PeerChannels channels,
             TransportOptions options,
             TransportListener listener) {
         this.self = self;
-        this.book = book;
+        this.known = new KnownPeers(book);
+        this.identities = new PeerIdentities(self, rollbacks, options, listener);
         this.endpoint = endpoint;
         this.channels = channels;
         this.options = options;
@@ -103,7 +107,7 @@ public final class PeerTransport implements PeerNetwork, RenewalBackup, PeerRepo
             throw new IllegalStateException("the transport is already started");
         }
         Wiring wiring = new Wiring(handler, space);
-        inbound = new InboundStreams(self, book, options, listener, handler, wiring, System::nanoTime);
+        inbound = new InboundStreams(self, known.book(), options, listener, handler, wiring, System::nanoTime);
         home = wiring;
         endpoint.serveStreams(inbound);
         SnapshotStreams sending = new SnapshotStreams(inbound, snapshots);
@@ -134,16 +138,14 @@ public final class PeerTransport implements PeerNetwork, RenewalBackup, PeerRepo
     @Override
     public SnapshotPull pullSnapshot(MemberId from, long capture, FramePosition position) throws SnapshotPullException {
         Peer peer;
-        String ownAddress;
         synchronized (this) {
-            peer = wanted().get(from);
-            ownAddress = home == null ? "" : home.ownAddress();
+            peer = known.peersOf(self.member()).get(from);
         }
         if (peer == null) {
             throw new SnapshotPullException(false, "unknown address of member " + from);
         }
         SnapshotRequest request = SnapshotRequest.newBuilder()
-                .setHello(Handshakes.hello(self, ownAddress, from))
+                .setHello(hello(from))
                 .setCapture(capture)
                 .setPosition(ByteString.copyFrom(position.encoded()))
                 .build();
@@ -162,7 +164,7 @@ public final class PeerTransport implements PeerNetwork, RenewalBackup, PeerRepo
         List<Configuration> configurations;
         Map<MemberId, PeerLink> connected;
         synchronized (this) {
-            configurations = book.configurations();
+            configurations = known.book().configurations();
             connected = new HashMap<>(links);
         }
         connected.values().removeIf(link -> !link.isConnected());
@@ -186,8 +188,7 @@ public final class PeerTransport implements PeerNetwork, RenewalBackup, PeerRepo
      * is settled, they reject the connection with that reason.
      */
     public synchronized void hint(Configuration heard) {
-        if (heard.epoch() > Math.max(book.epoch(), hint.epoch())) {
-            hint = AddressBook.of(heard, heard);
+        if (known.hint(heard)) {
             connect();
         }
     }
@@ -199,8 +200,7 @@ public final class PeerTransport implements PeerNetwork, RenewalBackup, PeerRepo
     void update(AddressBook newBook) {
         InboundStreams streams;
         synchronized (this) {
-            book = newBook;
-            guests.keySet().removeAll(newBook.peers().keySet());
+            known.update(newBook);
             streams = inbound;
             connect();
         }
@@ -209,16 +209,27 @@ public final class PeerTransport implements PeerNetwork, RenewalBackup, PeerRepo
         }
     }
 
-    /** Returns the peers to connect to: the members of the latest configuration, and guests. */
-    private Map<MemberId, Peer> wanted() {
-        Map<MemberId, Peer> wanted = new HashMap<>(guests);
-        wanted.putAll(book.peers());
-        if (hint.epoch() > book.epoch()) {
-            wanted.putAll(hint.peers());
-        }
-        wanted.remove(self.member());
-        wanted.keySet().removeAll(book.removed());
-        return wanted;
+    /** Returns why this node stays out of its cluster; empty if it does not. */
+    public Optional<Exclusion> exclusion() {
+        return identities
+                .displacement()
+                .filter(_ -> links.values().stream().noneMatch(PeerLink::isConnected) && needsOtherVoters())
+                .map(text -> new Exclusion(Exclusion.Cause.OTHER_ADDRESS, text))
+                .or(() -> identities.ownRollback().map(text -> new Exclusion(Exclusion.Cause.ROLLED_BACK, text)));
+    }
+
+    /** The only voter serves at any address, because no other member could record its move. */
+    private synchronized boolean needsOtherVoters() {
+        return known.newest().configurations().stream().noneMatch(each -> each.isMajority(List.of(self.member())));
+    }
+
+    private synchronized Handshake hello(MemberId to) {
+        String address = known.member(self.member()).map(Peer::address).orElse(self.address());
+        AddressBook newest = known.newest();
+        return Handshakes.hello(self, address.startsWith(":") ? "" : address, to).toBuilder()
+                .setConfigEpoch(newest.peer(self.member()).isPresent() ? newest.epoch() : 0)
+                .setInstance(identities.instanceFor(to))
+                .build();
     }
 
     private void connect() {
@@ -227,10 +238,10 @@ public final class PeerTransport implements PeerNetwork, RenewalBackup, PeerRepo
             return;
         }
         Map<MemberId, PeerLink> now = new HashMap<>();
-        for (Peer peer : wanted().values()) {
+        for (Peer peer : known.peersOf(self.member()).values()) {
             PeerLink link = leaving.containsKey(peer.member()) ? null : links.get(peer.member());
             if (link == null) {
-                link = new PeerLink(self, peer, mine, channels, options, listener, random.split());
+                link = new PeerLink(peer, mine, channels, options, listener, random.split());
                 link.start();
             } else {
                 link.moveTo(peer);
@@ -243,10 +254,11 @@ public final class PeerTransport implements PeerNetwork, RenewalBackup, PeerRepo
             }
         }
         links = Map.copyOf(now);
+        identities.members(now.keySet(), known.book().removed());
     }
 
     private void letGo(MemberId member, PeerLink link, Map<MemberId, PeerLink> now) {
-        if (!book.removed().contains(member)) {
+        if (!known.book().removed().contains(member)) {
             var _ = link.close(Duration.ZERO);
             return;
         }
@@ -313,9 +325,33 @@ public final class PeerTransport implements PeerNetwork, RenewalBackup, PeerRepo
         @Override
         public Optional<String> addressOf(MemberId member) {
             synchronized (PeerTransport.this) {
-                AddressBook newest = hint.epoch() > book.epoch() ? hint : book;
-                return newest.peer(member).or(() -> book.peer(member)).map(Peer::address);
+                return known.member(member).map(Peer::address);
             }
+        }
+
+        @Override
+        public PeerIdentities identities() {
+            return identities;
+        }
+
+        @Override
+        public Optional<Admission.Denied> verify(Handshake hello, Caller caller) {
+            if (channels.hasLapsed(caller.session())) {
+                return Optional.of(new Admission.Denied(
+                        Reason.REASON_CERTIFICATE, "the certificate of the caller's connection is expired or revoked"));
+            }
+            MemberId from = new MemberId(hello.getFromMember());
+            synchronized (PeerTransport.this) {
+                if (known.reported(from, hello.getConfigEpoch(), hello.getPeerAddress())) {
+                    connect();
+                }
+            }
+            Optional<Admission.Denied> denied = identities.checkCaller(hello, caller, addressOf(from));
+            PeerLink link = links.get(from);
+            if (link != null && denied.isPresent() && denied.get().reason() == Reason.REASON_VERIFYING) {
+                link.verify();
+            }
+            return denied;
         }
 
         /** After a failure of all nodes, the first ones would otherwise answer the last one late. */
@@ -338,8 +374,7 @@ public final class PeerTransport implements PeerNetwork, RenewalBackup, PeerRepo
         @Override
         public void came(Peer guest) {
             synchronized (PeerTransport.this) {
-                if (book.peer(guest.member()).isEmpty()) {
-                    guests.put(guest.member(), guest);
+                if (known.came(guest)) {
                     connect();
                 }
             }
@@ -348,18 +383,15 @@ public final class PeerTransport implements PeerNetwork, RenewalBackup, PeerRepo
         @Override
         public void left(MemberId guest) {
             synchronized (PeerTransport.this) {
-                if (guests.remove(guest) != null) {
+                if (known.left(guest)) {
                     connect();
                 }
             }
         }
 
         @Override
-        public String ownAddress() {
-            synchronized (PeerTransport.this) {
-                String address = book.peer(self.member()).map(Peer::address).orElse(self.address());
-                return address.startsWith(":") ? "" : address;
-            }
+        public Handshake hello(MemberId to) {
+            return PeerTransport.this.hello(to);
         }
 
         /** The peer accepts no message that could carry this response, so the rejection itself is the response. */

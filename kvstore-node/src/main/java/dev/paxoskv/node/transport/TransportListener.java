@@ -28,6 +28,9 @@ public interface TransportListener {
     /** A stream to this peer, or an attempt to open one, ended. The transport retries. */
     default void disconnected(MemberId to, String reason) {}
 
+    /** A caller was rejected, although it has the data directory of a member. */
+    default void rejected(Exclusion.Cause cause) {}
+
     /** The round-trip time of a probe, in nanoseconds. */
     default void roundTrip(MemberId to, long nanos) {}
 

@@ -59,6 +59,11 @@ public class StorageAround implements NodeStorage {
     }
 
     @Override
+    public long journalEnd() {
+        return delegate.journalEnd();
+    }
+
+    @Override
     public long journaledBytes() {
         return delegate.journaledBytes();
     }

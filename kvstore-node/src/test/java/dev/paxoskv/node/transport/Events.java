@@ -3,12 +3,15 @@ package dev.paxoskv.node.transport;
 import dev.paxoskv.node.paxos.model.MemberId;
 import java.util.EnumMap;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 
 /** Records the events of a transport. */
 final class Events implements TransportListener {
+    final Set<Exclusion.Cause> rejections = ConcurrentHashMap.newKeySet();
     private final BlockingQueue<String> connections = new LinkedBlockingQueue<>();
     private final BlockingQueue<String> disconnections = new LinkedBlockingQueue<>();
     private final Map<Drop, Long> dropped = new EnumMap<>(Drop.class);
@@ -36,6 +39,11 @@ final class Events implements TransportListener {
     @Override
     public void disconnected(MemberId to, String reason) {
         disconnections.add(reason);
+    }
+
+    @Override
+    public void rejected(Exclusion.Cause cause) {
+        rejections.add(cause);
     }
 
     synchronized long messagesSent() {

@@ -20,6 +20,8 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests that the peer port rejects revoked certificates and those of the CA for clients, with real handshakes. */
 @Timeout(300)
@@ -52,6 +54,29 @@ class PeerCertificatesTest {
             assertThat(isAdmitted(node, withSession)).isFalse();
             assertThat(isAdmitted(node, context(member, cluster))).isFalse();
             assertThat(isAdmitted(node, context(cluster.node(), cluster))).isTrue();
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void expiryAndRevocationEndOpenStreamsInBothDirections(boolean expires) throws IOException, InterruptedException {
+        TestAuthority cluster = new TestAuthority(directory, "cluster");
+        Path lists = Files.writeString(directory.resolve("crl.pem"), cluster.revoking());
+        TlsIdentity identity = new TlsIdentity(cluster.options(cluster.node(), null, lists, false));
+        Issued issued = cluster.node();
+        NodeTls revoked = new NodeTls(new TlsIdentity(cluster.options(issued, null, null, false)), false);
+        try (TestNode node =
+                        new TestNode(TestNode.CLUSTER, 1, PeerTransportTest.OPTIONS, new NodeTls(identity, false));
+                TestNode member = new TestNode(TestNode.CLUSTER, 2, PeerTransportTest.OPTIONS, revoked)) {
+            PeerTransportTest.connect(node, member);
+            if (expires) {
+                node.now = TestAuthority.END.plusSeconds(1);
+            } else {
+                Files.writeString(lists, cluster.revoking(issued.serial()));
+                identity.reload();
+            }
+            assertThat(node.events.awaitDisconnected()).contains("expired or revoked");
+            assertThat(member.events.awaitDisconnected()).contains("expired or revoked");
         }
     }
 

@@ -59,6 +59,7 @@ class PeerRouteTest {
     void reachesAPeerWhereItCalledFrom() throws InterruptedException {
         try (TestNode a = new TestNode(1, PeerTransportTest.OPTIONS);
                 TestNode b = new TestNode(2, PeerTransportTest.OPTIONS)) {
+            b.startedAt = elsewhere(b).address();
             a.start(elsewhere(b));
             b.start(a.peer());
             a.events.awaitConnected();
@@ -72,7 +73,9 @@ class PeerRouteTest {
         try (TestNode third = new TestNode(3, PeerTransportTest.OPTIONS);
                 TestNode a = new TestNode(1, PeerTransportTest.OPTIONS);
                 TestNode b = new TestNode(2, PeerTransportTest.OPTIONS)) {
-            third.start(a.peer(), b.peer());
+            a.startedAt = elsewhere(a).address();
+            b.startedAt = elsewhere(b).address();
+            third.start(elsewhere(a), elsewhere(b));
             a.start(third.peer(), elsewhere(b));
             a.events.awaitConnected();
             b.start(third.peer(), elsewhere(a));

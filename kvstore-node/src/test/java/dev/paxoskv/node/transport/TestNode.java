@@ -1,5 +1,6 @@
 package dev.paxoskv.node.transport;
 
+import dev.paxoskv.node.paxos.formation.JournalHistory;
 import dev.paxoskv.node.paxos.message.Envelope;
 import dev.paxoskv.node.paxos.message.Message;
 import dev.paxoskv.node.paxos.model.ClusterId;
@@ -11,11 +12,13 @@ import dev.paxoskv.node.replica.peers.SpaceExchange;
 import dev.paxoskv.node.tls.NodeTls;
 import java.io.IOException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /** A node with a peer port on the loopback interface, and its transport. */
 final class TestNode implements AutoCloseable {
@@ -49,6 +52,13 @@ final class TestNode implements AutoCloseable {
     /** The memory limit for incomplete first messages. */
     static final int FIRST_MESSAGE_BYTES = 500_000;
 
+    /** The peer address in the settings of the next start. */
+    String startedAt;
+
+    volatile Instant now = Instant.now();
+    volatile long journalEnd = 100;
+    private volatile byte[] savedHistory = new byte[0];
+    private @Nullable HistoryKeeper history;
     private final TransportOptions options;
     private PeerServer server;
     private PeerTransport transport;
@@ -63,10 +73,12 @@ final class TestNode implements AutoCloseable {
 
     TestNode(ClusterId cluster, long member, TransportOptions options, NodeTls tls) {
         this.options = options;
-        this.channels = new PeerChannels(tls);
+        this.channels = new PeerChannels(tls, () -> now);
         listen(0);
         this.self = new LocalMember(cluster, new MemberId(member), "n" + member, address());
-        this.transport = new PeerTransport(self, AddressBook.EMPTY, endpoint, channels, options, events);
+        this.startedAt = address();
+        RollbackGuard unused = new RollbackGuard(self, JournalHistory.State.empty(), () -> 0, () -> {});
+        this.transport = new PeerTransport(self, AddressBook.EMPTY, unused, endpoint, channels, options, events);
     }
 
     private void listen(int port) {
@@ -96,8 +108,19 @@ final class TestNode implements AutoCloseable {
     }
 
     void start(InboundHandler handler, Peer... peers) {
-        transport = new PeerTransport(self, AddressBook.of(List.of(peers)), endpoint, channels, options, events);
+        LocalMember started = new LocalMember(self.cluster(), self.member(), self.name(), startedAt);
+        history = new HistoryKeeper(started, () -> journalEnd, () -> savedHistory, bytes -> savedHistory = bytes);
+        transport = new PeerTransport(
+                started, AddressBook.of(List.of(peers)), history.start(), endpoint, channels, options, events);
         transport.start(handler, (peer, capture) -> snapshots.open(peer, capture), space);
+    }
+
+    /** Stops the transport, which can be started again. */
+    void stop() {
+        transport.stop(Duration.ZERO);
+        if (history != null) {
+            history.close();
+        }
     }
 
     /** Closes the peer port with all its streams, and opens it again. */
@@ -127,7 +150,7 @@ final class TestNode implements AutoCloseable {
 
     @Override
     public void close() {
-        transport.stop(Duration.ZERO);
+        stop();
         server.stop(PATIENCE);
         channels.close();
     }

@@ -1,6 +1,7 @@
 package dev.paxoskv.node.storage.mvstore;
 
 import dev.paxoskv.node.paxos.model.MemberId;
+import dev.paxoskv.node.storage.HistoryFile;
 import dev.paxoskv.node.storage.StorageException;
 import dev.paxoskv.node.storage.StorageOptions;
 import dev.paxoskv.node.storage.mvstore.chunk.NewestChunk;
@@ -20,8 +21,14 @@ import java.util.concurrent.TimeUnit;
 /** Opens and formats data directories. Their files: the store file, {@link NewestChunk}, journal files, {@code LOCK}. */
 final class DataDirectory {
     /** Files that a new volume may contain. */
-    private static final Set<String> HARMLESS =
-            Set.of(DirectoryLock.FILE_NAME, "lost+found", StoreFile.NEW, SpaceReserve.FILE, SpaceReserve.NEW);
+    private static final Set<String> HARMLESS = Set.of(
+            DirectoryLock.FILE_NAME,
+            "lost+found",
+            StoreFile.NEW,
+            SpaceReserve.FILE,
+            SpaceReserve.NEW,
+            HistoryFile.NAME,
+            HistoryFile.NEW);
 
     /** The pause between attempts to write to a full volume. */
     private static final long FULL_DISK_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(500);

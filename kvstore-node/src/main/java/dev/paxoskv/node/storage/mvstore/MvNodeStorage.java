@@ -202,6 +202,11 @@ final class MvNodeStorage implements NodeStorage {
     }
 
     @Override
+    public long journalEnd() {
+        return log.position().journal();
+    }
+
+    @Override
     public boolean wantsCheckpoint() {
         return maps.store().getUnsavedMemory() >= unsavedLimit();
     }

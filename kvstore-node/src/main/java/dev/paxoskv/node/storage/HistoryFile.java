@@ -1,0 +1,67 @@
+package dev.paxoskv.node.storage;
+
+import static java.nio.file.StandardOpenOption.CREATE;
+import static java.nio.file.StandardOpenOption.TRUNCATE_EXISTING;
+import static java.nio.file.StandardOpenOption.WRITE;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.Arrays;
+import java.util.Set;
+import java.util.zip.CRC32C;
+
+/** The file of a data directory that helps to detect rolled-back members. A directory is complete without it. */
+public record HistoryFile(Path directory) {
+    /** The name of the file. */
+    public static final String NAME = "paxoskv.history";
+
+    /** Its name while it is written. */
+    public static final String NEW = NAME + ".new";
+
+    private static final int MAX_BYTES = 1 << 20;
+
+    /** Returns the content; none if there is no file. */
+    public byte[] read() throws IOException {
+        try (InputStream in = Files.newInputStream(directory.resolve(NAME))) {
+            byte[] all = in.readNBytes(MAX_BYTES);
+            byte[] content = Arrays.copyOf(all, Math.max(0, all.length - Integer.BYTES));
+            if (!sealed(content).equals(ByteBuffer.wrap(all))) {
+                throw new IOException(directory.resolve(NAME) + " has a wrong checksum");
+            }
+            return content;
+        } catch (NoSuchFileException none) {
+            return new byte[0];
+        }
+    }
+
+    /** Replaces the content in one step; durable when this returns. */
+    public void write(byte[] content) throws IOException {
+        Path next = directory.resolve(NEW);
+        try (FileChannel file = PrivateFiles.open(next, Set.of(CREATE, WRITE, TRUNCATE_EXISTING))) {
+            ByteBuffer bytes = sealed(content);
+            while (bytes.hasRemaining()) {
+                file.write(bytes);
+            }
+            file.force(false);
+        }
+        Files.move(next, directory.resolve(NAME), StandardCopyOption.ATOMIC_MOVE);
+        try (FileChannel names = FileChannel.open(directory)) {
+            names.force(true);
+        }
+    }
+
+    private static ByteBuffer sealed(byte[] content) {
+        CRC32C checksum = new CRC32C();
+        checksum.update(content);
+        return ByteBuffer.allocate(content.length + Integer.BYTES)
+                .put(content)
+                .putInt((int) checksum.getValue())
+                .flip();
+    }
+}

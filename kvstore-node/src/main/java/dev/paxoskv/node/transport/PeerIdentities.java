@@ -1,0 +1,182 @@
+package dev.paxoskv.node.transport;
+
+import dev.paxoskv.node.paxos.formation.ListedPeer;
+import dev.paxoskv.node.paxos.formation.MemberLocations;
+import dev.paxoskv.node.paxos.formation.MemberLocations.Claim;
+import dev.paxoskv.node.paxos.formation.MemberLocations.Origin;
+import dev.paxoskv.node.paxos.model.MemberId;
+import dev.paxoskv.node.transport.Admission.Denied;
+import dev.paxoskv.node.transport.Exclusion.Cause;
+import dev.paxoskv.peer.v1.ConnectReply;
+import dev.paxoskv.peer.v1.ConnectReply.Reason;
+import dev.paxoskv.peer.v1.Handshake;
+import dev.paxoskv.peer.v1.Instance;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.Optional;
+import java.util.SequencedMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Keeps copied and rolled-back data directories out, at both ends of a handshake: applies {@link MemberLocations} and the
+ * {@link RollbackGuard}. Thread-safe.
+ */
+final class PeerIdentities {
+    private static final int MAX_SUSPECTS = 64;
+    private static final int MAX_ADDRESS_LENGTH = 300;
+
+    /** Within this many probes, a connection to a process that has ended fails, and its successor is called. */
+    private static final int PROBES_TO_VERIFY = 6;
+
+    private final LocalMember self;
+    private final RollbackGuard rollbacks;
+    private final TransportListener listener;
+    private final long verificationNanos;
+    private final MemberLocations locations = new MemberLocations();
+
+    /** When each process was first rejected. */
+    private final SequencedMap<Claim, Long> suspects = new LinkedHashMap<>();
+
+    private volatile @Nullable String displacement;
+
+    PeerIdentities(LocalMember self, RollbackGuard rollbacks, TransportOptions options, TransportListener listener) {
+        this.self = self;
+        this.rollbacks = rollbacks;
+        this.listener = listener;
+        verificationNanos = PROBES_TO_VERIFY * options.probeInterval().toNanos();
+    }
+
+    RollbackGuard rollbacks() {
+        return rollbacks;
+    }
+
+    /** Describes this process to a peer. */
+    Instance instanceFor(MemberId peer) {
+        return Instance.newBuilder()
+                .setProcess(rollbacks.process())
+                .setStartedAt(self.address())
+                .setRolledBack(rollbacks.isRolledBack())
+                .addAllMarks(rollbacks.marksOf(peer))
+                .build();
+    }
+
+    /**
+     * Returns why a caller of this cluster is rejected; empty if it is not.
+     *
+     * @param listed the member's address in the configuration; empty for a guest
+     */
+    synchronized Optional<Denied> checkCaller(Handshake hello, Caller caller, Optional<String> listed) {
+        MemberId from = new MemberId(hello.getFromMember());
+        InetAddress origin = caller.address() instanceof InetSocketAddress socket ? socket.getAddress() : null;
+        if (listed.isPresent()) {
+            Claim claim = claim(from, hello.getInstance(), origin, listed.get());
+            if (!locations.isMember(claim, listed.get())) {
+                return Optional.of(elsewhere(claim, origin, listed.get()));
+            }
+            suspects.remove(claim);
+        }
+        rollbacks.checkOwn(hello.getInstance().getMarksList());
+        if (hello.getInstance().getRolledBack()) {
+            listener.rejected(Cause.ROLLED_BACK);
+            return Optional.of(new Denied(Reason.REASON_ROLLED_BACK, RollbackGuard.explain(from)));
+        }
+        return ownRollback().map(text -> new Denied(Reason.REASON_ROLLED_BACK, text));
+    }
+
+    private Denied elsewhere(Claim claim, @Nullable InetAddress origin, String listed) {
+        long now = System.nanoTime();
+        long since = suspects.computeIfAbsent(claim, _ -> now);
+        if (suspects.size() > MAX_SUSPECTS) {
+            suspects.pollFirstEntry();
+        }
+        if (now - since < verificationNanos) {
+            return new Denied(Reason.REASON_VERIFYING, self.name() + " is checking that the caller runs at " + listed);
+        }
+        listener.rejected(Cause.OTHER_ADDRESS);
+        return new Denied(
+                Reason.REASON_OTHER_ADDRESS,
+                "member " + claim.member() + " has the peer address " + listed + ", but the node that calls from "
+                        + (origin == null ? "an unknown host" : origin.getHostAddress()) + " with the address \""
+                        + claim.address()
+                        + "\" does not answer there. If it runs on a copy of the member's data directory, stop it. If the"
+                        + " member has moved, run 'paxoskv member update " + claim.member() + " --peer HOST:PORT'");
+    }
+
+    /**
+     * Returns why this node must not use a stream that a peer has accepted; empty if it may.
+     *
+     * @param detour the IP address that was called; null for the peer's address
+     */
+    synchronized Optional<String> checkCallee(Peer peer, @Nullable InetAddress detour, Instance callee) {
+        if (detour == null) {
+            locations.answered(peer.member(), peer.address(), callee.getProcess());
+        } else if (!locations.isMember(claim(peer.member(), callee, detour, peer.address()), peer.address())) {
+            return Optional.of("the node there was started with another address");
+        }
+        displacement = null;
+        rollbacks.checkOwn(callee.getMarksList());
+        return ownRollback();
+    }
+
+    /** A peer has rejected this node. That shows who answers at its address, so two nodes can verify each other. */
+    synchronized void rejectedBy(Peer peer, @Nullable InetAddress detour, ConnectReply.Rejected rejected) {
+        if (detour == null && rejected.hasInstance()) {
+            locations.answered(
+                    peer.member(), peer.address(), rejected.getInstance().getProcess());
+            if (rejected.getReason() != Reason.REASON_VERIFYING) {
+                displacement = rejected.getReason() == Reason.REASON_OTHER_ADDRESS ? rejected.getText() : null;
+            }
+        }
+    }
+
+    synchronized void disconnected(MemberId peer) {
+        locations.disconnected(peer);
+    }
+
+    synchronized void members(Collection<MemberId> peers, Collection<MemberId> removed) {
+        locations.retain(peers);
+        rollbacks.removed(removed);
+    }
+
+    /** Returns why a peer has rejected the address of this node, unless one has accepted it since. */
+    Optional<String> displacement() {
+        return Optional.ofNullable(displacement);
+    }
+
+    /** Returns the explanation if this node's directory was rolled back. */
+    Optional<String> ownRollback() {
+        return rollbacks.isRolledBack() ? Optional.of(RollbackGuard.explain(self.member())) : Optional.empty();
+    }
+
+    /** An older version does not describe itself. It is believed, unless the member is known to have been upgraded. */
+    private Claim claim(MemberId member, Instance instance, @Nullable InetAddress origin, String listed) {
+        return instance.getProcess() == 0 && rollbacks.marksOf(member).isEmpty()
+                ? new Claim(member, 0, listed, Origin.UNKNOWN)
+                : new Claim(
+                        member,
+                        instance.getProcess(),
+                        Handshakes.printable(instance.getStartedAt(), MAX_ADDRESS_LENGTH),
+                        compare(origin, ListedPeer.host(listed)));
+    }
+
+    /** Never asks DNS. Connections between loopback addresses may come from any of them. */
+    static Origin compare(@Nullable InetAddress origin, String host) {
+        if (origin == null) {
+            return Origin.UNKNOWN;
+        }
+        if (host.equalsIgnoreCase("localhost")) {
+            return origin.isLoopbackAddress() ? Origin.SAME_HOST : Origin.OTHER_HOST;
+        }
+        try {
+            InetAddress listed = InetAddress.ofLiteral(host);
+            if (listed.equals(origin)) {
+                return Origin.SAME_HOST;
+            }
+            return listed.isLoopbackAddress() && origin.isLoopbackAddress() ? Origin.UNKNOWN : Origin.OTHER_HOST;
+        } catch (IllegalArgumentException aName) {
+            return Origin.UNKNOWN;
+        }
+    }
+}

@@ -1,0 +1,96 @@
+package dev.paxoskv.node.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.protobuf.ByteString;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Starts real nodes on copies of a member's data directory. */
+@Tag("full")
+class CopiesIT {
+    private static final String ELSEWHERE = "does not answer there";
+    private static final String ROLLED_BACK = "was rolled back";
+
+    @TempDir
+    Path directory;
+
+    @Test
+    void aCopyStaysOutUntilTheMemberMovesAndTheOldDirectoryNeverReturns() throws IOException {
+        try (TestCluster cluster = new TestCluster(3, directory).start()) {
+            Member peer = cluster.member(0);
+            Member original = cluster.member(2);
+            original.process().kill();
+            try (Member copy = copyOf(original, cluster)) {
+                copy.process().start();
+                awaitOut(copy, peer, ELSEWHERE);
+
+                move(peer, copy);
+                cluster.awaitReady(copy);
+                GrpcClient.answered(
+                        () -> copy.grpc().stub().put(GrpcClient.putRequest("k", ByteString.copyFromUtf8("1"))));
+                original.process().start();
+                awaitOut(original, peer, ELSEWHERE);
+
+                move(peer, original);
+                awaitOut(original, peer, ROLLED_BACK);
+            }
+        }
+    }
+
+    private Member copyOf(Member member, TestCluster cluster) throws IOException {
+        Path data = Files.createDirectory(directory.resolve("copy"));
+        try (Stream<Path> files = Files.list(cluster.files().data(member.index()))) {
+            for (Path file : files.toList()) {
+                Files.copy(file, data.resolve(file.getFileName()));
+            }
+        }
+        NodePorts ports = NodePorts.free(1).getFirst();
+        Path list = Files.writeString(directory.resolve("copy.json"), "[" + ports.clusterLine(data.toString()) + "]");
+        NodeProcess process = new NodeProcess(
+                List.of("node", "--cluster", list.toString(), "--index", "0", "--name", member.name()),
+                directory.resolve("copy.log"));
+        return new Member(
+                member.index(),
+                ports,
+                process,
+                new HttpNode(ports, HttpNode.TIMEOUT),
+                new GrpcClient(ports, GrpcClient.TIMEOUT));
+    }
+
+    private void move(Member through, Member to) {
+        Await.until(
+                "the member has moved",
+                TestCluster.PATIENCE,
+                () -> Program.run(
+                                        directory,
+                                        "member",
+                                        "update",
+                                        to.name(),
+                                        "--peer",
+                                        to.ports().host() + ":" + to.ports().peer(),
+                                        "--endpoints",
+                                        "http://" + through.ports().host() + ":"
+                                                + through.ports().http())
+                                .exitCode()
+                        == 0);
+    }
+
+    private static void awaitOut(Member node, Member peer, String reason) {
+        Await.until(
+                () -> "both sides say why: " + node.process().output(),
+                TestCluster.PATIENCE,
+                () -> Stream.of(
+                                node.http().status().toString(),
+                                node.process().output(),
+                                peer.process().output())
+                        .allMatch(text -> text.contains(reason)));
+        assertThat(node.http().isReady()).isFalse();
+    }
+}
