@@ -29,6 +29,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** One machine of the cluster. Its disk survives, while its processes run a real {@link Replica} one after the other. */
@@ -44,7 +45,8 @@ final class Host {
     private final int index;
     private final MemberId id;
     private final DiskFaults disk;
-    private final SimulatedVolume volume;
+    private SimulatedVolume volume;
+    private LongSupplier journalEnd = () -> 0;
     private @Nullable ProcessThreads process;
     private @Nullable Replica replica;
     private @Nullable SpaceQuota space;
@@ -75,6 +77,21 @@ final class Host {
 
     DiskFaults disk() {
         return disk;
+    }
+
+    /** The durable end of the journal of the running node. */
+    long journalEnd() {
+        return journalEnd.getAsLong();
+    }
+
+    SimulatedVolume copyVolume() {
+        return volume.copy(disk);
+    }
+
+    /** Sets the volume of the next process. */
+    void replaceVolume(SimulatedVolume other) {
+        volume = other;
+        volume.leaveFree(VOLUME_BYTES);
     }
 
     /** Whether a replica runs here and can receive messages. */
@@ -136,6 +153,7 @@ final class Host {
                             reason -> failed(own, reason),
                             new Listener()));
             next.start();
+            journalEnd = storage::journalEnd;
             space = guard;
             replica = next;
             cluster.note(index, "serves");

@@ -13,6 +13,7 @@ import java.util.Arrays;
 import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 
 /**
  * The connection over which one node sends messages to another: the real outbound queue and codec around a simulated TCP
@@ -29,6 +30,7 @@ final class Link {
     private final long latencyNanos;
     private final LinkQueue queue = new LinkQueue();
     private final Deque<List<byte[]>> arrived = new ArrayDeque<>();
+    private Gate gate = Gate.OPEN;
     private boolean connected;
     private boolean draining;
     private boolean delivering;
@@ -43,6 +45,12 @@ final class Link {
         this.from = from;
         this.to = to;
         this.latencyNanos = latencyNanos;
+    }
+
+    /** Connects again, through this gate. */
+    void guard(Gate newGate) {
+        gate = newGate;
+        reset();
     }
 
     /** Sends a message, or drops it if there is no connection. Runs on a thread of the sender. */
@@ -68,15 +76,18 @@ final class Link {
             List<byte[]> bytes = new ArrayList<>(frame.size());
             frame.forEach(message -> bytes.add(MessageCodec.encode(message).toByteArray()));
             long stream = connection;
+            BooleanSupplier taken = gate.frame(from, to);
             long delay = dice.chance(0.01) ? 200_000_000L : dice.between(latencyNanos / 2, latencyNanos);
             lastArrival = Math.max(lastArrival, scheduler.now() + delay);
-            scheduler.after(lastArrival - scheduler.now(), () -> arrive(stream, bytes));
+            scheduler.after(lastArrival - scheduler.now(), () -> arrive(stream, bytes, taken));
             frame = queue.take();
         }
     }
 
-    private void arrive(long stream, List<byte[]> frame) {
-        if (stream == connection) {
+    private void arrive(long stream, List<byte[]> frame, BooleanSupplier taken) {
+        if (stream == connection && !taken.getAsBoolean()) {
+            reset();
+        } else if (stream == connection) {
             arrived.add(frame);
             deliver();
         }
@@ -127,7 +138,7 @@ final class Link {
         if (attempt != connection) {
             return;
         }
-        if (cut || !from.isUp() || !to.isUp()) {
+        if (cut || !from.isUp() || !to.isUp() || !gate.connects(from, to)) {
             scheduler.after(dice.between(50_000_000L, 500_000_000L), () -> connect(attempt));
             return;
         }
