@@ -24,6 +24,9 @@ public final class Names {
     /** Annotation of a claim: the id of the member that uses it. */
     public static final String MEMBER_ID = "paxoskv.dev/member-id";
 
+    /** Annotation of a claim: the namespace in which its member runs. A copy of the claim keeps it. */
+    public static final String NAMESPACE = "paxoskv.dev/namespace";
+
     /** Annotation of a claim: the UID of the last known pod of this member. */
     public static final String POD_UID = "paxoskv.dev/pod-uid";
 

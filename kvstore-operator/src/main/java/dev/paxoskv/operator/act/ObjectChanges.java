@@ -87,6 +87,8 @@ final class ObjectChanges {
                                 Map.of(
                                         Names.MEMBER_ID,
                                         change.memberId(),
+                                        Names.NAMESPACE,
+                                        namespace,
                                         Names.POD_UID,
                                         change.podUid(),
                                         Names.ARGO_SYNC_OPTIONS,

@@ -140,7 +140,17 @@ final class ObjectViews {
                 nodeGone,
                 annotations.get(Names.MEMBER_ID),
                 annotations.get(Names.POD_UID),
-                restoration(annotations, uid));
+                restoration(annotations, uid),
+                origin(annotations.get(Names.NAMESPACE), resource));
+    }
+
+    private static ClaimView.Origin origin(@Nullable String recorded, PaxosKVCluster resource) {
+        if (recorded == null) {
+            return ClaimView.Origin.UNRECORDED;
+        }
+        return recorded.equals(resource.getMetadata().getNamespace())
+                ? ClaimView.Origin.THIS_NAMESPACE
+                : ClaimView.Origin.OTHER_NAMESPACE;
     }
 
     private static Restoration restoration(Map<String, String> annotations, String uid) {

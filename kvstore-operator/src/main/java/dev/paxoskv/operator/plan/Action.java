@@ -171,6 +171,8 @@ public sealed interface Action {
         NODE_UNREACHABLE,
         RESTORE_REJECTED,
         RESTORE_FAILED,
+        /** A claim is a copy from another namespace. */
+        COPIED_CLAIM,
         /** A claim of another application has a name that a pod needs. */
         FOREIGN_CLAIM
     }

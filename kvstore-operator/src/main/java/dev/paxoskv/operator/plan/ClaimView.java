@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param memberId the member that last used this volume; null if there was none
  * @param podUid the last known pod of this member
  * @param restoration the state of the restore to this volume
+ * @param origin where its member ran
  */
 public record ClaimView(
         int ordinal,
@@ -25,7 +26,15 @@ public record ClaimView(
         boolean nodeGone,
         @Nullable String memberId,
         @Nullable String podUid,
-        Restoration restoration) {
+        Restoration restoration,
+        Origin origin) {
+
+    /** The namespace that is recorded on a claim. */
+    public enum Origin {
+        UNRECORDED,
+        THIS_NAMESPACE,
+        OTHER_NAMESPACE
+    }
 
     /** A volume that is smaller than its claim requests. The storage is growing it, or has failed to. */
     public record Resize(boolean failed, String text) {}

@@ -7,6 +7,7 @@ import dev.paxoskv.operator.plan.Action.Stop;
 import dev.paxoskv.operator.plan.Action.Trouble;
 import dev.paxoskv.operator.plan.Action.Wait;
 import dev.paxoskv.operator.plan.Action.Why;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -48,6 +49,23 @@ final class Lifecycle {
                         Why.UNSAFE,
                         "cannot stop the members: the claim of a member was deleted, so its volume is deleted with its"
                                 + " pod, and the other members have no quorum without it"));
+    }
+
+    /** Such volumes have the member ids and the addresses of the original cluster, so their pods would call it. */
+    static Optional<Action> copiedClaims(ClusterState now) {
+        List<String> copies = now.claims().stream()
+                .filter(claim -> claim.origin() == ClaimView.Origin.OTHER_NAMESPACE && !claim.deleting())
+                .map(claim -> now.name(claim.ordinal()))
+                .sorted()
+                .toList();
+        return copies.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new Stop(
+                        Trouble.COPIED_CLAIM,
+                        "the claims of " + String.join(", ", copies)
+                                + " are copies from the namespace in their annotation"
+                                + " paxoskv.dev/namespace, and belong to the members there: use them only in that namespace."
+                                + " For a second cluster, create a resource with another name and spec.bootstrap"));
     }
 
     static Optional<Action> splitBrain(ClusterState now) {

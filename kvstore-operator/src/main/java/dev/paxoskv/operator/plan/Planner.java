@@ -29,6 +29,7 @@ public final class Planner {
             Lifecycle::paused,
             Recovering::recovery,
             Lifecycle::hibernation,
+            Lifecycle::copiedClaims,
             Lifecycle::splitBrain,
             Restoring::restore,
             Lifecycle::missingSet,

@@ -47,15 +47,16 @@ final class Repair {
     }
 
     /**
-     * Marks each claim with its member. So the operator recognizes the volume of a removed member even if its pod does not
+     * Marks each claim with its member and namespace. So the operator recognizes the volume of a removed member even if its pod does not
      * start.
      */
     static Optional<Action> unmarkedClaim(ClusterState now) {
         return now.membership().members().stream()
                 .flatMap(member -> now.podOf(member).stream()
                         .flatMap(pod -> now.claim(member.ordinal()).stream()
-                                .filter(claim ->
-                                        !claim.deleting() && !member.id().equals(claim.memberId()))
+                                .filter(claim -> !claim.deleting()
+                                        && (!member.id().equals(claim.memberId())
+                                                || claim.origin() == ClaimView.Origin.UNRECORDED))
                                 .map(claim -> new MarkClaim(
                                         claim.ordinal(), claim.uid(), claim.version(), member.id(), pod.uid()))))
                 .map(Action.class::cast)

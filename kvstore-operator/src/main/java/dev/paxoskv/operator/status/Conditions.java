@@ -189,6 +189,7 @@ public final class Conditions {
             case NODE_UNREACHABLE -> "NodeUnreachable";
             case RESTORE_REJECTED -> "RestoreRejected";
             case RESTORE_FAILED -> "RestoreFailed";
+            case COPIED_CLAIM -> "CopiedClaim";
             case FOREIGN_CLAIM -> "ForeignClaim";
         };
     }

@@ -204,15 +204,15 @@ enum Mistake {
 
     /** The indexes of the planner's rules, because method references cannot be compared. */
     private enum Place {
-        RESTORE(4),
-        MISSING_SET(5),
-        BOOTSTRAP(6),
-        NO_QUORUM(7),
-        MEMBER_WITHOUT_POD(8),
-        LOST_DISK(9),
-        UNMARKED_CLAIM(10),
-        LEARNERS(11),
-        OUTSIDERS(12);
+        RESTORE(5),
+        MISSING_SET(6),
+        BOOTSTRAP(7),
+        NO_QUORUM(8),
+        MEMBER_WITHOUT_POD(9),
+        LOST_DISK(10),
+        UNMARKED_CLAIM(11),
+        LEARNERS(12),
+        OUTSIDERS(13);
 
         private final int index;
 

@@ -211,7 +211,8 @@ final class SimWorld {
                         auto && claim.nodeGone,
                         claim.memberId,
                         claim.podUid,
-                        claim.restoration))
+                        claim.restoration,
+                        claim.memberId == null ? ClaimView.Origin.UNRECORDED : ClaimView.Origin.THIS_NAMESPACE))
                 .toList();
     }
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.paxoskv.operator.Names;
 import dev.paxoskv.operator.dependent.Applier;
 import dev.paxoskv.operator.dependent.MemberOptions;
 import dev.paxoskv.operator.dependent.MemberSet;
@@ -22,6 +23,8 @@ import io.fabric8.kubernetes.api.model.storage.StorageClass;
 import io.fabric8.kubernetes.api.model.storage.StorageClassBuilder;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.dsl.Resource;
+import io.fabric8.kubernetes.client.dsl.base.PatchContext;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -392,6 +395,32 @@ class BadInputScenarioTest {
                 .contains(claim.get().getMetadata().getName(), "paxoskv.dev/cluster=demo");
         assertThat(world.events("ForeignClaim")).hasSize(1);
         assertThat(claim.get().getMetadata().getResourceVersion()).isEqualTo(version);
+    }
+
+    @Test
+    void startsNoPodOnAClaimFromAnotherNamespace() {
+        Resource<PersistentVolumeClaim> claim = foreignClaim(0);
+        label(claim, "demo");
+        recordNamespace(claim, "\"production\"");
+        world.apply(OperatorHarness.THREE);
+        world.until("the reason CopiedClaim", () -> world.has("Degraded", "True", "CopiedClaim"));
+        runManySteps();
+        assertThat(world.podUids()).isEmpty();
+        var _ = claim.delete();
+        world.until("three members", () -> world.isStable(3));
+        assertThat(claim.get().getMetadata().getAnnotations()).containsEntry(Names.NAMESPACE, world.namespace);
+
+        recordNamespace(claim, "null"); // as an older operator left it
+        world.until(
+                "the namespace is recorded",
+                () -> world.namespace.equals(
+                        claim.get().getMetadata().getAnnotations().get(Names.NAMESPACE)));
+    }
+
+    private static void recordNamespace(Resource<PersistentVolumeClaim> claim, String json) {
+        var _ = claim.patch(
+                PatchContext.of(PatchType.JSON_MERGE),
+                "{\"metadata\":{\"annotations\":{\"" + Names.NAMESPACE + "\":" + json + "}}}");
     }
 
     @Test

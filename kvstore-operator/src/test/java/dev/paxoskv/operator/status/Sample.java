@@ -116,7 +116,19 @@ final class Sample {
     }
 
     private static ClaimView claim(int ordinal) {
-        return new ClaimView(ordinal, "c", "1", 1, null, false, false, false, null, null, ClaimView.Restoration.NONE);
+        return new ClaimView(
+                ordinal,
+                "c",
+                "1",
+                1,
+                null,
+                false,
+                false,
+                false,
+                null,
+                null,
+                ClaimView.Restoration.NONE,
+                ClaimView.Origin.UNRECORDED);
     }
 
     private Membership membership() {
