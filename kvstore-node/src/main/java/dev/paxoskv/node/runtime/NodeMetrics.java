@@ -363,7 +363,8 @@ final class NodeMetrics implements StorageListener, TransportListener, ReplicaLi
 
     @Override
     public void rejected(Exclusion.Cause cause) {
-        countEvent("paxoskv.peer.rejected", "reason", cause.name().toLowerCase(Locale.ROOT));
+        registry.counter("paxoskv.peer.rejected", "reason", cause.name().toLowerCase(Locale.ROOT))
+                .increment();
     }
 
     @Override
