@@ -58,13 +58,15 @@ public final class Holders {
     /** The start of a queue, the owner first, and its length. */
     public record Line(long revision, long count, List<Waiter> waiters) {}
 
-    /** Lists leases by id. */
+    /** Lists leases by id. Only an administrator sees those without keys, because their id is enough to revoke them. */
     public CompletableFuture<Some<Held>> leases(RequestContext request, int limit) {
         return access.readLong(request, Consistency.LINEARIZABLE, view -> {
             view.authorization().requireLogin();
+            boolean isAdministrator = view.authorization().isAdministrator();
             Collection<Lease> all = view.leases().all();
             List<Held> found = all.stream()
                     .limit(MAX_EXAMINED)
+                    .filter(lease -> lease.keyCount() > 0 || isAdministrator)
                     .filter(view.authorization()::readsKeysOf)
                     .limit(limit + 1L)
                     .map(this::held)

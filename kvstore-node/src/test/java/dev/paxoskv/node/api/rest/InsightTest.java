@@ -136,6 +136,15 @@ class InsightTest extends HttpTestBase {
     }
 
     @Test
+    void onlyAnAdministratorFindsLeasesWithoutKeys() {
+        jsonRequest().body("{\"ttl\":\"300\"}").post(V1 + "/leases");
+        enableUsers();
+
+        assertThat(get(as("root"), "/usage/leases").getList("leases")).hasSize(1);
+        assertThat(get(as("alice"), "/usage/leases").getList("leases")).isEmpty();
+    }
+
+    @Test
     void aClientLearnsItsRightsWithoutAQuorum() {
         assertThat(request().get(V1 + "/auth/me").asString()).isEqualTo("""
       {"auth_enabled":false,"roles":[],"administrator":true,"cluster_administrator":true,\
