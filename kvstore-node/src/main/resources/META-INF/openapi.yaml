@@ -4169,6 +4169,9 @@ components:
           type: string
         seen_millis_ago:
           type: string
+        error:
+          type: string
+          description: Why it fails or lags
     Counters:
       type: object
       required:

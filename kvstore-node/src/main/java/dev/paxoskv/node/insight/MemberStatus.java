@@ -34,7 +34,10 @@ public record MemberStatus(
 
     public record RoundTrip(String memberId, double millis) {}
 
-    public record Archiver(long archivedIndex, long seenMillisAgo) {}
+    public record Archiver(
+            long archivedIndex,
+            long seenMillisAgo,
+            @Nullable String error) {}
 
     /** The requests of its clients, and the syncs of its journal, since its start. */
     public record Counters(

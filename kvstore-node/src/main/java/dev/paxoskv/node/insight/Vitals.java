@@ -7,13 +7,14 @@ import dev.paxoskv.node.replica.space.SpaceStatus;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /** The counters of a node since its start, and its last contacts. Thread-safe, without locks. */
 public final class Vitals {
@@ -36,7 +37,7 @@ public final class Vitals {
     private final LongAdder[] latency =
             Stream.generate(LongAdder::new).limit(BOUNDS_MICROS.length + 1L).toArray(LongAdder[]::new);
     private final Map<MemberId, Measurement> roundTrips = new ConcurrentHashMap<>();
-    private volatile @Nullable Measurement archived;
+    private volatile Supplier<Optional<MemberStatus.Archiver>> archiver = Optional::empty;
 
     private record Measurement(long value, long time) {}
 
@@ -72,14 +73,13 @@ public final class Vitals {
         roundTrips.put(to, new Measurement(nanos, now));
     }
 
-    /** An archiver says that it has stored the log up to this slot. */
-    public void archived(long slot) {
-        archived = new Measurement(slot, nanoTime.getAsLong());
+    /** Sets the source of the archiver's state. */
+    public void archiver(Supplier<Optional<MemberStatus.Archiver>> source) {
+        archiver = source;
     }
 
     /** Returns the report of this node. */
     public MemberStatus report(NodeStatus node, String version, long watchers) {
-        Measurement archiver = archived;
         long now = nanoTime.getAsLong();
         SpaceStatus space = node.space();
         return new MemberStatus(
@@ -110,10 +110,7 @@ public final class Vitals {
                                 trip.getKey().toString(), millis(trip.getValue().value())))
                         .toList(),
                 Math.toIntExact(watchers),
-                archiver == null
-                        ? null
-                        : new MemberStatus.Archiver(
-                                archiver.value(), TimeUnit.NANOSECONDS.toMillis(now - archiver.time())),
+                archiver.get().orElse(null),
                 counters());
     }
 

@@ -39,7 +39,6 @@ public final class LogPages {
             }
             if (keepSlot != 0) {
                 log.keepLog(keepSlot);
-                access.meter().vitals().archived(keepSlot - 1);
             }
             long completeUntil = consistency == Consistency.LINEARIZABLE ? now : 0;
             return log.readLog(fromSlot, (int) Math.min(maxBytes, MAX_BYTES), completeUntil)
