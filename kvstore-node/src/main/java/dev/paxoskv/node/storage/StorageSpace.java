@@ -50,6 +50,11 @@ public interface StorageSpace {
         return 0;
     }
 
+    /** The approximate space that the current keys and values take, in bytes. */
+    default long currentBytes() {
+        return 0;
+    }
+
     /** The space that a deletion of all keys would need, in bytes. */
     default long deletionBytes() {
         return 0;

@@ -2,7 +2,6 @@ package dev.paxoskv.node.browse;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.withinPercentage;
 
 import dev.paxoskv.node.api.LocalKeyValueService;
 import dev.paxoskv.node.replica.KeyValueService.Consistency;
@@ -136,17 +135,16 @@ class BrowseTest {
     }
 
     @Test
-    void manyKeysAreSampledEvenlyAndSearchedInParts() {
-        int count = 3 * PrefixSizes.EXACT_KEYS / 2;
+    void manyKeysHaveExactSizesAndAreSearchedInParts() {
+        int count = 150_000;
         fill(count, i -> Put.of(bytes("big/" + (1_000_000 + i)), new byte[i < count * 4 / 5 ? 0 : 100]));
-        store.write(Put.of(bytes("small/a"), bytes("123"))).join();
+        fill(100, i -> Put.of(bytes("small/" + (100 + i)), new byte[i == 77 ? 1_000_000 : 0]));
 
-        PrefixSizes.Report sizes = PrefixSizes.read(view(), below(""), 5);
+        PrefixSizes.Report sizes = PrefixSizes.read(view(), below(""), 5, () -> {});
         PrefixSizes.Size big = sizes.largest().getFirst().size();
         assertThat(big.keys()).isEqualTo(count);
-        assertThat(big.estimated()).isTrue();
-        assertThat(big.bytes()).isCloseTo(count * 31L, withinPercentage(3));
-        assertThat(sizes.largest().getLast().size()).isEqualTo(new PrefixSizes.Size(1, 10, false));
+        assertThat(big.bytes()).isEqualTo(count * 31L);
+        assertThat(sizes.largest().getLast().size()).isEqualTo(new PrefixSizes.Size(100, 1_000_900));
 
         Search.Page page = new Search(bytes("small"), Search.In.KEYS, false).read(view(), NONE, NONE, 10);
         assertThat(page.examined()).isEqualTo(Search.MAX_KEYS);
@@ -155,11 +153,11 @@ class BrowseTest {
     }
 
     @Test
-    void tooManyFoldersAreOnlyInTheTotal() {
-        fill(20_100, i -> Put.of(bytes((100_000 + i) + "/a"), NONE));
-        PrefixSizes.Report sizes = PrefixSizes.read(view(), below(""), 3);
-        assertThat(sizes.complete()).isFalse();
+    void theLargestOfManyFoldersCanBeTheLast() {
+        fill(20_100, i -> Put.of(bytes((100_000 + i) + "/a"), new byte[i / 20_099]));
+        PrefixSizes.Report sizes = PrefixSizes.read(view(), below(""), 3, () -> {});
+        assertThat(sizes.largest().getFirst().place()).hasToString("120099/*");
         assertThat(sizes.largest()).hasSize(3);
-        assertThat(sizes.total()).isEqualTo(new PrefixSizes.Size(20_100, 20_100 * 8, false));
+        assertThat(sizes.total()).isEqualTo(new PrefixSizes.Size(20_100, 20_100 * 8 + 1));
     }
 }

@@ -35,6 +35,11 @@ public interface VersionCursor {
     /** The current version without its value, which may be cheaper than {@link #version()}. */
     VersionInfo info();
 
+    /** The size of the value, usually without a read of the disk. Only for statistics: it may be that of a write in progress. */
+    default int valueBytes() {
+        return info().valueBytes();
+    }
+
     /** The current version. */
     Version version();
 

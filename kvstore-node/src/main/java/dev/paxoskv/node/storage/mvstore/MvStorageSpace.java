@@ -64,6 +64,11 @@ final class MvStorageSpace implements StorageSpace {
     }
 
     @Override
+    public long currentBytes() {
+        return state.get().map(VersionStore::currentBytes).orElse(0L);
+    }
+
+    @Override
     public boolean isWaiting() {
         return disk.isWaiting();
     }

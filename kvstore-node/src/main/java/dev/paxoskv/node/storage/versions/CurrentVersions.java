@@ -45,6 +45,16 @@ class CurrentVersions implements VersionCursor {
         return found().version();
     }
 
+    @Override
+    public int valueBytes() {
+        long change = entry().at(lastChange);
+        if (KeyEntry.valueBytes(change) < KeyEntry.MOST_VALUE_BYTES) {
+            return KeyEntry.valueBytes(change);
+        }
+        int newest = entry().newestValueBytes();
+        return entry().newest() == change ? newest : info().valueBytes();
+    }
+
     private Blocks.Found found() {
         Blocks.Found here = found;
         if (here == null) {

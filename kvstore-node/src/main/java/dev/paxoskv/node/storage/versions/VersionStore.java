@@ -44,6 +44,7 @@ public final class VersionStore implements StateStore {
     private long lastChange;
     private volatile long indexBytes;
     private volatile long deletionBytes;
+    private volatile long currentBytes;
 
     /** The last change of the compacted revision that {@link #publish} was called with. */
     private long horizon;
@@ -148,6 +149,11 @@ public final class VersionStore implements StateStore {
         return deletionBytes;
     }
 
+    /** The approximate size of the current versions in the file. Thread-safe. */
+    public long currentBytes() {
+        return currentBytes;
+    }
+
     @Override
     public void put(byte[] key, Version version) {
         KeyEntry entry = index.find(key);
@@ -193,6 +199,7 @@ public final class VersionStore implements StateStore {
     private void measure() {
         indexBytes = index.bytes();
         deletionBytes = index.deletionBytes();
+        currentBytes = index.currentBytes();
     }
 
     @Override

@@ -89,6 +89,31 @@ class VersionStoreTest {
 
     /** Compaction moves versions into one block that are more than 2^31 changes apart. */
     @Test
+    void sizesComeFromTheIndexAndSurviveARollbackAndAStart() {
+        put("a", new byte[MIB]);
+        put("a", new byte[20_000]);
+        put("b", new byte[7]);
+        put("c", new byte[MIB]);
+        delete(bytes("c"));
+        store.mark();
+        put("b", new byte[MIB]);
+        store.rollback();
+        store.publish(0);
+        assertThat(store.currentBytes() - store.deletionBytes()).isEqualTo(20_007);
+        store.save();
+        open();
+
+        VersionCursor keys = store.publish(0).range(FIRST_KEY, null);
+        file.reads = 0;
+        assertThat(store.currentBytes() - store.deletionBytes()).isEqualTo(20_007);
+        assertThat(keys.next()).isTrue();
+        assertThat(keys.valueBytes()).isEqualTo(20_000);
+        assertThat(file.reads).isZero();
+        put("a", new byte[1]);
+        assertThat(keys.valueBytes()).isEqualTo(20_000);
+    }
+
+    @Test
     void compactionWorksAfterBillionsOfChanges() {
         for (String key : List.of("a", "b", "c", "d")) {
             put(key, bytes("old"));

@@ -33,16 +33,19 @@ public class UsageResource {
         this.services = services;
     }
 
+    /** Sizes are never estimated and always complete. Clients of releases expect both fields. */
     record Sizes(
             long revision,
             @JsonUnwrapped PrefixSizes.Size total,
+            boolean estimated,
             boolean complete,
             List<Group> prefixes,
             List<QuotaResource.Usage> quotas) {}
 
     record Group(
             @JsonUnwrapped KeysJson.KeyOrPrefix place,
-            @JsonUnwrapped PrefixSizes.Size size) {}
+            @JsonUnwrapped PrefixSizes.Size size,
+            boolean estimated) {}
 
     record Leases(long revision, List<Held> leases, boolean more) {}
 
@@ -82,9 +85,10 @@ public class UsageResource {
                 .thenApply(report -> new Sizes(
                         report.revision(),
                         report.total(),
-                        report.complete(),
+                        false,
+                        true,
                         report.largest().stream()
-                                .map(group -> new Group(new KeysJson.KeyOrPrefix(group.place()), group.size()))
+                                .map(group -> new Group(new KeysJson.KeyOrPrefix(group.place()), group.size(), false))
                                 .toList(),
                         report.quotas().stream().map(QuotaResource.Usage::new).toList()));
     }

@@ -87,6 +87,11 @@ public final class KeyEntry {
         return new VersionInfo(modRevision, createRevision, version, lease, valueBytes);
     }
 
+    /** The size of the newest value. Other threads than the writer may see it before its change. */
+    public int newestValueBytes() {
+        return valueBytes;
+    }
+
     /** The newest change, encoded. */
     public long newest() {
         return newest;

@@ -29,6 +29,11 @@ public final class KeyIndex {
     /** The same before the transaction in progress. */
     private long markedKeyBytes;
 
+    /** The size of the current values, and the same before the transaction in progress. */
+    private long valueBytes;
+
+    private long markedValueBytes;
+
     /** The tree before the transaction in progress; null if there is none. */
     private @Nullable TreeNode marked;
 
@@ -67,6 +72,11 @@ public final class KeyIndex {
         return 2 * (keyBytes + size() * DELETION_BYTES);
     }
 
+    /** The approximate size of the current versions in the blocks and their heads. */
+    public long currentBytes() {
+        return deletionBytes() + valueBytes;
+    }
+
     public @Nullable KeyEntry find(byte[] key) {
         return tree.root().find(key);
     }
@@ -94,6 +104,7 @@ public final class KeyIndex {
         versionCount++;
         boolean existed = entry.isLive();
         remember(entry, entry.info());
+        valueBytes += info.valueBytes() - entry.newestValueBytes();
         entry.add(change, info);
         if (existed != entry.isLive()) {
             tree.adjustCount(entry);
@@ -105,6 +116,7 @@ public final class KeyIndex {
     /** Adds the entry of a new key with all its changes. Other classes must not call it in a transaction. */
     public void insert(KeyEntry entry) {
         tree.insert(entry);
+        valueBytes += entry.newestValueBytes();
         versionCount += entry.changeCount();
         entryBytes += ENTRY_BYTES + entry.key.length;
         keyBytes += entry.isLive() ? entry.key.length : 0;
@@ -120,6 +132,7 @@ public final class KeyIndex {
     public void mark() {
         marked = tree.freeze();
         markedKeyBytes = keyBytes;
+        markedValueBytes = valueBytes;
     }
 
     public void commit() {
@@ -138,6 +151,7 @@ public final class KeyIndex {
             undo(undo);
         }
         keyBytes = markedKeyBytes;
+        valueBytes = markedValueBytes;
         tree.restore(Objects.requireNonNull(marked, "no transaction"));
         commit();
     }
