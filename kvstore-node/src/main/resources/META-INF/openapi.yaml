@@ -1613,6 +1613,32 @@ paths:
           $ref: '#/components/responses/Unauthorized'
         '429':
           $ref: '#/components/responses/Overloaded'
+  /api/v1/cluster/timeline:
+    get:
+      tags:
+        - Cluster
+      operationId: getClusterTimeline
+      summary: Get the figures of the last hour and the recent events
+      description: Needs no quorum.
+      parameters:
+        - name: seconds
+          in: query
+          description: The period of the figures
+          schema:
+            type: integer
+            minimum: 1
+            default: 3600
+      responses:
+        '200':
+          description: What this node has seen
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/Timeline'
+        '400':
+          $ref: '#/components/responses/BadRequest'
+        '401':
+          $ref: '#/components/responses/Unauthorized'
   /api/v1/cluster/members:
     get:
       tags:
@@ -3709,7 +3735,7 @@ components:
           type: boolean
         complete:
           type: boolean
-          description: False if there are too many groups to look at all
+          description: Always true
         prefixes:
           type: array
           items:
@@ -3845,6 +3871,9 @@ components:
         written_bytes:
           type: number
           description: Per second
+        read_bytes:
+          type: number
+          description: Per second
     KeyLoad:
       type: object
       required:
@@ -3869,6 +3898,9 @@ components:
         written_bytes:
           type: number
           description: Per second
+        read_bytes:
+          type: number
+          description: Per second
     ClientLoad:
       type: object
       required:
@@ -3891,6 +3923,9 @@ components:
           type: number
           description: Per second
         written_bytes:
+          type: number
+          description: Per second
+        read_bytes:
           type: number
           description: Per second
     SlowRequest:
@@ -3995,6 +4030,10 @@ components:
           type: array
           items:
             $ref: '#/components/schemas/ReportedMember'
+        notices:
+          type: array
+          items:
+            $ref: '#/components/schemas/Alarm'
     NamedMember:
       type: object
       required:
@@ -4130,6 +4169,10 @@ components:
           $ref: '#/components/schemas/Archiver'
         counters:
           $ref: '#/components/schemas/Counters'
+        election:
+          $ref: '#/components/schemas/LastElection'
+        security:
+          $ref: '#/components/schemas/MemberSecurity'
     MemberSpace:
       type: object
       required:
@@ -4148,6 +4191,125 @@ components:
         quota_bytes:
           type: string
         reserve_bytes:
+          type: string
+        shares:
+          $ref: '#/components/schemas/SpaceShares'
+    SpaceShares:
+      type: object
+      required:
+        - data_bytes
+        - history_bytes
+        - log_bytes
+        - lacks_memory
+      properties:
+        data_bytes:
+          type: string
+        history_bytes:
+          type: string
+        log_bytes:
+          type: string
+        lacks_memory:
+          type: boolean
+    LastElection:
+      type: object
+      required:
+        - round
+        - reason
+        - millis_ago
+      properties:
+        round:
+          type: string
+        reason:
+          type: string
+        millis_ago:
+          type: string
+    MemberSecurity:
+      type: object
+      required:
+        - open_access
+      properties:
+        open_access:
+          type: boolean
+        certificate_millis_left:
+          type: integer
+          format: int64
+        crl_millis_left:
+          type: integer
+          format: int64
+    Timeline:
+      type: object
+      required:
+        - figures
+        - events
+      properties:
+        figures:
+          type: array
+          items:
+            $ref: '#/components/schemas/Figures'
+        events:
+          type: array
+          items:
+            $ref: '#/components/schemas/ClusterEvent'
+    Figures:
+      type: object
+      required:
+        - time
+        - reads
+        - writes
+        - failures
+      properties:
+        time:
+          type: string
+        reads:
+          type: number
+        writes:
+          type: number
+        failures:
+          type: number
+        median_millis:
+          type: number
+        p99_millis:
+          type: number
+        sync_millis:
+          type: number
+        slowest_sync_millis:
+          type: number
+    ClusterEvent:
+      type: object
+      required:
+        - time
+        - kind
+        - severity
+        - text
+      properties:
+        time:
+          type: string
+        kind:
+          type: string
+        severity:
+          type: string
+        text:
+          type: string
+        deletion:
+          $ref: '#/components/schemas/LargeDeletion'
+    LargeDeletion:
+      type: object
+      required:
+        - first_revision
+        - revision
+        - keys
+      properties:
+        first_revision:
+          type: string
+        revision:
+          type: string
+        keys:
+          type: string
+        prefix:
+          type: string
+        prefix_base64:
+          type: string
+        user:
           type: string
     RoundTrip:
       type: object

@@ -15,6 +15,10 @@ public record Alarm(String code, String severity, @Nullable String memberId, Str
         return new Alarm(code, "critical", null, problem, action);
     }
 
+    static Alarm warning(String code, String problem, String action) {
+        return new Alarm(code, "warning", null, problem, action);
+    }
+
     static Alarm of(Member member, String code, String problem, String action) {
         return new Alarm(code, "warning", member.id().toString(), member.name() + " " + problem, action);
     }

@@ -84,8 +84,24 @@ public record ClusterStatus(NodeStatus node, List<Reported> members) {
 
     /** What is wrong, the worst first. */
     public List<Alarm> alarms() {
-        return Stream.concat(ofCluster().stream(), members.stream().flatMap(each -> ofMember(each).stream()))
+        return Stream.of(
+                        ofCluster().stream(),
+                        members.stream().flatMap(each -> ofMember(each).stream()),
+                        Dangers.ofArchive(statuses()).stream(),
+                        members.stream().flatMap(Dangers::ofTls))
+                .flatMap(alarms -> alarms)
                 .toList();
+    }
+
+    /** Dangers that may be intended, and therefore do not affect the health. */
+    public List<Alarm> notices() {
+        return Dangers.ofAccess(members);
+    }
+
+    Optional<Reported> find(Member member) {
+        return members.stream()
+                .filter(each -> each.member().id().equals(member.id()))
+                .findFirst();
     }
 
     private Optional<Alarm> ofCluster() {
@@ -113,16 +129,17 @@ public record ClusterStatus(NodeStatus node, List<Reported> members) {
                             "A quorum is reachable, but it has no leader.",
                             "Wait a few seconds for the election. If this lasts, check the logs, the disks and the network between the members."));
         }
-        long full = allVoters()
+        List<MemberStatus> full = allVoters()
                 .map(Reported::status)
-                .filter(status -> status != null && isFull(status))
-                .count();
-        return voters() - full >= quorum()
+                .filter(Objects::nonNull)
+                .filter(ClusterStatus::isFull)
+                .toList();
+        return full.isEmpty() || voters() - full.size() >= quorum()
                 ? Optional.empty()
                 : Optional.of(Alarm.critical(
                         "no_space",
                         "No quorum has space for more data, so writes that add data are rejected.",
-                        "Delete keys and compact, or give the members more space."));
+                        SpaceAdvice.of(full.getFirst().space())));
     }
 
     private Optional<Alarm> ofMember(Reported reported) {
@@ -140,11 +157,8 @@ public record ClusterStatus(NodeStatus node, List<Reported> members) {
             return Optional.empty();
         }
         if (isFull(status)) {
-            return Optional.of(Alarm.of(
-                    member,
-                    "no_space",
-                    "has no space for more data.",
-                    "Delete keys and compact, or give it more disk space or heap. Its log says which it lacks."));
+            return Optional.of(
+                    Alarm.of(member, "no_space", "has no space for more data.", SpaceAdvice.of(status.space())));
         }
         if (!status.state().equals("serving") || (!status.ready() && leader().isPresent())) {
             String reason = status.detail().isEmpty() ? "its state is " + status.state() : status.detail();
@@ -163,11 +177,7 @@ public record ClusterStatus(NodeStatus node, List<Reported> members) {
         }
         MemberStatus.Space space = status.space();
         return space.quotaBytes() > 0 && space.usedBytes() > space.quotaBytes() / 10 * 9
-                ? Optional.of(Alarm.of(
-                        member,
-                        "low_space",
-                        "uses more than 90 % of its space.",
-                        "Delete keys and compact, or give it more space."))
+                ? Optional.of(Alarm.of(member, "low_space", "uses more than 90 % of its space.", SpaceAdvice.of(space)))
                 : Optional.empty();
     }
 

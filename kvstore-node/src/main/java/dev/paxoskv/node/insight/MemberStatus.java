@@ -9,6 +9,8 @@ import org.jspecify.annotations.Nullable;
  * @param leaderId the member that it follows
  * @param ballot the ballot that it has promised
  * @param archiver null unless an archiver has read its log
+ * @param election the last one that it has seen, with the reason from its own view
+ * @param security null from an older version
  */
 public record MemberStatus(
         String role,
@@ -26,11 +28,39 @@ public record MemberStatus(
         List<RoundTrip> roundTrips,
         int watchers,
         @Nullable Archiver archiver,
+        @Nullable Election election,
+        @Nullable Security security,
         Counters counters) {
 
     public record Promise(long round, String memberId) {}
 
-    public record Space(String state, long freeBytes, long usedBytes, long quotaBytes, long reserveBytes) {}
+    public record Space(
+            String state,
+            long freeBytes,
+            long usedBytes,
+            long quotaBytes,
+            long reserveBytes,
+            @Nullable Shares shares) {}
+
+    /** What the used space holds. The history is the rest: old versions, and space that a compaction has not freed yet. */
+    public record Shares(long dataBytes, long historyBytes, long logBytes, boolean lacksMemory) {
+        /** Data that no checkpoint has written yet is only in the log, and counts as data. */
+        public static Shares of(long used, long data, long log, boolean lacksMemory) {
+            long ofData = Math.min(used, data);
+            long ofLog = Math.min(used - ofData, log);
+            return new Shares(ofData, used - ofData - ofLog, ofLog, lacksMemory);
+        }
+    }
+
+    public record Election(long round, String reason, long millisAgo) {}
+
+    /** Whether it serves other machines without authentication, and when its TLS files expire, if it has them. */
+    public record Security(
+            boolean openAccess,
+            @Nullable Long certificateMillisLeft,
+            @Nullable Long crlMillisLeft) {
+        static final Security UNKNOWN = new Security(false, null, null);
+    }
 
     public record RoundTrip(String memberId, double millis) {}
 

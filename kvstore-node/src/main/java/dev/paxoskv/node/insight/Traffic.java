@@ -38,6 +38,9 @@ public final class Traffic {
     private static final long SLOW_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
     private static final long SECOND = TimeUnit.SECONDS.toNanos(1);
 
+    /** A read is as likely to be sampled as one request for each such part of its answer, so that rare large lists are not missed. */
+    private static final int BYTES_OF_REQUEST = 16 << 10;
+
     private final IntUnaryOperator dice;
     private final Deque<Sample> samples = new ArrayDeque<>();
     private final Deque<Usage.Slow> slow = new ArrayDeque<>();
@@ -62,7 +65,7 @@ public final class Traffic {
             long time,
             long weight,
             boolean write,
-            int bytes,
+            long bytes,
             @Nullable Place place,
             Client client) {}
 
@@ -81,12 +84,16 @@ public final class Traffic {
     }
 
     /** Decides about a request: returns the weight with which to {@link #add} it, or 0. */
-    public int weigh(long now) {
+    public int weigh(long now, long readBytes) {
         if (now - periodStart >= SECOND) {
             nextPeriod(now);
         }
-        int oneOf = stride;
+        int oneOf = (int) Math.max(1, stride / cost(readBytes));
         return oneOf == 1 || dice.applyAsInt(oneOf) == 0 ? oneOf : 0;
+    }
+
+    private static long cost(long readBytes) {
+        return 1 + readBytes / BYTES_OF_REQUEST;
     }
 
     private synchronized void nextPeriod(long now) {
@@ -101,23 +108,26 @@ public final class Traffic {
     }
 
     /** Adds a request. Of a large transaction, it takes a random operation from each of a few parts. */
-    public void add(Operation request, boolean write, Client client, int weight, long now) {
+    public void add(Operation request, boolean write, long readBytes, Client client, int weight, long now) {
         List<Operation> all = operations(request, write);
         int parts = Math.min(SAMPLES_OF_TXN, all.size());
         for (int part = 0; part < parts; part++) {
             int from = all.size() * part / parts;
             int size = all.size() * (part + 1) / parts - from;
             Operation one = all.get(from + dice.applyAsInt(size));
-            add(new Sample(now, (long) weight * size, write, bytes(one), placeOf(one), client), weight);
+            long bytes = write ? bytes(one) : readBytes / all.size();
+            add(
+                    new Sample(now, (long) weight * size, write, bytes, placeOf(one), client),
+                    Math.min(stride, weight * cost(readBytes)));
         }
     }
 
-    private synchronized void add(Sample sample, int weight) {
+    private synchronized void add(Sample sample, long requests) {
         if (samples.size() == MAX_SAMPLES) {
             since = samples.removeFirst().time();
         }
         samples.addLast(sample);
-        represented += weight;
+        represented += requests;
         if (++taken > 3 * PER_SECOND / 2) { // the load rises
             taken = PER_SECOND;
             stride = (int) Math.min(Integer.MAX_VALUE, 2L * stride);

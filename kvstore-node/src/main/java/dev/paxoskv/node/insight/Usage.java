@@ -12,12 +12,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The load of one or several members. The lists of keys, groups and clients have the top ones by writes, and the top ones by reads.
+ * The load of one or several members. The lists of keys, groups and clients have the top ones by each rate.
  *
  * @param sampled whether the rates are estimates
  * @param slow the newest first
@@ -36,19 +37,23 @@ public record Usage(
     private static final int LEAST_SAMPLES = 5;
 
     /** Operations and bytes per second. */
-    public record Rates(double reads, double writes, double writtenBytes) {
-        static final Rates NONE = new Rates(0, 0, 0);
+    public record Rates(double reads, double writes, double writtenBytes, double readBytes) {
+        static final Rates NONE = new Rates(0, 0, 0, 0);
 
         Rates plus(Rates other) {
-            return new Rates(reads + other.reads, writes + other.writes, writtenBytes + other.writtenBytes);
+            return new Rates(
+                    reads + other.reads,
+                    writes + other.writes,
+                    writtenBytes + other.writtenBytes,
+                    readBytes + other.readBytes);
         }
 
         /** Without digits that mean nothing. */
         public Rates rounded() {
-            return new Rates(round(reads), round(writes), round(writtenBytes));
+            return new Rates(round(reads), round(writes), round(writtenBytes), round(readBytes));
         }
 
-        private static double round(double rate) {
+        static double round(double rate) {
             return Math.round(rate * 1000) / 1000.0;
         }
     }
@@ -159,7 +164,9 @@ public record Usage(
     }
 
     private static Rates rates(Traffic.Sample sample, double rate) {
-        return sample.write() ? new Rates(0, rate, rate * sample.bytes()) : new Rates(rate, 0, 0);
+        return sample.write()
+                ? new Rates(0, rate, rate * sample.bytes(), 0)
+                : new Rates(rate, 0, 0, rate * sample.bytes());
     }
 
     /** Adds the answers of members. */
@@ -187,15 +194,11 @@ public record Usage(
                 Comparator.comparingDouble(row -> -row.rates().reads());
         Comparator<Row<T>> byWrites =
                 Comparator.comparingDouble(row -> -row.rates().writes());
-        return Stream.concat(
-                        all.stream()
-                                .filter(row -> row.rates().writes() > 0)
-                                .sorted(byWrites)
-                                .limit(limit),
-                        all.stream()
-                                .filter(row -> row.rates().reads() > 0)
-                                .sorted(byReads)
-                                .limit(limit))
+        return Stream.<ToDoubleFunction<Rates>>of(Rates::writes, Rates::reads, Rates::writtenBytes, Rates::readBytes)
+                .flatMap(rate -> all.stream()
+                        .filter(row -> rate.applyAsDouble(row.rates()) > 0)
+                        .sorted(Comparator.comparingDouble(row -> -rate.applyAsDouble(row.rates())))
+                        .limit(limit))
                 .distinct()
                 .sorted(byWrites.thenComparing(byReads))
                 .toList();

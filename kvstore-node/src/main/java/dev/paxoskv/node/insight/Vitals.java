@@ -11,10 +11,12 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.LongFunction;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** The counters of a node since its start, and its last contacts. Thread-safe, without locks. */
 public final class Vitals {
@@ -38,6 +40,12 @@ public final class Vitals {
             Stream.generate(LongAdder::new).limit(BOUNDS_MICROS.length + 1L).toArray(LongAdder[]::new);
     private final Map<MemberId, Measurement> roundTrips = new ConcurrentHashMap<>();
     private volatile Supplier<Optional<MemberStatus.Archiver>> archiver = Optional::empty;
+
+    private volatile @Nullable Campaign campaign;
+    private volatile Supplier<MemberStatus.Security> security = () -> MemberStatus.Security.UNKNOWN;
+    private volatile @Nullable LongFunction<MemberStatus.Shares> shares;
+
+    private record Campaign(long round, String reason, long time) {}
 
     private record Measurement(long value, long time) {}
 
@@ -78,10 +86,27 @@ public final class Vitals {
         archiver = source;
     }
 
+    /** An election has begun. Only the winner's reason is shown. */
+    public void election(long round, String reason) {
+        campaign = new Campaign(round, reason, nanoTime.getAsLong());
+    }
+
+    /** Sets the source of this part of the report. */
+    public void watchSecurity(Supplier<MemberStatus.Security> source) {
+        security = source;
+    }
+
+    /** Sets the function that divides the used bytes. It must not wait for the disk. */
+    public void watchSpace(LongFunction<MemberStatus.Shares> divider) {
+        shares = divider;
+    }
+
     /** Returns the report of this node. */
     public MemberStatus report(NodeStatus node, String version, long watchers) {
         long now = nanoTime.getAsLong();
         SpaceStatus space = node.space();
+        Campaign last = campaign;
+        LongFunction<MemberStatus.Shares> divider = shares;
         return new MemberStatus(
                 node.genesis().isEmpty() ? "unformed" : lowerCase(node.role()),
                 lowerCase(node.state()),
@@ -102,7 +127,8 @@ public final class Vitals {
                         space.freeBytes(),
                         space.usedBytes(),
                         space.quotaBytes(),
-                        space.reserveBytes()),
+                        space.reserveBytes(),
+                        divider == null ? null : divider.apply(space.usedBytes())),
                 roundTrips.entrySet().stream()
                         .filter(trip -> now - trip.getValue().time() <= ROUND_TRIP_LIFE)
                         .sorted(Map.Entry.comparingByKey())
@@ -111,6 +137,11 @@ public final class Vitals {
                         .toList(),
                 Math.toIntExact(watchers),
                 archiver.get().orElse(null),
+                last == null
+                        ? null
+                        : new MemberStatus.Election(
+                                last.round(), last.reason(), TimeUnit.NANOSECONDS.toMillis(now - last.time())),
+                security.get(),
                 counters());
     }
 

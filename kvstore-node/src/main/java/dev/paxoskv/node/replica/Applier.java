@@ -377,6 +377,9 @@ final class Applier implements Worker.Task {
     private final class CollectOwnResults implements EntryApplier.Listener {
         @Override
         public void applied(Command command, Operation operation, Outcome outcome) {
+            if (outcome instanceof Outcome.Applied(Reply reply, boolean repeated) && !repeated) {
+                listener.executed(operation, reply);
+            }
             if (command.session() == core.ownSession()) {
                 results.add(new CommandResult<>(
                         command.session(), command.sequence(), OwnResults.outcome(machine, operation, outcome)));

@@ -5,6 +5,8 @@ import dev.paxoskv.node.paxos.ElectionCause;
 import dev.paxoskv.node.paxos.model.Ballot;
 import dev.paxoskv.node.paxos.model.Configuration;
 import dev.paxoskv.node.paxos.model.MemberId;
+import dev.paxoskv.node.statemachine.command.Operation;
+import dev.paxoskv.node.statemachine.command.Reply;
 
 /** Receives the events of a replica, for metrics. Called on the replica's threads; must not block or throw. */
 public interface ReplicaListener {
@@ -41,6 +43,9 @@ public interface ReplicaListener {
      * @param slot the slot
      */
     default void applied(long slot) {}
+
+    /** A command has taken effect. Runs for each one, also when the log is applied again after a start. */
+    default void executed(Operation command, Reply reply) {}
 
     /**
      * The configurations that this node uses have changed. Also called at the start. Runs in a round of the core; must not

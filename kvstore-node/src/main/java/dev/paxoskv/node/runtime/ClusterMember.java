@@ -1,6 +1,7 @@
 package dev.paxoskv.node.runtime;
 
 import dev.paxoskv.node.config.NodeConfig;
+import dev.paxoskv.node.insight.MemberStatus;
 import dev.paxoskv.node.memory.MemoryPlan;
 import dev.paxoskv.node.paxos.Recovered;
 import dev.paxoskv.node.paxos.formation.Formation;
@@ -19,6 +20,7 @@ import dev.paxoskv.node.replica.peers.PeerReports;
 import dev.paxoskv.node.replica.peers.RenewalBackup;
 import dev.paxoskv.node.replica.space.SpaceQuota;
 import dev.paxoskv.node.storage.HistoryFile;
+import dev.paxoskv.node.service.Chronicle;
 import dev.paxoskv.node.storage.NodeStorage;
 import dev.paxoskv.node.storage.StorageEngines;
 import dev.paxoskv.node.transport.AddressBook;
@@ -35,6 +37,7 @@ import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -64,6 +67,7 @@ final class ClusterMember implements RenewalBackup {
     private @Nullable NodeStorage storage;
     private @Nullable Scrubber scrubber;
     private @Nullable HistoryKeeper history;
+    private @Nullable Chronicle chronicle;
     private @Nullable FormationRunner formation;
     private volatile @Nullable ClusterDiscovery discovery;
     private volatile @Nullable PeerTransport transport;
@@ -96,7 +100,8 @@ final class ClusterMember implements RenewalBackup {
      * @throws dev.paxoskv.node.storage.StorageException if the data directory cannot be used
      * @throws dev.paxoskv.node.config.ConfigException if it belongs to another cluster or node than the configured one
      */
-    void start() {
+    void start(Chronicle events) {
+        chronicle = events;
         NodeStorage opened = StorageEngines.named(config.engine())
                 .open(config.dataDirectory(), config.storage().withListener(metrics));
         storage = opened;
@@ -208,6 +213,9 @@ final class ClusterMember implements RenewalBackup {
         DirectorySize size = new DirectorySize(config.dataDirectory());
         SpaceQuota space = new SpaceQuota(opened.space(), size::bytes, config.space(), System::nanoTime);
         planMemory(space);
+        metrics.vitals()
+                .watchSpace(used -> MemberStatus.Shares.of(
+                        used, opened.space().currentBytes(), size.logBytes(), space.lacksMemory()));
         Replica running = new Replica(
                 config.replica(),
                 opened,
@@ -219,7 +227,7 @@ final class ClusterMember implements RenewalBackup {
                         random::nextLong,
                         space,
                         onFailure,
-                        new ReplicaEvents(metrics, started, runner, watches)));
+                        new ReplicaEvents(metrics, started, runner, watches, Objects.requireNonNull(chronicle))));
         transport = started;
         replica = running;
         running.start();

@@ -7,12 +7,31 @@ import java.nio.file.Path;
 import java.util.stream.Stream;
 
 /** Measures the size of a directory on the disk. */
-record DirectorySize(Path directory) {
+final class DirectorySize {
+    private final Path directory;
+    private volatile long logBytes;
+
+    DirectorySize(Path directory) {
+        this.directory = directory;
+    }
+
+    /** The size of the journal with its spare files at the last measurement. */
+    long logBytes() {
+        return logBytes;
+    }
 
     /** Returns the size of all files. May wait for the disk. */
     long bytes() {
         try (Stream<Path> files = Files.list(directory)) {
-            return files.mapToLong(DirectorySize::size).sum();
+            long all = 0;
+            long log = 0;
+            for (Path file : files.toList()) {
+                long bytes = size(file);
+                all += bytes;
+                log += file.getFileName().toString().startsWith("journal") ? bytes : 0;
+            }
+            logBytes = log;
+            return all;
         } catch (IOException | UncheckedIOException unreadable) {
             return 0;
         }

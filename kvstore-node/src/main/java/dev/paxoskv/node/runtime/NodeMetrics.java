@@ -117,6 +117,10 @@ final class NodeMetrics implements StorageListener, TransportListener, ReplicaLi
         vitals = ofNode;
     }
 
+    Vitals vitals() {
+        return vitals;
+    }
+
     /** Registers the gauges that are read from the status. */
     void watch(Supplier<NodeStatus> status) {
         gauge(

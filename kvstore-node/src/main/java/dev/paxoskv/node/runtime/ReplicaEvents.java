@@ -6,29 +6,41 @@ import dev.paxoskv.node.paxos.model.Ballot;
 import dev.paxoskv.node.paxos.model.Configuration;
 import dev.paxoskv.node.paxos.model.MemberId;
 import dev.paxoskv.node.replica.ReplicaListener;
+import dev.paxoskv.node.service.Chronicle;
+import dev.paxoskv.node.statemachine.command.Operation;
+import dev.paxoskv.node.statemachine.command.Reply;
 import dev.paxoskv.node.transport.PeerTransport;
 import dev.paxoskv.node.transport.formation.FormationRunner;
 import dev.paxoskv.node.watch.Watches;
 
-/** Forwards events of a replica to the metrics, configurations to the transport, and new states to the watchers. */
-record ReplicaEvents(ReplicaListener metrics, PeerTransport transport, FormationRunner formation, Watches watches)
+/** Forwards events of a replica to the metrics and the timeline, configurations to the transport, and new states to the watchers. */
+record ReplicaEvents(
+        NodeMetrics metrics, PeerTransport transport, FormationRunner formation, Watches watches, Chronicle chronicle)
         implements ReplicaListener {
 
     @Override
     public void configurationChanged(Configuration lastSettled, Configuration latest) {
         transport.members(lastSettled, latest);
         formation.learned(latest);
+        chronicle.changed();
         metrics.configurationChanged(lastSettled, latest);
     }
 
     @Override
     public void leadershipChanged(Role role, Ballot leader) {
         metrics.leadershipChanged(role, leader);
+        chronicle.changed();
+    }
+
+    @Override
+    public void executed(Operation command, Reply reply) {
+        chronicle.executed(command, reply);
     }
 
     @Override
     public void election(ElectionCause cause, String reason) {
         metrics.election(cause, reason);
+        metrics.vitals().election(cause.ballot().round(), reason);
     }
 
     @Override

@@ -4,6 +4,7 @@ import dev.paxoskv.node.api.etcd.EtcdServer;
 import dev.paxoskv.node.api.sites.KnownHosts;
 import dev.paxoskv.node.config.Address;
 import dev.paxoskv.node.config.NodeConfig;
+import dev.paxoskv.node.insight.MemberStatus;
 import dev.paxoskv.node.replica.KeyValueService.Consistency;
 import dev.paxoskv.node.replica.lease.LeaseKeeper;
 import dev.paxoskv.node.replica.peers.TokenUses;
@@ -23,6 +24,8 @@ import io.quarkus.runtime.Quarkus;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.function.Function;
 import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
@@ -89,6 +92,7 @@ public final class Server {
                 tls,
                 audit);
         metrics.reportTo(services.overview().connect(node::ask));
+        metrics.vitals().watchSecurity(this::security);
         endpoint.serveReports(services.overview()::answer);
         etcd = new EtcdServer(services, new RequestMetrics(registry), etcdMetrics, tls, audit, knownHosts);
         peers = new PeerServer(
@@ -116,7 +120,8 @@ public final class Server {
                     .name("etcd-prepare")
                     .daemon(true)
                     .start(() -> started.etcd.prepare(clients.host(), clients.port()));
-            started.node.start();
+            started.node.start(started.services.overview().chronicle());
+            started.services.overview().chronicle().start();
             if (!config.engine().equals("memory")) {
                 started.tokenUses.start();
             }
@@ -184,6 +189,16 @@ public final class Server {
 
     KnownHosts knownHosts() {
         return knownHosts;
+    }
+
+    private MemberStatus.Security security() {
+        Function<Instant, Long> left = expiry -> expiry.toEpochMilli() - System.currentTimeMillis();
+        return new MemberStatus.Security(
+                config.admitsRemoteClientsWithoutCertificate()
+                        && service.status().isReady()
+                        && !service.auth().isEnabled(),
+                tls.certificateExpiry().map(left).orElse(null),
+                tls.revocationsExpiry().map(left).orElse(null));
     }
 
     private void fail(String reason) {

@@ -46,7 +46,10 @@ public final class Entries {
     public CompletableFuture<Optional<KeyValue>> find(RequestContext request, byte[] key) {
         access.counts(request, Range.of(key));
         return access.read(
-                request, Consistency.LINEARIZABLE, view -> Optional.ofNullable(key.length == 0 ? null : view.get(key)));
+                request,
+                Consistency.LINEARIZABLE,
+                view -> Optional.ofNullable(key.length == 0 ? null : view.get(key))
+                        .map(entry -> Meter.sent(request, entry)));
     }
 
     /**

@@ -41,7 +41,8 @@ public final class KeyValues {
                 request,
                 range,
                 consistency,
-                view -> encoder.apply(StoreException.unlessFailed(view.range(range), RangeReply.class)));
+                view -> encoder.apply(
+                        StoreException.unlessFailed(Meter.sent(request, view.range(range)), RangeReply.class)));
     }
 
     /** Executes a transaction. One that only reads does not go through the log, and is encoded like a {@link #range}. */
@@ -52,7 +53,8 @@ public final class KeyValues {
                         request,
                         txn,
                         consistency,
-                        view -> encoder.apply(StoreException.unlessFailed(view.read(txn), TxnReply.class)))
+                        view -> encoder.apply(
+                                StoreException.unlessFailed(Meter.sent(request, view.read(txn)), TxnReply.class)))
                 : access.write(request, txn, TxnReply.class).thenApply(encoder);
     }
 
@@ -61,7 +63,7 @@ public final class KeyValues {
         validate(range);
         access.counts(request, range);
         return access.read(request, consistency, view -> {
-            RangeParts parts = new RangeParts(view, range);
+            RangeParts parts = new RangeParts(request, view, range);
             return new Parts<>(access.reads(), request, parts::next, parts::close);
         });
     }

@@ -33,18 +33,20 @@ public final class Listings {
     /** Reads the beginning of a range with a limit. Unlike {@link KeyValues#range}, it does not count the keys beyond it. */
     public <T> CompletableFuture<T> page(
             RequestContext request, Range range, Consistency consistency, Function<Page, T> encoder) {
-        return keyValues.read(request, range, consistency, view -> encoder.apply(new Page(view, range)));
+        return keyValues.read(request, range, consistency, view -> encoder.apply(new Page(request, view, range)));
     }
 
     /** Reads a range a few keys at a time, so that memory use does not depend on the limit or the size of the values. */
     public static final class Page {
+        private final RequestContext request;
         private final ReadView view;
         private final Range range;
         private byte[] next;
         private long left;
         private boolean more = true;
 
-        Page(ReadView view, Range range) {
+        Page(RequestContext request, ReadView view, Range range) {
+            this.request = request;
             this.view = view;
             this.range = range;
             next = range.key();
@@ -72,7 +74,7 @@ public final class Listings {
             Range some = range.keysOnly()
                     ? rest().withLimit(Math.min(left, KEYS_AT_ONCE)).withKeysOnly()
                     : rest().withLimit(Math.min(left, ENTRIES_AT_ONCE));
-            RangeReply reply = StoreException.unlessFailed(view.page(some), RangeReply.class);
+            RangeReply reply = StoreException.unlessFailed(Meter.sent(request, view.page(some)), RangeReply.class);
             if (!reply.kvs().isEmpty()) {
                 next = Keys.successor(reply.kvs().getLast().key());
             }
@@ -116,17 +118,18 @@ public final class Listings {
             view.authorization().requireRead(FIRST_KEY, null); // before the hold, which only the parts can close
             ReadView.Hold hold = view.hold();
             VersionCursor cursor = view.cursor(FIRST_KEY, null);
-            return new Parts<>(access.reads(), request, () -> Optional.of(someKeys(cursor)), hold::close);
+            return new Parts<>(access.reads(), request, () -> Optional.of(someKeys(request, cursor)), hold::close);
         });
     }
 
-    private static SomeKeys someKeys(VersionCursor cursor) {
+    private static SomeKeys someKeys(RequestContext request, VersionCursor cursor) {
         List<byte[]> keys = new ArrayList<>();
         for (int bytes = 0; bytes < PART_BYTES; bytes += keys.getLast().length) {
             if (!cursor.next()) {
                 return new SomeKeys(keys, true);
             }
             keys.add(cursor.key());
+            request.sent(cursor.key().length);
         }
         return new SomeKeys(keys, false);
     }

@@ -6,7 +6,9 @@ import dev.paxoskv.node.insight.Vitals;
 import dev.paxoskv.node.replica.KeyValueService;
 import dev.paxoskv.node.service.metrics.RequestMetrics.Outcome;
 import dev.paxoskv.node.service.metrics.RequestMetrics.Recorder;
+import dev.paxoskv.node.statemachine.command.KeyValue;
 import dev.paxoskv.node.statemachine.command.Operation;
+import dev.paxoskv.node.statemachine.command.Reply;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ThreadLocalRandom;
@@ -44,9 +46,9 @@ final class Meter {
                 write,
                 outcome == Outcome.UNAVAILABLE || outcome == Outcome.UNKNOWN || outcome == Outcome.FAILED,
                 nanos);
-        int weight = traffic.weigh(now);
+        int weight = traffic.weigh(now, request.sentBytes());
         if (weight > 0) {
-            traffic.add(operation, write, request.client(kind.api()), weight, now);
+            traffic.add(operation, write, request.sentBytes(), request.client(kind.api()), weight, now);
         }
         if (traffic.wantsSlow(nanos)) {
             traffic.addSlow(
@@ -61,6 +63,25 @@ final class Meter {
                             outcome,
                             request.stages()));
         }
+    }
+
+    /** Counts the keys and values of a reply as read by a request. */
+    static <R extends Reply> R sent(RequestContext request, R reply) {
+        if (reply instanceof Reply.RangeReply range) {
+            for (KeyValue entry : range.kvs()) {
+                sent(request, entry);
+            }
+        } else if (reply instanceof Reply.TxnReply txn) {
+            for (Reply each : txn.responses()) {
+                sent(request, each);
+            }
+        }
+        return reply;
+    }
+
+    static KeyValue sent(RequestContext request, KeyValue entry) {
+        request.sent((long) entry.key().length + entry.value().length);
+        return entry;
     }
 
     Usage usage(Usage.Question question) {

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.paxoskv.node.browse.Grouping;
 import dev.paxoskv.node.insight.ClusterStatus;
 import dev.paxoskv.node.insight.MemberStatus;
+import dev.paxoskv.node.insight.Timeline;
 import dev.paxoskv.node.insight.Usage;
 import dev.paxoskv.node.insight.Vitals;
 import dev.paxoskv.node.paxos.model.Member;
@@ -20,6 +21,7 @@ import dev.paxoskv.node.statemachine.command.Principal;
 import dev.paxoskv.node.watch.Watches;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -30,6 +32,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Collects the status and the load of all members. Needs no quorum: it asks each member directly, and reports those that do not answer. */
@@ -40,6 +43,7 @@ public final class Overview {
     private final Access access;
     private final ClusterAdmin cluster;
     private final Watches watches;
+    private final Chronicle chronicle;
 
     /** Its own thread, because people need the status most when the others are overloaded. */
     private final ReadPool thread = new ReadPool("report-", 1);
@@ -55,8 +59,11 @@ public final class Overview {
                 new ObjectMapper().disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES);
     }
 
-    /** A question to another member: for its load, or else for its status. */
-    record Asked(@Nullable ForUsage usage) {}
+    /** A question to another member: for its load, for its timeline, or else for its status. */
+    record Asked(@Nullable ForUsage usage, boolean past) {}
+
+    /** An older version answers with its status instead, which has no such field. */
+    record Remembered(Timeline.@Nullable Past past) {}
 
     /**
      * A question for the load.
@@ -69,7 +76,7 @@ public final class Overview {
     /** The status, and the oldest state that can still be read, if this node has one. */
     public record Status(ClusterStatus cluster, @Nullable History history) {}
 
-    /** The oldest revision, and its time in milliseconds since 1970 if that is known. */
+    /** The oldest revision, and a time that leads to it or a later one, in milliseconds since 1970 if that is known. */
     public record History(long revision, @Nullable Long millis) {}
 
     /** The load of the members with these names, without that of the missing ones. */
@@ -79,6 +86,7 @@ public final class Overview {
         this.access = access;
         this.cluster = cluster;
         this.watches = watches;
+        chronicle = new Chronicle(access.node(), this);
     }
 
     /** Sets the way to other members. Returns where the node counts its own events. */
@@ -102,22 +110,68 @@ public final class Overview {
         return sharedStatus().thenCombine(history, (status, oldest) -> new Status(status, oldest.orElse(null)));
     }
 
+    /** Where the node reports its events. */
+    public Chronicle chronicle() {
+        return chronicle;
+    }
+
+    /** Returns the figures of a recent period, and all events, without the names that the client may not know. */
+    public CompletableFuture<Timeline.Past> timeline(RequestContext request, Duration period) {
+        Authorization rights = access.store(request).rights();
+        rights.requireLogin();
+        return access.node()
+                .read(Consistency.STALE)
+                .thenAcceptAsync(chronicle::date, thread)
+                .handleAsync(
+                        (_, _) -> {
+                            Timeline.Past past = chronicle.since(System.currentTimeMillis() - period.toMillis());
+                            return new Timeline.Past(
+                                    past.points(),
+                                    past.events().stream()
+                                            .map(event -> event.seenWith(rights))
+                                            .toList());
+                        },
+                        thread);
+    }
+
+    /** Passes on the timeline of another member, if it answers with one. */
+    void askForPast(Member member, Consumer<Timeline.Past> receiver) {
+        var _ = peers.ask(member.id(), encode(new Asked(null, true)))
+                .thenAcceptAsync(
+                        answer -> {
+                            if (answer instanceof PeerReports.Report(byte[] bytes)) {
+                                Optional.ofNullable(
+                                                decode(bytes, Remembered.class).past())
+                                        .ifPresent(receiver);
+                            }
+                        },
+                        thread);
+    }
+
     private static History history(ReadView view) {
         long oldest = Math.max(1, view.compactRevision());
         OptionalLong time = view.times().timeOf(Math.max(2, oldest)); // no write has created revision 1
-        return new History(oldest, time.isPresent() ? Long.valueOf(time.getAsLong()) : null);
+        // the state at the start of that second is older, and may be compacted
+        long later = oldest > 1 ? 1000 : 0;
+        return new History(oldest, time.isPresent() ? Long.valueOf(time.getAsLong() + later) : null);
     }
 
     /** Requests that arrive during a collection get its result. */
-    private synchronized CompletableFuture<ClusterStatus> sharedStatus() {
+    synchronized CompletableFuture<ClusterStatus> sharedStatus() {
         if (collecting == null || collecting.isDone()) {
-            collecting = askAll(new Asked(null))
+            collecting = askAll(new Asked(null, false))
                     .thenApplyAsync(
                             answers -> new ClusterStatus(
                                     access.node().status(),
                                     answers.entrySet().stream()
                                             .map(each -> reported(each.getKey(), each.getValue()))
                                             .toList()),
+                            thread)
+                    .thenApplyAsync(
+                            status -> {
+                                chronicle.observe(status);
+                                return status;
+                            },
                             thread);
         }
         return collecting;
@@ -146,7 +200,7 @@ public final class Overview {
             throw new RequestException(
                     RequestException.Kind.OVERLOADED, "this node is collecting too many reports; try again later");
         }
-        return askAll(new Asked(question))
+        return askAll(new Asked(question, false))
                 .whenComplete((_, _) -> collections.release())
                 .thenApplyAsync(answers -> merge(answers, limit), thread);
     }
@@ -191,7 +245,11 @@ public final class Overview {
     /** Answers the question of a member. */
     public CompletableFuture<byte[]> answer(byte[] question) {
         return thread.run(new RequestContext(), () -> {
-            ForUsage usage = decode(question, Asked.class).usage();
+            Asked asked = decode(question, Asked.class);
+            if (asked.past()) {
+                return encode(new Remembered(chronicle.since(0)));
+            }
+            ForUsage usage = asked.usage();
             return encode(
                     usage == null
                             ? access.meter().vitals().report(access.node().status(), version, watches.watchers())
@@ -230,6 +288,7 @@ public final class Overview {
     }
 
     void close() {
+        chronicle.close();
         thread.stop();
     }
 }

@@ -22,10 +22,10 @@ final class RangeParts {
     private long sent;
     private boolean over;
 
-    RangeParts(ReadView view, Range range) {
+    RangeParts(RequestContext request, ReadView view, Range range) {
         this.view = view;
         this.range = range;
-        page = new Listings.Page(view, range);
+        page = new Listings.Page(request, view, range);
         hold = view.hold();
     }
 

@@ -37,6 +37,7 @@ public final class RequestContext {
     private @Nullable Meter meter;
     private @Nullable Operation operation;
     private boolean write;
+    private long sentBytes;
 
     /** A request without an entry in the audit log. See {@link Logins#begin}. */
     public RequestContext() {
@@ -151,6 +152,15 @@ public final class RequestContext {
         write = writes;
         operation = asked;
         meter = by;
+    }
+
+    /** Counts keys and values of the answer. */
+    void sent(long bytes) {
+        sentBytes += bytes;
+    }
+
+    long sentBytes() {
+        return sentBytes;
     }
 
     Client client(String api) {

@@ -49,7 +49,7 @@ final class PackageTable {
             entry("apply", Set.of("paxos.model", "statemachine")),
             entry("watch", Set.of("statemachine", "memory")),
             entry("codec", Set.of("paxos.model", "paxos.message", "paxos.formation", "statemachine")),
-            entry("insight", Set.of("service.metrics", "browse", "paxos.model", "replica", "statemachine")),
+            entry("insight", Set.of("input", "service.metrics", "browse", "paxos.model", "replica", "statemachine")),
             entry("browse", Set.of("statemachine")),
             entry("revert", Set.of("statemachine")),
             entry("input", Set.of()),

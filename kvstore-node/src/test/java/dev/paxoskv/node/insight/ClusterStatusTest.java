@@ -14,7 +14,10 @@ import dev.paxoskv.node.replica.NodeStatus;
 import dev.paxoskv.node.replica.space.SpaceStatus;
 import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The alarms that follow from the reports of three voters, collected by the first. */
 class ClusterStatusTest {
@@ -52,16 +55,25 @@ class ClusterStatusTest {
         return new Reported(member(id), true, new Vitals(() -> 0).report(node(id, leader, index, space), "", 0), null);
     }
 
-    private static Reported up(int id, int leader) {
+    static Reported up(int id, int leader, Vitals vitals) {
+        return new Reported(
+                member(id), true, vitals.report(node(id, leader, 20_000, SpaceStatus.UNLIMITED), "", 0), null);
+    }
+
+    static ClusterStatus status(Reported... members) {
+        return new ClusterStatus(node(1, 2, 1, SpaceStatus.UNLIMITED), List.of(members));
+    }
+
+    static Reported up(int id, int leader) {
         return up(id, leader, 20_000, SpaceStatus.UNLIMITED);
     }
 
-    private static Reported down(int id) {
+    static Reported down(int id) {
         return new Reported(member(id), false, null, "no connection");
     }
 
     private static String verdict(Reported... members) {
-        ClusterStatus status = new ClusterStatus(node(1, 2, 1, SpaceStatus.UNLIMITED), List.of(members));
+        ClusterStatus status = status(members);
         return status.health() + " " + status.alarms().stream().map(Alarm::code).toList();
     }
 
@@ -88,5 +100,53 @@ class ClusterStatusTest {
         assertThat(verdict(up(1, 2), up(2, 2), up(3, 2, 1, FULL))).isEqualTo("degraded [no_space]");
         assertThat(verdict(up(1, 2, 1, FULL), up(2, 2), up(3, 2, 1, FULL)))
                 .isEqualTo("unavailable [no_space, no_space, no_space]");
+    }
+
+    private static Reported secured(boolean open, int certificateHours, int crlHours) {
+        Vitals vitals = new Vitals(() -> 0);
+        vitals.watchSecurity(
+                () -> new MemberStatus.Security(open, certificateHours * 3_600_000L, crlHours * 3_600_000L));
+        return up(1, 1, vitals);
+    }
+
+    @Test
+    void tlsFilesThatExpireAreAlarmsAndOpenAccessIsOnlyANotice() {
+        assertThat(verdict(secured(true, 169, 25))).isEqualTo("ok []");
+        assertThat(status(secured(true, 169, 25)).notices())
+                .extracting(Alarm::code)
+                .containsExactly("open_access");
+        assertThat(status(secured(false, 72, -3)).alarms())
+                .extracting(Alarm::problem)
+                .containsExactly(
+                        "n1 has a certificate that expires in 3d0h.",
+                        "n1 has a revocation list that expired 3h0m ago.");
+    }
+
+    private static Reported archived(int id, long secondsAgo, @Nullable String error) {
+        Vitals vitals = new Vitals(() -> 0);
+        vitals.archiver(() -> Optional.of(new MemberStatus.Archiver(1, 1000 * secondsAgo, error)));
+        return up(id, 1, vitals);
+    }
+
+    @Test
+    void theNewestReportOfAnArchiverCounts() {
+        assertThat(verdict(archived(1, 900, "denied"), archived(2, 1, null))).isEqualTo("ok []");
+        assertThat(verdict(archived(1, 900, null), archived(2, 1, "denied"))).isEqualTo("degraded [archive_failing]");
+        assertThat(verdict(archived(1, 900, null), up(2, 1))).isEqualTo("degraded [archive_stale]");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "2, 30, false, history 68.0 MiB",
+        "2, 30, false, Compact the history",
+        "39, 60, false, delete keys",
+        "5, 94, false, shortens its log",
+        "2, 30, true, raise the heap"
+    })
+    void theAdviceFollowsWhatTakesTheSpace(long data, long log, boolean lacksMemory, String advice) {
+        MemberStatus.Shares shares = MemberStatus.Shares.of(100 << 20, data << 20, log << 20, lacksMemory);
+
+        assertThat(SpaceAdvice.of(new MemberStatus.Space("no_space", 0, 0, 0, 0, shares)))
+                .contains(advice);
     }
 }

@@ -38,9 +38,13 @@ class UsageTest {
     }
 
     private void send(Operation operation, boolean write, long now) {
-        int weight = traffic.weigh(now);
+        send(operation, write, 0, now);
+    }
+
+    private void send(Operation operation, boolean write, long readBytes, long now) {
+        int weight = traffic.weigh(now, readBytes);
         if (weight > 0) {
-            traffic.add(operation, write, ALICE, weight, now);
+            traffic.add(operation, write, readBytes, ALICE, weight, now);
         }
     }
 
@@ -76,7 +80,7 @@ class UsageTest {
         assertThat(usage.sampled()).isFalse();
         assertThat(names(usage.groups()))
                 .containsExactly("/registry/leases/*", "/registry/pods/*", "/registry/nodes/*");
-        assertThat(usage.keys().getFirst().rates().rounded()).isEqualTo(new Usage.Rates(0, 2, 56));
+        assertThat(usage.keys().getFirst().rates().rounded()).isEqualTo(new Usage.Rates(0, 2, 56, 0));
         assertThat(Usage.merge(List.of(usage, usage), 1)
                         .clients()
                         .getFirst()
@@ -115,7 +119,7 @@ class UsageTest {
         }
         assertThat(traffic.recent(SECOND).samples()).hasSizeLessThan(1000);
         send(put("after"), true, SECOND);
-        assertThat(traffic.weigh(3 * SECOND)).isEqualTo(1);
+        assertThat(traffic.weigh(3 * SECOND, 0)).isEqualTo(1);
     }
 
     @Test
@@ -162,5 +166,18 @@ class UsageTest {
         Usage usage = report(11 * SECOND);
         assertThat(names(usage.keys())).startsWith("steady");
         assertThat(names(usage.groups())).startsWith("once/*");
+    }
+
+    @Test
+    void aFewLargeListsAreFoundAmongManySmallReads() {
+        for (long i = 0; i < 50_000; i++) {
+            boolean large = i % 10_000 == 9_999;
+            send(Range.of(bytes(large ? "list" : "small" + i % 5)), false, large ? 3_000_000 : 4, i * SECOND / 5000);
+        }
+
+        assertThat(report(10 * SECOND).keys())
+                .filteredOn(row -> row.of().toString().equals("list"))
+                .extracting(row -> row.rates().rounded().readBytes())
+                .containsExactly(1_500_000.0);
     }
 }

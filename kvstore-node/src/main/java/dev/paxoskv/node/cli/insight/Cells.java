@@ -2,6 +2,7 @@ package dev.paxoskv.node.cli.insight;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.paxoskv.node.cli.client.OneLine;
+import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 
@@ -37,5 +38,9 @@ final class Cells {
             size /= 1024;
         }
         return String.format(Locale.ROOT, unit == 0 ? "%.0f %s" : "%.1f %s", size, UNITS.get(unit));
+    }
+
+    static long millis(JsonNode row) {
+        return Instant.parse(row.path("time").asText()).toEpochMilli();
     }
 }

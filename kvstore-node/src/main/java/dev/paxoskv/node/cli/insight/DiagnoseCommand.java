@@ -5,11 +5,15 @@ import dev.paxoskv.node.cli.client.ClientCommand;
 import dev.paxoskv.node.cli.client.Json;
 import dev.paxoskv.node.cli.client.RestClient;
 import dev.paxoskv.node.cli.client.RestPaths;
+import dev.paxoskv.node.cli.console.CommandFailure;
 import dev.paxoskv.node.cli.console.Console;
 import dev.paxoskv.node.cli.console.ExitCode;
 import dev.paxoskv.node.cli.console.Output;
 import dev.paxoskv.node.cli.console.TextTable;
+import dev.paxoskv.node.input.Times;
 import java.util.Comparator;
+import java.util.Optional;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
@@ -27,6 +31,8 @@ import picocli.CommandLine.Mixin;
 public final class DiagnoseCommand extends ClientCommand {
     static final String STATUS = RestPaths.CLUSTER + "/status";
 
+    private static final int EVENTS = 10;
+
     @Mixin
     private Output output = new Output();
 
@@ -42,11 +48,56 @@ public final class DiagnoseCommand extends ClientCommand {
             if (output.isText()) {
                 console.out().println();
                 console.out().println(summary(status));
-                status.path("alarms")
+                space(status).ifPresent(console.out()::println);
+                Stream.of("alarms", "notices")
+                        .flatMap(list -> status.path(list).valueStream())
                         .forEach(alarm -> console.out().println(problem(alarm) + "\n  " + Cells.text(alarm, "action")));
+                printEvents(client);
             }
             return status.path("alarms").isEmpty() ? ExitCode.OK : ExitCode.UNAVAILABLE;
         }
+    }
+
+    private void printEvents(RestClient client) {
+        JsonNode events;
+        try {
+            events = Json.objectOf(client.read(RestPaths.CLUSTER + "/timeline?seconds=1"))
+                    .path("events");
+        } catch (CommandFailure olderNode) {
+            return; // the status is complete without them
+        }
+        if (!events.isEmpty()) {
+            console.out().println("\nRecent events:");
+        }
+        events.valueStream().limit(EVENTS).map(DiagnoseCommand::event).forEach(console.out()::println);
+        if (events.valueStream().limit(EVENTS).anyMatch(event -> event.has("deletion"))) {
+            console.out()
+                    .println(
+                            "To undo a deletion: paxoskv revert --undo REVISION. After a compaction, add --archive LOCATION.");
+        }
+    }
+
+    private static String event(JsonNode event) {
+        JsonNode deletion = event.path("deletion");
+        String keys = Cells.place(deletion);
+        return "  " + Times.withAge(Cells.millis(event)) + "  "
+                + (event.path("kind").asText().equals("resolved") ? "Resolved: " : "") + Cells.text(event, "text")
+                + (keys.equals("-") ? "" : " Keys: " + keys)
+                + (deletion.has("user") ? ", user: " + Cells.text(deletion, "user") : "");
+    }
+
+    /** What takes the space of the member that uses the most. */
+    static Optional<String> space(JsonNode status) {
+        return status.path("members")
+                .valueStream()
+                .map(member -> member.at("/status/space"))
+                .filter(space -> space.has("shares"))
+                .max(Comparator.comparingLong(space -> space.path("used_bytes").asLong()))
+                .map(space -> "Space: %s current data, %s history, %s log"
+                        .formatted(
+                                Cells.bytes(space.at("/shares/data_bytes")),
+                                Cells.bytes(space.at("/shares/history_bytes")),
+                                Cells.bytes(space.at("/shares/log_bytes"))));
     }
 
     static String summary(JsonNode status) {

@@ -11,9 +11,11 @@ import dev.paxoskv.node.cli.console.Console;
 import dev.paxoskv.node.cli.console.ExitCode;
 import dev.paxoskv.node.cli.console.Output;
 import dev.paxoskv.node.cli.usage.Quantities;
+import java.io.File;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
-import java.util.Locale;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -41,8 +43,22 @@ public final class TopCommand extends ClientCommand {
     private static final String CSI = "\u001b[";
 
     enum Order {
-        WRITES,
-        READS
+        WRITES("writes"),
+        READS("reads"),
+        BYTES("read_bytes", "written_bytes");
+
+        @SuppressWarnings("ImmutableEnumChecker") // List.of
+        private final List<String> fields;
+
+        Order(String... fields) {
+            this.fields = List.of(fields);
+        }
+
+        double of(JsonNode row) {
+            return fields.stream()
+                    .mapToDouble(field -> row.path(field).asDouble())
+                    .sum();
+        }
     }
 
     private JsonNode sizes = Json.object();
@@ -54,7 +70,10 @@ public final class TopCommand extends ClientCommand {
     @Option(names = "--delimiter", paramLabel = "TEXT", description = "Group keys at this text (default: /).")
     private @Nullable String delimiter;
 
-    @Option(names = "--sort", paramLabel = "RATE", description = "Sort by writes or by reads (default: writes).")
+    @Option(
+            names = "--sort",
+            paramLabel = "RATE",
+            description = "Sort by writes, reads, or the bytes of both (default: writes).")
     private Order order = Order.WRITES;
 
     @Option(names = "--limit", paramLabel = "N", description = "The rows of each table (default: 5).")
@@ -88,7 +107,7 @@ public final class TopCommand extends ClientCommand {
         try (RestClient client = endpoints.connect()) {
             JsonNode report = read(client);
             if (once || !output.isText() || !isTerminal()) {
-                output.print(console, lines(report), () -> report);
+                output.print(console, new TopView(report, order, limit).lines(), () -> report);
             } else {
                 follow(client, lines(report));
             }
@@ -131,8 +150,28 @@ public final class TopCommand extends ClientCommand {
         return screen + CSI + (lines.size() + 1) + ";1H" + CSI + "J" + CSI + "?7h";
     }
 
-    private List<String> lines(JsonNode report) {
-        return new TopView(report, order.name().toLowerCase(Locale.ROOT), limit).lines();
+    private List<String> lines(JsonNode report) throws InterruptedException {
+        return new TopView(report, order, limit).fitting(height() - 1);
+    }
+
+    /** The rows of the terminal, which Java does not tell. */
+    private static int height() throws InterruptedException {
+        try {
+            Process stty = new ProcessBuilder("stty", "size")
+                    .redirectInput(new File("/dev/tty"))
+                    .start();
+            try {
+                String size =
+                        stty.waitFor(1, TimeUnit.SECONDS) ? stty.inputReader().readLine() : null;
+                return size != null && size.matches("[1-9]\\d{0,4} \\d+")
+                        ? Integer.parseInt(size.substring(0, size.indexOf(' ')))
+                        : Integer.MAX_VALUE;
+            } finally {
+                stty.destroy();
+            }
+        } catch (IOException noStty) {
+            return Integer.MAX_VALUE;
+        }
     }
 
     private JsonNode read(RestClient client) {

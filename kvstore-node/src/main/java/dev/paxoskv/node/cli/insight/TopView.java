@@ -2,6 +2,7 @@ package dev.paxoskv.node.cli.insight;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.paxoskv.node.cli.console.TextTable;
+import dev.paxoskv.node.input.Times;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -12,15 +13,32 @@ import java.util.stream.Stream;
  * The lines of {@code paxoskv top}.
  *
  * @param report the answers of the routes, as {@code status}, {@code usage} and {@code sizes}
- * @param order the field by which the load is sorted
+ * @param order the rate by which the load is sorted
  */
-record TopView(JsonNode report, String order, int limit) {
+record TopView(JsonNode report, TopCommand.Order order, int limit) {
+
+    /** Shortens all tables until they fit, and says so. */
+    List<String> fitting(int height) {
+        List<String> lines = lines();
+        if (lines.size() <= height) {
+            return lines;
+        }
+        for (int rows = limit; rows >= 1 && lines.size() >= height; rows--) {
+            lines = new TopView(report, order, rows)
+                    .lines().stream().filter(line -> !line.isEmpty()).toList();
+        }
+        return Stream.concat(
+                        lines.stream().limit(Math.max(0, height - 1)),
+                        Stream.of("Shortened to fit the terminal. --once prints all rows."))
+                .toList();
+    }
 
     List<String> lines() {
         JsonNode status = report.path("status");
         JsonNode usage = report.path("usage");
         List<String> lines =
                 new ArrayList<>(List.of(DiagnoseCommand.summary(status), totals(usage, report.path("sizes"))));
+        DiagnoseCommand.space(status).ifPresent(lines::add);
         status.path("alarms").forEach(alarm -> lines.add(DiagnoseCommand.problem(alarm)));
         load(lines, usage.path("prefixes"), "PREFIX", Cells::place);
         section(
@@ -36,7 +54,7 @@ record TopView(JsonNode report, String order, int limit) {
                 new TextTable("MILLIS", "TIME", "MEMBER", "CLIENT", "SLOW REQUEST"),
                 row -> List.of(
                         Cells.number(row.path("millis")),
-                        Cells.text(row, "time"),
+                        row.has("time") ? Times.local(Cells.millis(row)) : "-",
                         Cells.text(row, "member"),
                         Cells.client(row),
                         Cells.text(row, "operation") + " " + Cells.place(row)));
@@ -82,13 +100,15 @@ record TopView(JsonNode report, String order, int limit) {
         section(
                 lines,
                 rows.valueStream()
-                        .sorted(Comparator.comparingDouble(
-                                row -> -row.path(order).asDouble())),
-                new TextTable("WRITES/S", "WRITTEN/S", "READS/S", title),
+                        .sorted(Comparator.comparingDouble(order::of)
+                                .thenComparingDouble(TopCommand.Order.BYTES::of)
+                                .reversed()),
+                new TextTable("WRITES/S", "WRITTEN/S", "READS/S", "READ/S", title),
                 row -> List.of(
                         Cells.number(row.path("writes")),
                         Cells.bytes(row.path("written_bytes")),
                         Cells.number(row.path("reads")),
+                        row.has("read_bytes") ? Cells.bytes(row.path("read_bytes")) : "-",
                         name.apply(row)));
     }
 

@@ -51,7 +51,7 @@ public final class SpaceQuota implements SpaceExchange {
     private volatile boolean lags;
     private long fullSince;
     private boolean missesData;
-    private boolean lacksMemory;
+    private volatile boolean lacksMemory;
 
     /**
      * Creates a guard without measurements, which reports that there is space.
@@ -78,6 +78,11 @@ public final class SpaceQuota implements SpaceExchange {
     /** The last measurement of the memory. */
     public DataMemory memory() {
         return memory;
+    }
+
+    /** Whether the index and the leases have reached their limit. */
+    public boolean lacksMemory() {
+        return lacksMemory;
     }
 
     /** The last measured size of the data directory. */

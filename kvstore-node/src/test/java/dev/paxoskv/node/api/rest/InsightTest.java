@@ -243,4 +243,22 @@ class InsightTest extends HttpTestBase {
         assertThat(own.getList("clients.user")).containsOnly("alice");
         assertThat(own.getList("clients.address")).containsOnly("127.0.0.1");
     }
+
+    @Test
+    void readsCountWithTheirBytes() {
+        put("sized/a", "x".repeat(993));
+
+        for (String read : List.of("/kv/sized/a", "/kv?prefix=sized/")) {
+            String row = read.contains("?")
+                    ? "keys.find { it.prefix && it.reads > 0 }"
+                    : "keys.find { it.key && it.reads > 0 }";
+            Await.until("the read is sampled", Duration.ofMinutes(5), () -> {
+                request().get(V1 + read);
+                return get("/usage?prefix=sized/").get(row) != null;
+            });
+            JsonPath usage = get("/usage?prefix=sized/");
+            assertThat(usage.getDouble(row + ".read_bytes") / usage.getDouble(row + ".reads"))
+                    .isBetween(950.0, 1050.0);
+        }
+    }
 }

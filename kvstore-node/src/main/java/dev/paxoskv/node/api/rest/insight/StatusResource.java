@@ -46,6 +46,7 @@ public class StatusResource {
             long revision,
             @Nullable History history,
             List<Alarm> alarms,
+            List<Alarm> notices,
             List<Described> members) {
         Collected(ClusterStatus all, Overview.@Nullable History history) {
             this(
@@ -60,6 +61,7 @@ public class StatusResource {
                     all.revision(),
                     history == null ? null : new History(history),
                     all.alarms(),
+                    all.notices(),
                     all.members().stream().map(each -> new Described(each, all)).toList());
         }
     }

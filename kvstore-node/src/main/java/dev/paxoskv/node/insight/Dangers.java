@@ -1,0 +1,91 @@
+package dev.paxoskv.node.insight;
+
+import dev.paxoskv.node.input.Times;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** The alarms about what does not disturb a cluster yet: TLS files that expire, open access, and the archive. */
+final class Dangers {
+    // the limits of the alerts for Prometheus
+    private static final Duration CERTIFICATE_NOTICE = Duration.ofDays(7);
+    private static final Duration CRL_NOTICE = Duration.ofDays(1);
+
+    private static final Duration ARCHIVE_SILENCE = Duration.ofMinutes(2);
+
+    private Dangers() {}
+
+    static Stream<Alarm> ofTls(ClusterStatus.Reported reported) {
+        MemberStatus.Security security = securityOf(reported);
+        return Stream.concat(
+                expiry(security.certificateMillisLeft(), CERTIFICATE_NOTICE)
+                        .map(
+                                when -> Alarm.of(
+                                        reported.member(),
+                                        "certificate_expires",
+                                        "has a certificate that " + when,
+                                        "Replace its files, which needs no restart. Members and clients reject an expired certificate.")),
+                expiry(security.crlMillisLeft(), CRL_NOTICE)
+                        .map(when -> Alarm.of(
+                                reported.member(),
+                                "crl_expires",
+                                "has a revocation list that " + when,
+                                "Get a current list from the CA. A node does not start with an expired one.")));
+    }
+
+    private static MemberStatus.Security securityOf(ClusterStatus.Reported reported) {
+        return Optional.ofNullable(reported.status())
+                .map(MemberStatus::security)
+                .orElse(MemberStatus.Security.UNKNOWN);
+    }
+
+    private static Stream<String> expiry(@Nullable Long millisLeft, Duration notice) {
+        return Stream.ofNullable(millisLeft)
+                .filter(left -> left < notice.toMillis())
+                .map(left -> left > 0 ? "expires in " + span(left) + "." : "expired " + span(-left) + " ago.");
+    }
+
+    static List<Alarm> ofAccess(List<ClusterStatus.Reported> members) {
+        List<String> open = members.stream()
+                .filter(each -> securityOf(each).openAccess())
+                .map(each -> each.member().name())
+                .toList();
+        return open.isEmpty()
+                ? List.of()
+                : List.of(Alarm.warning(
+                        "open_access",
+                        "Anyone who can connect to " + String.join(", ", open) + " can read and change all data.",
+                        "Enable authentication, or use TLS with --client-cert-auth."));
+    }
+
+    /** An archiver can change its member, so the newest report counts. */
+    static Optional<Alarm> ofArchive(Stream<MemberStatus> statuses) {
+        return statuses.map(MemberStatus::archiver)
+                .filter(Objects::nonNull)
+                .min(Comparator.comparingLong(MemberStatus.Archiver::seenMillisAgo))
+                .flatMap(Dangers::ofArchiver);
+    }
+
+    private static Optional<Alarm> ofArchiver(MemberStatus.Archiver archiver) {
+        if (archiver.seenMillisAgo() > ARCHIVE_SILENCE.toMillis()) {
+            return Optional.of(Alarm.warning(
+                    "archive_stale",
+                    "No archiver has reported for " + span(archiver.seenMillisAgo())
+                            + ", so the archive lacks the newest changes.",
+                    "Start the archiver. If you stopped it for good, run: paxoskv archive retire"));
+        }
+        return Optional.ofNullable(archiver.error())
+                .map(error -> Alarm.warning(
+                        "archive_failing",
+                        "The archiver fails: " + error,
+                        "Check its log and its storage. If this lasts, the archive gets a gap."));
+    }
+
+    private static String span(long millis) {
+        return Times.span(Duration.ofMillis(millis));
+    }
+}

@@ -1,0 +1,128 @@
+package dev.paxoskv.node.service;
+
+import dev.paxoskv.node.insight.ClusterStatus;
+import dev.paxoskv.node.insight.Deletion;
+import dev.paxoskv.node.insight.Timeline;
+import dev.paxoskv.node.replica.KeyValueService;
+import dev.paxoskv.node.replica.KeyValueService.Consistency;
+import dev.paxoskv.node.statemachine.ReadView;
+import dev.paxoskv.node.statemachine.command.Operation;
+import dev.paxoskv.node.statemachine.command.Reply;
+import java.util.Comparator;
+import java.util.OptionalLong;
+import java.util.Queue;
+import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+
+/** Keeps the {@link Timeline} of a node: collects the status of all members regularly, and soon after an election. Thread-safe. */
+public final class Chronicle {
+    private static final long INTERVAL_SECONDS = 10;
+
+    /** For this long after its start, it is no event that a node does not reach its cluster. */
+    private static final long START_NANOS = TimeUnit.SECONDS.toNanos(30);
+
+    private final KeyValueService node;
+    private final Overview overview;
+    private final long started = System.nanoTime();
+    private final ScheduledExecutorService timer = new ScheduledThreadPoolExecutor(
+            1, Thread.ofPlatform().name("timeline").daemon().factory(), new ThreadPoolExecutor.DiscardPolicy());
+    private final AtomicBoolean isDue = new AtomicBoolean();
+    private final Queue<Applied> undated = new ArrayBlockingQueue<>(Timeline.MAX_EVENTS);
+    private final Timeline timeline = new Timeline();
+    private volatile boolean hasBegun;
+
+    /** A deletion, with the time at which this node applied it, unless it was catching up. */
+    private record Applied(Deletion deletion, OptionalLong millis) {}
+
+    Chronicle(KeyValueService node, Overview overview) {
+        this.node = node;
+        this.overview = overview;
+    }
+
+    /** Starts the regular collections. */
+    public void start() {
+        var _ = timer.scheduleWithFixedDelay(this::tick, INTERVAL_SECONDS, INTERVAL_SECONDS, TimeUnit.SECONDS);
+    }
+
+    private void tick() {
+        var _ = overview.sharedStatus();
+        var _ = node.read(Consistency.STALE).thenAcceptAsync(this::count, timer);
+    }
+
+    private synchronized void count(ReadView view) {
+        date(view);
+        if (node.status().isReady()) {
+            timeline.count(System.currentTimeMillis(), view.revision(), view.size());
+        }
+    }
+
+    /** The leader or the members have changed. Does not block. */
+    public void changed() {
+        if (hasBegun && isDue.compareAndSet(false, true)) {
+            var _ = timer.schedule(
+                    () -> {
+                        isDue.set(false);
+                        var _ = overview.sharedStatus();
+                    },
+                    1,
+                    TimeUnit.SECONDS);
+        }
+    }
+
+    /** A command was applied. Does not block. */
+    public void executed(Operation command, Reply reply) {
+        Deletion deletion = Deletion.of(command, reply);
+        if (deletion != null) {
+            Applied applied = new Applied(
+                    deletion,
+                    node.status().isReady() ? OptionalLong.of(System.currentTimeMillis()) : OptionalLong.empty());
+            while (!undated.offer(applied)) {
+                undated.poll();
+            }
+        }
+    }
+
+    /** Prefers the time of the revision, because the state at that time is before the deletion. */
+    synchronized void date(ReadView view) {
+        for (Applied next = undated.peek();
+                next != null && next.deletion().revision() <= view.revision();
+                next = undated.peek()) {
+            Deletion deletion = next.deletion();
+            OptionalLong written = view.times().timeOf(deletion.revision());
+            (written.isPresent() ? written : next.millis()).ifPresent(millis -> timeline.deleted(millis, deletion));
+            undated.remove(next);
+        }
+    }
+
+    synchronized void observe(ClusterStatus status) {
+        if (!hasBegun && !status.node().isReady() && System.nanoTime() - started < START_NANOS) {
+            return;
+        }
+        timeline.observe(System.currentTimeMillis(), status);
+        if (!hasBegun) {
+            hasBegun = true;
+            status.members().stream()
+                    .filter(each -> each.status() != null
+                            && !each.member().id().equals(status.node().member()))
+                    .max(Comparator.comparingLong(
+                            each -> each.status() == null ? 0 : each.status().uptimeMillis()))
+                    .ifPresent(oldest -> overview.askForPast(oldest.member(), this::adopt));
+        }
+    }
+
+    private synchronized void adopt(Timeline.Past past) {
+        timeline.adopt(past);
+    }
+
+    synchronized Timeline.Past since(long millis) {
+        return timeline.since(millis);
+    }
+
+    void close() {
+        timer.shutdownNow();
+    }
+}

@@ -1,0 +1,32 @@
+package dev.paxoskv.node.cli.insight;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** The screen of {@code paxoskv top}. */
+class TopViewTest {
+    @Test
+    void aSmallTerminalShowsTheTopOfEachTable() {
+        ObjectNode report = JsonNodeFactory.instance.objectNode();
+        for (String list : List.of("prefixes", "keys", "clients", "slow_requests", "watchers")) {
+            for (int i = 0; i < 5; i++) {
+                report.withArray("/usage/" + list)
+                        .addObject()
+                        .put("key", list + i)
+                        .put("reads", 5 - i)
+                        .put("read_bytes", i);
+            }
+        }
+
+        List<String> lines = new TopView(report, TopCommand.Order.BYTES, 5).fitting(23);
+
+        assertThat(lines).hasSizeLessThanOrEqualTo(23);
+        assertThat(String.join("\n", lines))
+                .contains("keys4", "SLOW REQUEST", "watchers0", "--once")
+                .doesNotContain("keys0");
+    }
+}
