@@ -5,7 +5,7 @@ import { plural, time } from '../core/format.js';
 import { link } from '../core/route.js';
 import { may, ofKey, ofPrefix } from '../core/session.js';
 import { read } from '../core/store.js';
-import { restore } from '../keys/save.js';
+import { undo } from '../keys/restore.js';
 import { diff } from '../values/diff-view.js';
 import { isSecret, kubernetesObject } from '../values/kubernetes.js';
 import { ask } from '../widgets/dialog.js';
@@ -22,7 +22,7 @@ export const STYLES = { created: 'ok', changed: 'accent', deleted: 'critical' };
 
 /**
  * @typedef {{ number: number, time?: string, size: number, folder: Bytes }} Revision `folder` contains all its keys
- * @typedef {{ revision: Revision, kind: keyof typeof STYLES, key: Bytes, preview: Bytes }} Change
+ * @typedef {{ revision: Revision, kind: keyof typeof STYLES, key: Bytes, preview: Bytes, isLeased?: boolean }} Change
  */
 
 /** @param {RevisionJson} json @returns {Revision} */
@@ -61,10 +61,10 @@ export async function inspect({ revision, kind, key }, watched) {
           <a href=${link('keys', { key, tab: 'history' })}>See its history</a></p>
         ${diff(key, before?.value, after?.value)}
         ${mayRevert ? html`<p>This revision has changed ${plural(revision.size, 'key')}.
-          <a href=${link('changes', { view: 'revert', prefix, to: revision.number - 1 })}>Revert ${prefix ? keyName(prefix) : 'all keys'} to before it…</a></p>` : nothing}`,
+          <a href=${link('changes', { view: 'revert', prefix, undo: revision.number })}>Undo this revision…</a></p>` : nothing}`,
       action: may('write', ofKey(key)) ? () => 'Undo for this key…' : undefined,
     });
-    if (isChosen) await restore(key, before?.value);
+    if (isChosen) await undo(key, revision.number);
   } catch (error) {
     toast(failure(error));
   }

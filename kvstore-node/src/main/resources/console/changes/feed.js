@@ -1,7 +1,7 @@
 import { html, nothing } from 'lit';
-import { cluster } from '../core/cluster.js';
+import { field } from '../core/bytes.js';
 import { count, plural, time } from '../core/format.js';
-import { watch } from '../core/watch.js';
+import { revisions, watch } from '../core/watch.js';
 import { Element } from '../widgets/element.js';
 import { keyName } from '../widgets/names.js';
 import { empty, failure, loading, notice } from '../widgets/states.js';
@@ -12,6 +12,7 @@ import { STYLES, changeOf, inspect, revisionOf } from './change.js';
 /** @import { Change } from './change.js' */
 
 const MAX_ROWS = 2000;
+const MAX_LEASED = 20_000;
 const RENDER_MILLIS = 250;
 
 /** How many past revisions the feed begins with. The node sends their values too, so it is not the whole history. */
@@ -31,8 +32,11 @@ class Feed extends Element {
   #total = 0;
   #totalShown = 0;
   #first = 0;
+  #oldest = 0;
   #timer = 0;
   #hasGap = false;
+  /** @type {Set<Bytes>} the keys that were seen with a lease, which their deletion does not tell */
+  #leased = new Set();
   /** @type {{ error?: unknown } | undefined} */
   #connection;
 
@@ -54,19 +58,18 @@ class Feed extends Element {
     this.#left.abort();
   }
 
-  get #oldest() {
-    return Number(cluster.status?.history?.oldest_revision ?? 0) + 1;
-  }
-
   /** @param {number} past the number of revisions */
-  #follow(past) {
+  async #follow(past) {
     this.#left.abort();
     this.#left = new AbortController();
     this.#received = [];
     this.#total = 0;
     this.#totalShown = -1;
     this.#hasGap = false;
-    this.#first = Math.max(this.#oldest, Number(cluster.status?.revision) - past);
+    const { signal } = this.#left;
+    const { oldest, newest } = await revisions(this.path, signal);
+    this.#oldest = oldest;
+    this.#first = Math.max(oldest, newest - past);
     watch(this.path, this.#first, {
       onRevision: (json) => this.#add(json),
       onState: (error) => {
@@ -74,18 +77,27 @@ class Feed extends Element {
         this.#renderSoon();
       },
       onGap: () => (this.#hasGap = true),
-    }, this.#left.signal);
+    }, signal);
   }
 
   /** @param {RevisionJson} json */
   #add(json) {
+    const leased = new Set(json.changes.filter((change) => this.#hasLease(change)));
     const wanted = this.onlyDeleted ? json.changes.filter(({ type }) => type === 'delete') : json.changes;
     if (wanted.length === 0) return;
     const revision = revisionOf(json);
     this.#total += wanted.length;
-    this.#received.push(...wanted.slice(-MAX_ROWS).map((change) => changeOf(revision, change)));
+    this.#received.push(...wanted.slice(-MAX_ROWS).map((change) => ({ ...changeOf(revision, change), isLeased: leased.has(change) })));
     if (this.#received.length > 2 * MAX_ROWS) this.#received = this.#received.slice(-MAX_ROWS);
     this.#renderSoon();
+  }
+
+  /** @param {import('../core/watch.js').ChangeJson} change */
+  #hasLease(change) {
+    const key = field(change, 'key') ?? '';
+    const hadLease = this.#leased.delete(key);
+    if (change.lease && this.#leased.size < MAX_LEASED) this.#leased.add(key);
+    return change.type === 'delete' ? hadLease : Boolean(change.lease);
   }
 
   #renderSoon() {
@@ -128,10 +140,10 @@ class Feed extends Element {
   #row(change) {
     const { revision, kind, key, preview } = change;
     return html`<button class="change row" @click=${() => inspect(change, this.path)}>
-      <span class="muted cut">${time(revision.time)}</span>
+      <span class="muted cut" title=${time(revision.time)}>${time(revision.time)}</span>
       <span class="muted">${revision.number}</span>
       <span><span class="badge ${STYLES[kind]}">${kind}</span></span>
-      <span class="cut">${keyName(key)}</span>
+      <span class="cut">${change.isLeased ? html`<span class="badge">lease</span> ` : nothing}${keyName(key)}</span>
       <span class="muted cut">${keyName(preview.replace(/[ \t\r\n]+/g, ' '))}</span>
     </button>`;
   }

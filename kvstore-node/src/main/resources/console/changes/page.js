@@ -1,28 +1,28 @@
 import { html, nothing } from 'lit';
 import { keyed } from 'lit/directives/keyed.js';
-import { cluster } from '../core/cluster.js';
 import { fromTyped, typed } from '../core/escapes.js';
+import { pointOf, time } from '../core/format.js';
 import { go, link } from '../core/route.js';
 import { may, mayWriteSomething, ofPrefix, prefixes } from '../core/session.js';
 import { Page, submitted } from '../widgets/element.js';
 import { keyName } from '../widgets/names.js';
-import { empty, loading } from '../widgets/states.js';
+import { empty } from '../widgets/states.js';
 import { tabs } from '../widgets/table.js';
 import './feed.js';
 import './revert.js';
 
-/** Parameters: `prefix`; the `view`, which is `deleted` or `revert`; and the point `to` of a revert. */
+/** Parameters: `prefix`; the `view`, which is `deleted` or `revert`; for a revert, the point `to` and `only_deleted`, or the revision to `undo`. */
 class ChangesPage extends Page {
   /** Counts submissions, so that the same preview can be made again. */
   #attempt = 0;
 
   render() {
-    const { view = 'all', prefix = prefixes('read')[0] ?? '', to } = this.params;
+    const { view = 'all', prefix = prefixes('read')[0] ?? '', to, undo, only_deleted } = this.params;
     /** @type {[string, string][]} */
     const views = [['all', 'All changes'], ['deleted', 'Deleted keys'], ['revert', mayWriteSomething() ? 'Revert' : 'Compare']];
     /** @param {Record<string, string>} fields */
     const show = (fields) => {
-      go('changes', { view, prefix: fromTyped(fields.prefix), to: fields.to && fromTyped(fields.to.trim()) });
+      go('changes', { view, prefix: fromTyped(fields.prefix), to: fields.to && fromTyped(fields.to.trim()), only_deleted: fields.only_deleted });
       this.#attempt++;
       this.requestUpdate();
     };
@@ -32,10 +32,11 @@ class ChangesPage extends Page {
         ${tabs(view, views.map(([id, title]) => [id, title, link('changes', { view: id, prefix })]))}
         <form class="filters" @submit=${submitted(show)}>
           <label>Prefix <input type="search" name="prefix" class="key" placeholder="all keys" spellcheck="false" .value=${typed(prefix)}></label>
-          ${view === 'revert' ? html`<label>Back to <input name="to" required spellcheck="false" placeholder="-5m, a revision, or a time" .value=${typed(to ?? '')}></label>` : nothing}
+          ${view === 'revert' ? html`<label>Back to <input name="to" required spellcheck="false" placeholder="-5m, a revision, or a time" .value=${typed(to ?? '')}></label>
+            <label class="check"><input type="checkbox" name="only_deleted" value="true" .checked=${Boolean(only_deleted)}> Only deleted keys</label>` : nothing}
           <button>${view === 'revert' ? 'Preview' : 'Show'}</button>
         </form>
-        ${keyed(link('', { view, prefix, to, attempt: this.#attempt }), this.#content(view, prefix, to))}
+        ${keyed(link('', { view, prefix, to, undo, only_deleted, attempt: this.#attempt }), this.#content(view, prefix, to))}
       </section>`;
   }
 
@@ -45,11 +46,11 @@ class ChangesPage extends Page {
       const choices = prefixes('read').map((each) => html` <a href=${link('changes', { view, prefix: each })}>${keyName(each)}</a>`);
       return empty('You may not read all keys with this prefix', choices.length ? html`Choose${choices}` : 'None of your roles may read a prefix.');
     }
-    if (!cluster.status) return loading();
     if (view !== 'revert') return html`<kv-feed .path=${prefix} .onlyDeleted=${view === 'deleted'}></kv-feed>`;
-    if (to) return html`<kv-revert .path=${prefix} .point=${to}></kv-revert>`;
+    const { undo, only_deleted } = this.params;
+    if (to || undo) return html`<kv-revert .path=${prefix} .point=${to && pointOf(to)} .undo=${undo} .onlyDeleted=${Boolean(only_deleted)}></kv-revert>`;
     return empty('Go back to an earlier state', html`Enter <code>-2m</code>, a revision, or a time such as
-      <code>${new Date().toISOString().slice(0, 17)}00Z</code>. You see every difference before anything is written.`);
+      <code>${time(Date.now() - (Date.now() % 60_000))}</code>. You see every difference before anything is written.`);
   }
 }
 

@@ -1,7 +1,7 @@
 import { html, nothing } from 'lit';
-import { get, send } from '../core/api.js';
+import { get, hasCode, send } from '../core/api.js';
 import { field } from '../core/bytes.js';
-import { count, plural } from '../core/format.js';
+import { ago, count, plural, time } from '../core/format.js';
 import { link } from '../core/route.js';
 import { may, ofPrefix } from '../core/session.js';
 import { entryOf } from '../core/store.js';
@@ -17,27 +17,30 @@ import { empty, failure, notice } from '../widgets/states.js';
 const MAX_SHOWN = 200;
 const MAX_SHOWN_BYTES = 32 << 20;
 
-/** What a revert does about each kind of difference. */
+/** The actions that the node chooses. */
 const STEPS = {
-  deleted: { verb: 'restore', style: 'ok' },
-  changed: { verb: 'change back', style: 'accent' },
-  created: { verb: 'delete', style: 'critical' },
-  leased: { verb: 'skip', style: '' },
+  restore: { verb: 'restore', style: 'ok' },
+  reset: { verb: 'change back', style: 'accent' },
+  delete: { verb: 'delete', style: 'critical' },
+  skip: { verb: 'skip: lease', style: '' },
+  keep: { verb: 'keep', style: '' },
 };
 
 /** @typedef {{ key: Bytes, step: keyof typeof STEPS, before?: Entry, after?: Entry, isOpen?: boolean }} Difference */
 
 /** Compares a prefix with an earlier point, and writes the old values again. */
 class Revert extends Element {
-  static properties = { path: {}, point: {} };
+  static properties = { path: {}, point: {}, undo: {}, onlyDeleted: { type: Boolean } };
 
   #left = new AbortController();
   /** @type {Difference[]} */
   #shown = [];
   #shownBytes = 0;
-  #counts = { deleted: 0, changed: 0, created: 0, leased: 0 };
+  #counts = { restore: 0, reset: 0, delete: 0, skip: 0, keep: 0 };
   /** @type {{ to: string, plan_revision: string } | undefined} set when the comparison is complete */
   #plan;
+  /** When the revision was written, if the node knows that. */
+  #when = '';
   /** @type {{ reverted: number, leftCount: number, left: Bytes[], cursor?: string, isDone: boolean } | undefined} */
   #result;
   /** @type {unknown} */
@@ -48,6 +51,9 @@ class Revert extends Element {
     /** @type {Bytes} */
     this.path = '';
     this.point = '';
+    /** @type {string | undefined} a revision to undo, instead of the point */
+    this.undo = undefined;
+    this.onlyDeleted = false;
   }
 
   connectedCallback() {
@@ -60,9 +66,15 @@ class Revert extends Element {
     this.#left.abort();
   }
 
+  get #scope() {
+    return { prefix: this.path, undo: this.undo, only_deleted: this.onlyDeleted || undefined };
+  }
+
   async #compare() {
-    let page = await get('diff', { prefix: this.path, from: this.point }, this.#left.signal);
+    let page = await get('diff', { ...this.#scope, from: this.undo ? undefined : this.point }, this.#left.signal);
     const plan = { to: page.from_revision, plan_revision: page.revision };
+    const dated = await get('revision', { at: this.undo ?? plan.to }, this.#left.signal).catch(() => ({}));
+    this.#when = dated.time ? `(${time(dated.time)}, ${ago(dated.time)})` : '';
     for (;;) {
       for (const item of page.items) this.#add(item);
       this.requestUpdate();
@@ -72,9 +84,9 @@ class Revert extends Element {
     this.#plan = plan;
   }
 
-  /** @param {{ change: 'created' | 'changed' | 'deleted', before?: Entry, after?: Entry }} json */
+  /** @param {{ action: keyof typeof STEPS, before?: Entry, after?: Entry }} json */
   #add(json) {
-    const step = json.before?.lease || json.after?.lease ? 'leased' : json.change;
+    const step = json.action;
     this.#counts[step]++;
     if (this.#shown.length >= MAX_SHOWN || this.#shownBytes > MAX_SHOWN_BYTES) return;
     const [before, after] = [json.before, json.after].map((entry) => entry && entryOf(entry));
@@ -83,16 +95,17 @@ class Revert extends Element {
   }
 
   get #writes() {
-    return this.#counts.deleted + this.#counts.changed + this.#counts.created;
+    return this.#counts.restore + this.#counts.reset + this.#counts.delete;
   }
 
   get #summary() {
-    const { deleted, changed, created, leased } = this.#counts;
+    const { restore: deleted, reset: changed, delete: created, skip: leased, keep } = this.#counts;
     return [
       deleted && `restores ${plural(deleted, 'deleted key')}`,
       changed && `changes ${plural(changed, 'value')} back`,
       created && `deletes ${plural(created, 'newer key')}`,
       leased && `skips ${plural(leased, 'key')} with a lease`,
+      keep && `keeps ${plural(keep, 'later write')}`,
     ].filter(Boolean).join(', ');
   }
 
@@ -103,7 +116,7 @@ class Revert extends Element {
         <p class="muted">The old values are written as new revisions, so you can revert this too. A key that has changed since
           the preview stays as it is. A large revert takes several transactions.</p>`,
       action: () => (this.#result ? 'Continue' : 'Revert'),
-      isDangerous: this.#counts.created > 0,
+      isDangerous: this.#counts.delete > 0,
       run: () => this.#apply(),
     });
   }
@@ -112,7 +125,7 @@ class Revert extends Element {
   async #apply() {
     const result = (this.#result ??= { reverted: 0, leftCount: 0, left: [], isDone: false });
     while (!result.isDone) {
-      const query = result.cursor ? { cursor: result.cursor } : { prefix: this.path, ...this.#plan };
+      const query = result.cursor ? { cursor: result.cursor } : { ...this.#scope, plan_revision: this.#plan?.plan_revision, to: this.undo ? undefined : this.#plan?.to };
       /** @type {{ reverted: number, left: object[], cursor?: string }} */
       const answer = await send('POST', 'revert', { query });
       result.reverted += answer.reverted;
@@ -125,15 +138,19 @@ class Revert extends Element {
   }
 
   render() {
+    if (this.undo && hasCode(this.#error, 'compacted')) {
+      return notice('warning', html`The history before revision ${this.undo} is compacted. If you have an archive, run
+        <code>paxoskv revert --undo ${Number(this.undo)} --archive LOCATION</code>.`);
+    }
     if (this.#error) return failure(this.#error);
     if (this.#result?.isDone) return this.#outcome(this.#result);
-    const total = this.#writes + this.#counts.leased;
+    const total = this.#writes + this.#counts.skip + this.#counts.keep;
     if (this.#plan && total === 0) return empty('Nothing to revert', `These keys are as they were in revision ${this.#plan.to}.`);
     const mayApply = this.#plan && this.#writes > 0 && may('write', ofPrefix(this.path));
     return html`
       ${this.#result ? notice('warning', `The revert is not complete: ${count(this.#result.reverted)} of ${plural(this.#writes, 'key')} so far.`) : nothing}
       <div class="toolbar plan">
-        <span role="status">${this.#plan ? html`Going back to <strong>revision ${this.#plan.to}</strong> ${this.#summary}.` : `Comparing… ${plural(total, 'difference')} so far`}</span>
+        <span role="status">${this.#plan ? html`${this.undo ? 'Undoing' : 'Going back to'} <strong>revision ${this.undo ?? this.#plan.to}</strong> ${this.#when} ${this.#summary}.` : `Comparing… ${plural(total, 'difference')} so far`}</span>
         ${mayApply ? html`<button class="primary" @click=${this.#confirm}>Revert ${plural(this.#writes, 'key')}…</button>` : nothing}
       </div>
       <div class="viewport">
@@ -158,8 +175,8 @@ class Revert extends Element {
   /** @param {{ reverted: number, leftCount: number, left: Bytes[] }} result */
   #outcome({ reverted, leftCount, left }) {
     return html`
-      ${leftCount ? notice('warning', html`<strong>${plural(leftCount, 'key')} stayed as they were.</strong> They have changed since the
-        preview, or are too large. <ul>${left.map((key) => html`<li>${keyLink(key)}</li>`)}</ul>`) : nothing}
+      ${leftCount ? notice('warning', html`<strong>${plural(leftCount, 'key')} stayed as they were.</strong> They were written again later,
+        or are too large. <ul>${left.map((key) => html`<li>${keyLink(key)}</li>`)}</ul>`) : nothing}
       ${empty(`Reverted ${plural(reverted, 'key')}`, html`<a href=${link('keys', { prefix: this.path })}>See the keys</a>, or
         <a href=${link('changes', { view: 'revert', prefix: this.path, to: this.#plan?.plan_revision })}>undo this revert</a>.`)}`;
   }

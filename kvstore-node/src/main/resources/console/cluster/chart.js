@@ -1,5 +1,5 @@
 import { html, svg } from 'lit';
-import { duration } from '../core/format.js';
+import { time } from '../core/format.js';
 
 const MIN_SPAN_MILLIS = 30_000;
 
@@ -11,12 +11,12 @@ function roundedUp(value) {
 
 /**
  * A small plot of lines over time, with their last values. A value that is not finite leaves a gap.
- * @param {string} title @param {number[]} times @param {(value: number) => string} format
+ * @param {string} title @param {{ times: number[], marks: number[] }} axis @param {(value: number) => string} format
  * @param {{ label: string, values: number[] }[]} series
  */
-export function chart(title, times, format, series) {
-  const end = times.at(-1) ?? 0;
-  const span = Math.max(MIN_SPAN_MILLIS, end - (times[0] ?? 0));
+export function chart(title, { times, marks }, format, series) {
+  const end = times.at(-1) ?? Date.now();
+  const span = Math.max(MIN_SPAN_MILLIS, end - (times[0] ?? end));
   const top = roundedUp(Math.max(1, ...series.flatMap(({ values }) => values.filter(Number.isFinite))));
   /** @param {number[]} values */
   const path = (values) => values.map((value, i) => {
@@ -34,8 +34,9 @@ export function chart(title, times, format, series) {
     <div class="axis" aria-hidden="true"><span>${format(top)}</span><span>0</span></div>
     <svg viewBox="0 0 100 100" preserveAspectRatio="none" aria-hidden="true">
       <path class="grid" d="M0 0h100M0 50h100M0 100h100"></path>
+      <path class="marks" d=${marks.filter((at) => at >= end - span && at <= end).map((at) => `M${100 - (100 * (end - at)) / span} 0v100`).join('')}></path>
       ${series.map(({ values }, i) => svg`<path class="series-${i}" d=${path(values)}></path>`)}
     </svg>
-    <div class="times" aria-hidden="true"><span>${duration(span / 1000)} ago</span><span>now</span></div>
+    <div class="times" aria-hidden="true"><span>${time(end - span)}</span><span>${time(end)}</span></div>
   </figure>`;
 }

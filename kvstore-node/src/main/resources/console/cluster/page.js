@@ -1,28 +1,51 @@
 import { html, nothing } from 'lit';
-import { send } from '../core/api.js';
+import { get, send } from '../core/api.js';
 import { cluster } from '../core/cluster.js';
 import { count, duration, size, time } from '../core/format.js';
-import { link } from '../core/route.js';
+import { Poll } from '../core/poll.js';
+import { go, link } from '../core/route.js';
 import { session } from '../core/session.js';
+import { spaceCard } from '../usage/space.js';
 import { ask } from '../widgets/dialog.js';
 import { Page } from '../widgets/element.js';
 import { name } from '../widgets/names.js';
-import { loading, notice } from '../widgets/states.js';
+import { failure, loaded, loading, notice } from '../widgets/states.js';
 import { bar, card, table, tile } from '../widgets/table.js';
 import { conditionOf, diagram } from './diagram.js';
+import { eventTable } from './events.js';
 import { plots } from './plots.js';
 /** @import { Member, Status } from '../core/cluster.js' */
 
+const PERIOD_MINUTES = [5, 15, 60];
+
+/** Parameters: the `minutes` that the plots cover, and the first of the `events`. */
 class ClusterPage extends Page {
+  /** @type {Poll<{ figures: import('./plots.js').Point[], events: import('./events.js').Event[] }>} */
+  #past = new Poll(this, (signal) => get('cluster/timeline', {}, signal), 3000);
+
   render() {
-    const status = cluster.status;
-    if (!status) return loading();
+    const { status, error } = cluster;
+    if (!status) return error ? failure(error) : loading();
+    const minutes = PERIOD_MINUTES.find((each) => each === Number(this.params.minutes)) ?? 60;
+    const { figures = [], events = [] } = this.#past.value ?? {};
+    const start = Date.parse(figures.at(-1)?.time ?? '') - minutes * 60_000;
     return html`
-      <header class="title"><h1>Cluster</h1><span class="muted key">${status.cluster_id}</span></header>
-      ${status.alarms.map(({ severity, problem, action }) => notice(severity, html`<strong>${problem}</strong><p>${action}</p>`))}
+      <header class="title">
+        <h1>Cluster <span class="muted key">${status.cluster_id}</span></h1>
+        <div class="segments" role="group" aria-label="Period of the plots">
+          ${PERIOD_MINUTES.map((each) => html`<button aria-pressed=${each === minutes} @click=${() => go('cluster', { minutes: each })}>${each} min</button>`)}
+        </div>
+      </header>
+      ${failure(error)}
+      ${[...status.alarms, ...status.notices ?? []].map(({ severity, problem, action }) => notice(severity, html`<strong>${problem}</strong><p>${action}</p>`))}
+      ${status.alarms.some(({ code }) => code.endsWith('_space')) ? spaceCard() : nothing}
       ${summary(status)}
-      <div class="overview">${card('diagram', 'Members and round trips', diagram(status))} ${plots(cluster.past)}</div>
-      ${card('members', 'Members', members(status))}`;
+      <div class="overview">
+        ${card('diagram', 'Members and round trips', diagram(status))}
+        ${plots(figures.filter((point) => Date.parse(point.time) >= start), events.map((event) => Date.parse(event.time)))}
+      </div>
+      ${card('members', 'Members', members(status))}
+      ${card('events', 'Recent events', loaded(this.#past, () => eventTable(events, this.params)))}`;
   }
 }
 

@@ -19,7 +19,7 @@ const TIMEOUT_MILLIS = 30_000;
  * @property {AbortSignal} [signal]
  */
 
-/** A request that failed. The code is that of the API, or `unreachable`. */
+/** A request that failed. The code is that of the API, `unreachable`, or `not_routed`. */
 export class Problem extends Error {
   /** @param {string} code @param {string} detail @param {number} [status] @param {boolean} [isUnknown] */
   constructor(code, detail, status = 0, isUnknown = false) {
@@ -81,9 +81,9 @@ export async function open(method, path, { query = {}, json, body, headers, sign
   });
   if (response.ok || response.status === 304) return response;
   const problem = await response.json().catch(() => ({}));
-  const detail = problem.detail ?? `The answer was ${response.status} ${response.statusText}.`;
+  const detail = problem.detail ?? `The answer to /api/v1/${path} was ${response.status} ${response.statusText}.`;
   const isUnknown = problem.outcome ? problem.outcome === 'unknown' : method !== 'GET';
-  throw new Problem(problem.code ?? 'unreachable', detail, response.status, isUnknown);
+  throw new Problem(problem.code ?? (response.status < 500 ? 'not_routed' : 'unreachable'), detail, response.status, isUnknown);
 }
 
 /**

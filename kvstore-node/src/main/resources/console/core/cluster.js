@@ -1,14 +1,9 @@
-// The status of all members. The shell loads it on every page, so the plots have a past when the user comes to them.
+// The status of all members. The shell loads it on every page.
 import { get } from './api.js';
 
 /**
- * @typedef {object} Counters totals since the start of a member
- * @property {string} reads
- * @property {string} writes
- * @property {string} request_micros
- * @property {string} syncs
- * @property {string} sync_micros
- * @property {{ le_millis?: number, count: string }[]} latency
+ * @typedef {{ data_bytes: string, history_bytes: string, log_bytes: string }} Shares
+ * @typedef {{ code: string, severity: string, problem: string, action: string }} Alarm
  *
  * @typedef {object} MemberStatus
  * @property {string} role
@@ -18,10 +13,9 @@ import { get } from './api.js';
  * @property {string} uptime_millis
  * @property {string} revision
  * @property {string} [lag]
- * @property {{ state: string, used_bytes: string, free_bytes: string, quota_bytes: string }} space
+ * @property {{ state: string, used_bytes: string, free_bytes: string, quota_bytes: string, shares?: Shares }} space
  * @property {{ member_id: string, millis: number }[]} round_trips
  * @property {{ archived_index: string, seen_millis_ago: string }} [archiver]
- * @property {Counters} counters
  *
  * @typedef {object} Member
  * @property {string} member_id
@@ -43,24 +37,27 @@ import { get } from './api.js';
  * @property {number} quorum
  * @property {string} revision
  * @property {{ oldest_revision: string, oldest_time?: string }} [history]
- * @property {{ code: string, severity: string, problem: string, action: string }[]} alarms
+ * @property {Alarm[]} alarms
+ * @property {Alarm[]} [notices]
  * @property {Member[]} members
  */
 
-export const PAST_MILLIS = 5 * 60_000;
+/** @type {{ status?: Status, error?: unknown }} the last status, and the error of the last attempt */
+export const cluster = { status: undefined, error: undefined };
 
-/** @type {{ status?: Status, past: { at: number, members: Member[] }[] }} */
-export const cluster = { status: undefined, past: [] };
-
-/** @param {AbortSignal} [signal] */
+/** Keeps an error, because most pages work without the status, which a proxy may not route. @param {AbortSignal} [signal] */
 export async function loadStatus(signal) {
-  /** @type {Status} */
-  const status = await get('cluster/status', {}, signal);
-  const at = Date.now();
-  cluster.status = status;
-  cluster.past = [...cluster.past.filter((old) => old.at > at - PAST_MILLIS), { at, members: status.members }];
-  return status;
+  try {
+    cluster.status = await get('cluster/status', {}, signal);
+    cluster.error = undefined;
+  } catch (error) {
+    if (!signal?.aborted) cluster.error = error;
+  }
+  return cluster.status;
 }
 
+/** A full cluster has a quorum. It rejects only what adds data. */
+export const isFull = () => Boolean(cluster.status?.alarms.some(({ code, severity }) => code === 'no_space' && severity === 'critical'));
+
 /** Without a quorum, the console shows what its node has. The shell says so. */
-export const consistency = () => (cluster.status?.health === 'unavailable' ? 'stale' : undefined);
+export const consistency = () => (cluster.status?.health === 'unavailable' && !isFull() ? 'stale' : undefined);

@@ -3,7 +3,8 @@
 const WHOLE = new Intl.NumberFormat('en', { maximumFractionDigits: 0 });
 const SHORT = new Intl.NumberFormat('en', { maximumSignificantDigits: 3, maximumFractionDigits: 2, roundingPriority: 'lessPrecision' });
 const CLOCK = new Intl.DateTimeFormat('en', { timeStyle: 'medium', hourCycle: 'h23' });
-const DAY = new Intl.DateTimeFormat('en', { dateStyle: 'medium', timeStyle: 'medium', hourCycle: 'h23' });
+/** Swedish has the form of ISO 8601, which `pointOf` and the command line read. */
+const DAY = new Intl.DateTimeFormat('sv', { dateStyle: 'short', timeStyle: 'medium' });
 
 /** @param {number | string} number */
 export const count = (number) => WHOLE.format(Number(number));
@@ -38,6 +39,26 @@ export function time(instant) {
   const date = new Date(instant);
   return (date.toDateString() === new Date().toDateString() ? CLOCK : DAY).format(date);
 }
+
+/**
+ * Turns a time or a revision as the console shows it into what the API reads, which knows nothing of the browser's time zone.
+ * A time without a date is the last such time. All other text is for the node to judge.
+ * @param {string} text
+ */
+export function pointOf(text) {
+  if (/^\d{1,3}(,\d{3})+$/.test(text)) return text.replaceAll(',', '');
+  const [, day, hours, minutes, seconds = '00'] = /^(?:(\d{4}-\d\d-\d\d)[ T])?(\d\d?):(\d\d)(?::(\d\d))?$/.exec(text) ?? [];
+  if (!hours) return text;
+  const local = `${day ?? DAY.format(new Date()).slice(0, 10)} ${hours.padStart(2, '0')}:${minutes}:${seconds}`;
+  const date = new Date(local.replace(' ', 'T'));
+  if (Number.isNaN(date.getTime()) || DAY.format(date) !== local) return text;
+  // The clock of the browser may be a little behind that of the cluster.
+  if (!day && date.getTime() > Date.now() + 600_000) date.setDate(date.getDate() - 1);
+  return date.toISOString();
+}
+
+/** @param {string} instant */
+export const ago = (instant) => `${duration((Date.now() - Date.parse(instant)) / 1000)} ago`;
 
 /** Turns a message of the API into a sentence. @param {string} text */
 export const sentence = (text) => text.charAt(0).toUpperCase() + text.slice(1) + (/[.?]$/.test(text) ? '' : '.');

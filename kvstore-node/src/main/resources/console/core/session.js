@@ -15,7 +15,7 @@ import { field, fromText, prefixEnd } from './bytes.js';
  * @property {PermissionJson[]} permissions
  */
 
-/** @type {{ me?: Me, hasEnded: boolean }} `me` is missing while a login is needed */
+/** @type {{ me?: Me, hasEnded: boolean, rejection?: string }} `me` is missing while a login is needed */
 export const session = { me: undefined, hasEnded: false };
 
 /** Asks the node who the user is. This also keeps the token alive. @param {AbortSignal} [signal] */
@@ -25,10 +25,11 @@ export async function identify(signal) {
     session.me = await get('auth/me', {}, signal);
     session.hasEnded = false;
   } catch (error) {
-    if (!(error instanceof Problem) || error.status !== 401) throw error;
+    if (!(error instanceof Problem) || (error.status !== 401 && error.code !== 'permission_denied')) throw error;
     if (credentials.header() !== used) return; // a login has overtaken this request
     session.hasEnded ||= Boolean(session.me?.auth_enabled);
     session.me = undefined;
+    session.rejection = error.status === 401 || used ? undefined : error.message; // the certificate names no user
     credentials.clear();
   }
 }

@@ -1,6 +1,5 @@
 // Follows changes. EventSource cannot send a token, so this reads the stream with fetch.
-import { Problem, hasCode, open } from './api.js';
-import { loadStatus } from './cluster.js';
+import { Problem, get, hasCode, open } from './api.js';
 /** @import { Bytes } from './bytes.js' */
 
 /** A node sends something every 15 seconds. */
@@ -9,7 +8,7 @@ const RETRY_MILLIS = 1000;
 const MAX_EVENT_CHARACTERS = 64 << 20;
 
 /**
- * @typedef {{ type: 'put' | 'delete', version?: string }} ChangeJson also `key` and `value`
+ * @typedef {{ type: 'put' | 'delete', version?: string, lease?: string }} ChangeJson also `key` and `value`
  * @typedef {{ revision: string, time?: string, changes: ChangeJson[] }} RevisionJson
  * @typedef {object} Listener
  * @property {(revision: RevisionJson) => void} onRevision
@@ -19,12 +18,14 @@ const MAX_EVENT_CHARACTERS = 64 << 20;
 
 /**
  * Calls the listener until the signal aborts. After an error, it continues behind the last event.
+ * A hidden tab has no connection, because over plain HTTP all tabs share six.
  * @param {Bytes} prefix @param {number} first the first revision @param {Listener} listener @param {AbortSignal} signal
  */
 export async function watch(prefix, first, listener, signal) {
   /** @type {number | undefined} */
   let next = first;
   while (!signal.aborted) {
+    if (document.hidden) await new Promise((resolve) => document.addEventListener('visibilitychange', resolve, { once: true, signal }));
     try {
       for await (const { id, type, data } of events({ prefix, from_revision: next }, listener, signal)) {
         const json = type === 'progress' || !data ? undefined : JSON.parse(data);
@@ -34,8 +35,9 @@ export async function watch(prefix, first, listener, signal) {
       }
     } catch (error) {
       if (signal.aborted) return;
+      if (document.hidden) continue;
       if (hasCode(error, 'compacted') || hasCode(error, 'event_too_large')) {
-        next = hasCode(error, 'compacted') ? await oldestAfter(next, signal) : undefined;
+        next = hasCode(error, 'compacted') ? await oldestAfter(prefix, next, signal) : undefined;
         listener.onGap();
         continue;
       }
@@ -46,18 +48,28 @@ export async function watch(prefix, first, listener, signal) {
 }
 
 /**
- * Returns where the history begins now, or undefined to continue with the next change.
- * @param {number | undefined} compacted @param {AbortSignal} signal @returns {Promise<number | undefined>}
+ * Returns the revisions that a watch can begin with; 1 without an answer. The history of any readable key tells them, also
+ * if a proxy hides the status of the cluster.
+ * @param {Bytes} prefix @param {AbortSignal} signal
  */
-async function oldestAfter(compacted, signal) {
-  const status = await loadStatus(signal).catch(() => undefined);
-  const oldest = Number(status?.history?.oldest_revision) + 1;
+export async function revisions(prefix, signal) {
+  const page = await get('history', { key_base64: btoa(`${prefix}\0`), limit: 1, consistency: 'stale' }, signal).catch(() => ({}));
+  return { oldest: Number(page.compact_revision ?? 0) + 1, newest: Number(page.revision ?? 1) };
+}
+
+/**
+ * Returns where the history begins now, or undefined to continue with the next change.
+ * @param {Bytes} prefix @param {number | undefined} compacted @param {AbortSignal} signal @returns {Promise<number | undefined>}
+ */
+async function oldestAfter(prefix, compacted, signal) {
+  const { oldest } = await revisions(prefix, signal);
   return compacted !== undefined && oldest > compacted ? oldest : undefined;
 }
 
 /** @param {import('./api.js').Query} query @param {Listener} listener @param {AbortSignal} signal */
 async function* events(query, listener, signal) {
   const connection = new AbortController();
+  document.addEventListener('visibilitychange', () => document.hidden && connection.abort(), { signal: connection.signal });
   let silence = setTimeout(() => connection.abort(), SILENCE_MILLIS);
   try {
     const headers = { Accept: 'text/event-stream' };

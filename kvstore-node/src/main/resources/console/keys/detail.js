@@ -12,6 +12,7 @@ import { empty, loaded } from '../widgets/states.js';
 import { tabs } from '../widgets/table.js';
 import './editor.js';
 import './history.js';
+import { lockNotice } from './lease.js';
 import { save } from './save.js';
 /** @import { Entry } from '../core/store.js' */
 
@@ -45,7 +46,7 @@ class Detail extends Page {
           ${mayWrite && entry ? html`<button class="danger" @click=${() => save(key, entry, undefined)}>Delete…</button>` : nothing}
         </div>
       </header>
-      ${entry ? facts(entry) : nothing}
+      ${entry ? facts(entry) : nothing} ${lockNotice(key, entry?.lease)}
       ${tabs(tab === 'history' ? tab : 'value', [['value', 'Value', this.#link()], ['history', 'History', this.#link('history')]])}
       ${loaded(this.#poll, (current) => this.#content(tab, current))}`;
   }

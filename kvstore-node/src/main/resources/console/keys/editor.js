@@ -4,7 +4,8 @@ import { fromTyped, pieces, typed } from '../core/escapes.js';
 import { size } from '../core/format.js';
 import { session } from '../core/session.js';
 import { MAX_BYTES } from '../core/store.js';
-import { indented, isJson } from '../values/formats.js';
+import { formatOf, hasCrlf, indented, isJson } from '../values/formats.js';
+import { highlighted } from '../values/highlight.js';
 import { isSecret } from '../values/kubernetes.js';
 import { mask } from '../values/mask.js';
 import { Element } from '../widgets/element.js';
@@ -17,8 +18,12 @@ import { save } from './save.js';
  * @typedef {object} Draft
  * @property {Entry | null} base the version that the user began with
  * @property {string} text
+ * @property {boolean} isCrlf each line of the text is saved with CRLF
  * @property {boolean} hasEscapes a text field would change carriage returns and invalid UTF-8, so these are `\xNN`
  */
+
+/** The colors are made again at each key. */
+const MAX_COLORED_CHARACTERS = 16 * 1024;
 
 /** @type {Map<string, Draft>} edits that are not saved, by user and key; they outlast a visit to another page, and a login */
 const drafts = new Map();
@@ -27,9 +32,10 @@ addEventListener('beforeunload', (event) => drafts.size > 0 && event.preventDefa
 
 /** @param {Entry | null} base @returns {Draft} */
 function draftOf(base) {
-  const value = base?.value ?? '';
+  const isCrlf = hasCrlf(base?.value ?? '');
+  const value = (isCrlf ? base?.value.replaceAll('\r', '') : base?.value) ?? '';
   const hasEscapes = pieces(value, true).some(({ isEscape }) => isEscape);
-  return { base, hasEscapes, text: hasEscapes ? typed(value, true) : (toText(value) ?? '') };
+  return { base, isCrlf, hasEscapes, text: hasEscapes ? typed(value, true) : (toText(value) ?? '') };
 }
 
 /** Edits the value of a key. Sends `done` when it was saved or discarded. */
@@ -64,6 +70,7 @@ class Editor extends Element {
 
   /** @param {Map<string, unknown>} changed */
   updated(changed) {
+    this.#align();
     if (!changed.has('isRevealed')) return;
     const field = this.querySelector('textarea');
     field?.setSelectionRange(0, 0);
@@ -77,8 +84,11 @@ class Editor extends Element {
     return html`
       ${isOutdated ? notice('warning', 'This key has changed since you began. You will see both changes before you save.') : nothing}
       ${hasEscapes ? notice('info', html`This value has bytes that are not visible text. Each is written as <code>\\xNN</code>.`) : nothing}
-      <textarea class="code" aria-label="Value" dir="ltr" spellcheck="false" .value=${this.#firstText}
-        @input=${this.#onInput} @keydown=${this.#onKey}></textarea>
+      <div class="editing">
+        ${this.#colors()}
+        <textarea class="code" aria-label="Value" dir="ltr" spellcheck="false" .value=${this.#firstText}
+          @input=${this.#onInput} @keydown=${this.#onKey} @scroll=${this.#align}></textarea>
+      </div>
       ${failure(this.error)}
       <div class="toolbar">
         <div class="buttons">
@@ -93,10 +103,25 @@ class Editor extends Element {
       </div>`;
   }
 
+  /** A text field has only one color, so a colored copy lies behind it. */
+  #colors() {
+    const { base, text } = this.#draft;
+    if (Math.max(text.length, base?.value.length ?? 0) > MAX_COLORED_CHARACTERS) return nothing;
+    const value = fromText(`${text}\n`);
+    const format = formatOf(base?.value ?? value);
+    if ((format !== 'JSON' && format !== 'YAML') || pieces(value, true).some(({ isEscape }) => isEscape)) return nothing;
+    return html`<pre class="code" dir="ltr" inert>${highlighted(value, format)}</pre>`;
+  }
+
+  #align() {
+    this.querySelector('pre')?.scrollTo(0, this.querySelector('textarea')?.scrollTop ?? 0);
+  }
+
   /** @param {{ target: HTMLTextAreaElement }} event */
   #onInput({ target }) {
     this.#draft.text = target.value;
     drafts.set(this.#id, this.#draft);
+    this.requestUpdate();
   }
 
   #indent() {
@@ -115,8 +140,8 @@ class Editor extends Element {
   }
 
   #review() {
-    const { base, text, hasEscapes } = this.#draft;
-    const value = hasEscapes ? fromTyped(text) : fromText(text);
+    const { base, text, hasEscapes, isCrlf } = this.#draft;
+    const value = hasEscapes ? fromTyped(text) : fromText(isCrlf ? text.replaceAll('\n', '\r\n') : text);
     const breaksJson = base !== null && isJson(base.value) && !isJson(value);
     return this.#fits(value.length) && this.#save(value, breaksJson ? 'The value was JSON, and no longer is.' : undefined);
   }

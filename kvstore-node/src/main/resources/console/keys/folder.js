@@ -9,7 +9,7 @@ import { sizeTable, sizeTiles } from '../usage/sizes.js';
 import { ask } from '../widgets/dialog.js';
 import { Element } from '../widgets/element.js';
 import { keyName } from '../widgets/names.js';
-import { failure, loaded } from '../widgets/states.js';
+import { failure, loaded, notice } from '../widgets/states.js';
 import { toast } from '../widgets/toast.js';
 /** @import { Bytes } from '../core/bytes.js' */
 
@@ -43,18 +43,22 @@ class Folder extends Element {
     const prefix = this.path;
     try {
       const { count } = await get('kv', { prefix, count_only: true });
+      /** @type {{ items: { lease?: string }[] }} */
+      const { items } = await get('kv', { prefix, keys_only: true, limit: 1000 });
+      const leased = items.filter(({ lease }) => lease).length;
       await ask({
         title: `Delete ${plural(count, 'key')}?`,
-        body: () => html`<p>This deletes every key that starts with ${keyName(prefix)}. You can revert it as long as the
-            history has them.</p>
+        body: () => html`<p>This deletes every key that starts with ${keyName(prefix)}. </p>
+          ${notice('warning', html`You can undo this only until the history is compacted, by default after five minutes, and later only from
+            an archive. <strong>An undo does not bring back keys with a lease</strong>: ${leased} of ${items.length < count ? 'the first ' : ''}${plural(items.length, 'key')} here.`)}
           <label><span>Type <code>${typed(prefix)}</code> to confirm</span><input name="prefix" class="key" autocomplete="off" spellcheck="false"></label>`,
         action: () => `Delete ${plural(count, 'key')}`,
         isDangerous: true,
         isComplete: (fields) => fromTyped(fields.prefix ?? '') === prefix,
         run: async () => {
           const { deleted, revision } = await send('DELETE', 'kv', { query: { prefix } });
-          const undo = link('changes', { view: 'revert', prefix, to: Number(revision) - 1 });
-          toast(html`Deleted ${plural(deleted, 'key')}. ${deleted ? html`<a href=${undo}>Revert…</a>` : nothing}`);
+          const undo = link('changes', { view: 'revert', prefix, undo: revision });
+          toast(html`Deleted ${plural(deleted, 'key')}. ${deleted ? html`<a href=${undo}>Undo…</a>` : nothing}`);
         },
       });
     } catch (error) {

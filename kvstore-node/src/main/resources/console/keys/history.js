@@ -9,12 +9,12 @@ import { may, ofKey } from '../core/session.js';
 import { diff } from '../values/diff-view.js';
 import { Element } from '../widgets/element.js';
 import { empty, loaded } from '../widgets/states.js';
-import { restore } from './save.js';
+import { restore } from './restore.js';
 /** @import { Bytes } from '../core/bytes.js' */
 
 const PAGE_VERSIONS = 10;
 
-/** @typedef {{ mod_revision: string, version?: string, time?: string, value?: Bytes }} Version without a value if deleted */
+/** @typedef {{ mod_revision: string, version?: string, time?: string, lease?: string, value?: Bytes }} Version without a value if deleted */
 
 /** The versions of a key, newest first, each with what it changed. */
 class History extends Element {
@@ -48,7 +48,7 @@ class History extends Element {
     const versionOf = (json) => ({ ...json, value: json.deleted ? undefined : (field(json, 'value') ?? '') });
     /** @type {Version[]} */
     const versions = page.items.map(versionOf);
-    return { versions, before: before?.items.map(versionOf)[0], cursor: page.cursor };
+    return { versions, oldest: Number(page.compact_revision), before: before?.items.map(versionOf)[0], cursor: page.cursor };
   }
 
   /** @param {string} [cursor] */
@@ -68,14 +68,14 @@ class History extends Element {
   }
 
   /** @param {Version} version @param {Version | undefined} previous */
-  #version({ mod_revision, version, time: written, value }, previous) {
+  #version({ mod_revision, version, time: written, value, lease }, previous) {
     const [change, style] = value === undefined ? ['deleted', 'critical'] : version === '1' ? ['created', 'ok'] : ['changed', 'accent'];
     const mayRestore = value !== undefined && mod_revision !== this.newest && may('write', ofKey(this.key));
     return html`<li>
       <div class="toolbar">
         <span><span class="badge ${style}">${change}</span> <strong>Revision ${mod_revision}</strong>
-          <span class="muted">${[written && time(written), value !== undefined && size(value.length)].filter(Boolean).join(' · ')}</span></span>
-        ${mayRestore ? html`<button class="plain" @click=${() => restore(this.key, value)}>Restore…</button>` : nothing}
+          <span class="muted">${[written && time(written), value !== undefined && size(value.length), lease && 'with a lease'].filter(Boolean).join(' · ')}</span></span>
+        ${mayRestore ? html`<button class="plain" @click=${() => restore(this.key, Math.max(Number(mod_revision), this.#poll.value?.oldest ?? 0))}>Restore…</button>` : nothing}
       </div>
       ${previous || change === 'created' ? nothing : html`<p class="muted">The versions before this one were compacted.</p>`}
       ${previous || value !== undefined ? diff(this.key, previous?.value, value) : nothing}

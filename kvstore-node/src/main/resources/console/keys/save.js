@@ -4,10 +4,13 @@ import { hasCode } from '../core/api.js';
 import { may, ofKey } from '../core/session.js';
 import { read, write } from '../core/store.js';
 import { diff } from '../values/diff-view.js';
+import { formatOf, isJson } from '../values/formats.js';
+import { merged } from '../values/line-diff.js';
 import { STAY, ask } from '../widgets/dialog.js';
 import { keyName } from '../widgets/names.js';
-import { failure, notice } from '../widgets/states.js';
+import { notice } from '../widgets/states.js';
 import { toast } from '../widgets/toast.js';
+import { lockNotice } from './lease.js';
 /** @import { Bytes } from '../core/bytes.js' */
 /** @import { Entry } from '../core/store.js' */
 
@@ -19,25 +22,29 @@ import { toast } from '../widgets/toast.js';
 export function save(key, base, value, { isRevealed, warning } = {}) {
   const [verb, done] = value === undefined ? ['Delete', 'Deleted'] : base ? ['Save', 'Saved'] : ['Create', 'Created'];
   let current = base;
+  /** @type {Bytes | undefined} */
+  let both;
   const conflict = () => html`
     ${notice('warning', html`<strong>This key was ${current ? `written in revision ${current.mod_revision}` : 'deleted'} in the meantime.</strong>
-      Nothing of yours was saved.`)}
+      Nothing of yours was saved. ${both === undefined ? 'If you continue, the other change is lost.' : 'The changes are on different lines, so both can stay.'}`)}
     <h3>The other change</h3>${diff(key, base?.value, current?.value, isRevealed)}
     <h3>What you would change now</h3>`;
   return ask({
     title: html`${verb} ${keyName(key)}?`,
     isWide: true,
     isDangerous: value === undefined,
-    body: () => html`${current === base ? nothing : conflict()} ${diff(key, current?.value, value, isRevealed)}
+    body: () => html`${current === base ? nothing : conflict()} ${diff(key, current?.value, both ?? value, isRevealed)}
+      ${value === undefined ? lockNotice(key, current?.lease) : nothing}
       ${warning ? notice('warning', warning) : nothing}
       ${current?.lease && value !== undefined ? html`<p class="muted">The key keeps its lease, and ends with it.</p>` : nothing}`,
-    action: () => (current === base ? verb : `${verb} anyway`),
+    action: () => (current === base ? verb : both === undefined ? `${verb} anyway` : 'Save both changes'),
     run: async () => {
       try {
-        if (current || value !== undefined) await write(key, current, value);
+        if (current || value !== undefined) await write(key, current, both ?? value);
       } catch (error) {
         if (!hasCode(error, 'precondition_failed') || !may('read', ofKey(key))) throw error;
         current = await read(key);
+        both = base && current && value !== undefined ? combined(base.value, value, current.value) : undefined;
         return STAY;
       }
       return toast(html`${done} ${keyName(key)}.`);
@@ -45,11 +52,9 @@ export function save(key, base, value, { isRevealed, warning } = {}) {
   });
 }
 
-/** Offers to give a key an earlier value again. @param {Bytes} key @param {Bytes | undefined} value undefined deletes */
-export async function restore(key, value) {
-  try {
-    await save(key, await read(key), value);
-  } catch (error) {
-    toast(failure(error));
-  }
+/** Merges only text, and not if that breaks JSON. @param {Bytes} base @param {Bytes} mine @param {Bytes} theirs */
+function combined(base, mine, theirs) {
+  if ([base, mine, theirs].some((value) => ['Binary', 'Kubernetes'].includes(formatOf(value)))) return undefined;
+  const both = merged(base, mine, theirs);
+  return both !== undefined && isJson(mine) && !isJson(both) ? undefined : both;
 }

@@ -1,7 +1,7 @@
 // The frame around all pages: navigation, the login, and the health of the cluster.
 import { html, nothing } from 'lit';
-import { credentials } from '../core/api.js';
-import { cluster, loadStatus } from '../core/cluster.js';
+import { credentials, hasCode } from '../core/api.js';
+import { cluster, isFull, loadStatus } from '../core/cluster.js';
 import { Poll } from '../core/poll.js';
 import { currentRoute, link } from '../core/route.js';
 import { identify, logOut, session } from '../core/session.js';
@@ -62,6 +62,7 @@ class App extends Element {
       return html`<main class="alone">${this.#poll.error ? failure(this.#poll.error) : loading()}</main>`;
     }
     const route = currentRoute();
+    if (route.page === 'login') return html`<kv-login></kv-login>`;
     const page = PAGES.find(({ id }) => id === route.page);
     document.title = `${page?.title ?? 'Not found'} · PaxosKV`;
     return html`
@@ -80,19 +81,22 @@ class App extends Element {
   }
 
   #footer() {
-    const health = this.#poll.error ? undefined : cluster.status?.health;
+    const health = this.#poll.error || cluster.error ? undefined : cluster.status?.health;
+    const unknown = cluster.error && !this.#poll.error ? 'Status unknown' : 'Connecting…';
     const user = session.me?.user;
     return html`<footer>
-      <a id="health" href=${link('cluster')}><span class="dot ${health ?? ''}"></span>${health ? HEALTH[health] : 'Connecting…'}</a>
+      <a id="health" href=${link('cluster')}><span class="dot ${health ?? ''}"></span>${health ? (isFull() ? 'Full' : HEALTH[health]) : unknown}</a>
       <button class="plain" aria-label="Switch between light and dark" title="Light or dark" @click=${switchTheme}>${icon('theme')}</button>
       ${user ? html`<span id="user">${icon('user')}${name(user)}</span>` : nothing}
       ${credentials.header() ? html`<button class="plain" @click=${logOut}>Log out</button>` : nothing}
+      ${session.me?.auth_enabled && !credentials.header() ? html`<a href=${link('login')}>Switch user</a>` : nothing}
     </footer>`;
   }
 
   /** @param {string} page */
   #banner(page) {
     const status = cluster.status;
+    if (this.#poll.error && !hasCode(this.#poll.error, 'unreachable')) return failure(this.#poll.error);
     if (this.#poll.error) {
       const others = status?.members.filter((member) => member.member_id !== status.collected_by && member.reachable) ?? [];
       const links = others.map((member) => html` <a href="${location.protocol}//${member.http_address}/ui/${location.hash}">${name(member.name)}</a>`);
@@ -100,6 +104,10 @@ class App extends Element {
         The page shows what was last known. ${links.length ? html`You can also open the console of${links}.` : nothing}`);
     }
     if (status?.health !== 'unavailable' || page === 'cluster') return nothing;
+    if (isFull()) {
+      return notice('critical', html`<strong>The cluster is full.</strong> It rejects writes that add data. Reads, deletions and
+        compaction work. <a href=${link('cluster')}>See what takes the space</a>`);
+    }
     return notice('critical', html`<strong>The cluster is unavailable.</strong> You see the data of this node, which may be
       old, and changes will fail. <a href=${link('cluster')}>See what is wrong</a>`);
   }

@@ -1,7 +1,7 @@
 // Who loads the cluster: requests by prefix, key and client, slow requests, and watchers.
 import { html } from 'lit';
 import { field } from '../core/bytes.js';
-import { count, millis, short, time } from '../core/format.js';
+import { count, millis, short, size, time } from '../core/format.js';
 import { rangeOf } from '../core/session.js';
 import { name, rangeName } from '../widgets/names.js';
 import { empty } from '../widgets/states.js';
@@ -9,7 +9,7 @@ import { bar, table } from '../widgets/table.js';
 import { placeOf } from './sizes.js';
 
 /**
- * @typedef {{ reads: number, writes: number, written_bytes: number }} Rates per second
+ * @typedef {{ reads: number, writes: number, written_bytes: number, read_bytes: number }} Rates per second
  * @typedef {{ user?: string, address?: string, api?: string }} Client
  * @typedef {object} Load
  * @property {number} window_seconds
@@ -24,6 +24,10 @@ import { placeOf } from './sizes.js';
  */
 
 export const ROWS = 10;
+export const ORDERS = /** @type {const} */ (['writes', 'reads', 'bytes']);
+
+/** @param {Rates} row */
+const bytesOf = (row) => row.read_bytes + row.written_bytes;
 
 /** @param {Client} client */
 export const clientOf = ({ user, address, api }) =>
@@ -31,16 +35,19 @@ export const clientOf = ({ user, address, api }) =>
 
 /**
  * @template {Rates} T
- * @param {T[]} rows @param {'reads' | 'writes'} order @param {string} title @param {(row: T) => unknown} label
+ * @param {T[]} rows @param {typeof ORDERS[number]} order @param {string} title @param {(row: T) => unknown} label
  */
 export function rateTable(rows, order, title, label) {
   if (rows.length === 0) return empty('No requests', 'There were none in the last minute.');
-  const top = rows.toSorted((a, b) => b[order] - a[order]).slice(0, ROWS);
+  /** @param {Rates} row */
+  const rate = (row) => (order === 'bytes' ? bytesOf(row) : row[order]);
+  const top = rows.toSorted((a, b) => rate(b) - rate(a) || bytesOf(b) - bytesOf(a)).slice(0, ROWS);
   return table(top, [
     [title, label, 'wide'],
-    ['', (row) => bar(row[order], top[0][order], order)],
+    ['', (row) => bar(rate(row), rate(top[0]), order)],
     ['Writes/s', (row) => short(row.writes), 'number'],
     ['Reads/s', (row) => short(row.reads), 'number'],
+    ['Bytes/s', (row) => size(Math.round(bytesOf(row))), 'number'],
   ]);
 }
 

@@ -8,10 +8,11 @@ import { Page } from '../widgets/element.js';
 import { breadcrumbs } from '../widgets/names.js';
 import { loaded, notice } from '../widgets/states.js';
 import { card, tile } from '../widgets/table.js';
-import { ROWS, clientOf, rateTable, slowTable, watcherTable } from './load.js';
+import { ORDERS, ROWS, clientOf, rateTable, slowTable, watcherTable } from './load.js';
 import { placeOf, quotaTable, sizeTable, sizeTiles } from './sizes.js';
+import { spaceCard } from './space.js';
 
-/** Parameters: `prefix`, and the `order`, which is `reads` or `writes`. */
+/** Parameters: `prefix`, and the `order`, which is `writes`, `reads` or `bytes`. */
 class UsagePage extends Page {
   /** @type {Poll<import('./sizes.js').Sizes>} */
   #sizes = new Poll(this, (signal) => get('usage/sizes', { prefix: this.params.prefix, limit: ROWS }, signal), 10_000);
@@ -29,14 +30,14 @@ class UsagePage extends Page {
 
   render() {
     const { prefix } = this.params;
-    const order = this.params.order === 'reads' ? 'reads' : 'writes';
+    const order = ORDERS.find((each) => each === this.params.order) ?? 'writes';
     const load = this.#load.value;
     const period = load?.sampled ? 'last minute, sampled' : 'last minute';
     return html`
       <header class="title">
         <h1>Usage</h1>
         <div class="segments" role="group" aria-label="Order">
-          ${['writes', 'reads'].map((each) => html`<button aria-pressed=${each === order} @click=${() => go('usage', { prefix, order: each })}>By ${each}</button>`)}
+          ${ORDERS.map((each) => html`<button aria-pressed=${each === order} @click=${() => go('usage', { prefix, order: each })}>By ${each}</button>`)}
         </div>
       </header>
       ${prefix ? breadcrumbs('usage', prefix) : nothing}
@@ -45,8 +46,9 @@ class UsagePage extends Page {
       <dl class="tiles">
         ${this.#sizes.value ? sizeTiles(this.#sizes.value) : html`${tile('Keys', '–')}${tile('Size', '–')}`}
         ${tile('Writes per second', load ? short(load.total.writes) : '–', load && `${size(Math.round(load.total.written_bytes))}/s, ${period}`)}
-        ${tile('Reads per second', load ? short(load.total.reads) : '–', period)}
+        ${tile('Reads per second', load ? short(load.total.reads) : '–', load && `${size(Math.round(load.total.read_bytes))}/s, ${period}`)}
       </dl>
+      ${prefix ? nothing : spaceCard()}
       <div class="columns">
         ${card('sizes', 'Size by prefix', loaded(this.#sizes, (sizes) => sizeTable(sizes, 'usage')))}
         ${card('load', 'Requests by prefix', loaded(this.#load, ({ prefixes }) => rateTable(prefixes, order, 'Prefix', (row) => placeOf(row, 'usage'))))}

@@ -8,13 +8,13 @@ import { empty } from '../widgets/states.js';
 import { bar, table, tile } from '../widgets/table.js';
 
 /**
- * @typedef {{ keys: string, bytes: string, estimated: boolean }} Amount
+ * @typedef {{ keys: string, bytes: string }} Amount
  * @typedef {{ keys: string, bytes: string, max_keys: string, max_bytes: string, in_force: boolean }} Quota
- * @typedef {Amount & { complete: boolean, prefixes: Amount[], quotas: Quota[] }} Sizes
+ * @typedef {Amount & { prefixes: Amount[], quotas: Quota[] }} Sizes
  */
 
 /** @param {Amount} amount */
-const bytesOf = ({ bytes, estimated }) => (estimated ? `about ${size(bytes)}` : size(bytes));
+const bytesOf = ({ bytes }) => size(bytes);
 
 /** Links a row with a `prefix` to this prefix on a page, and one with a `key` to the key. @param {object} row @param {string} page */
 export function placeOf(row, page) {
@@ -27,14 +27,14 @@ export function placeOf(row, page) {
 export const sizeTiles = (sizes) => html`${tile('Keys', count(sizes.keys))}${tile('Size', bytesOf(sizes), 'keys and current values')}`;
 
 /** @param {Sizes} sizes @param {string} page */
-export function sizeTable({ prefixes, bytes, complete }, page) {
+export function sizeTable({ prefixes, bytes }, page) {
   if (prefixes.length === 0) return empty('No keys', 'There is nothing here that you may read.');
-  return html`${table(prefixes, [
+  return table(prefixes, [
     ['Prefix', (row) => placeOf(row, page), 'wide'],
     ['Share', (row) => bar(Number(row.bytes), Number(bytes))],
     ['Keys', (row) => count(row.keys), 'number'],
     ['Size', bytesOf, 'number'],
-  ])}${complete ? '' : html`<p class="muted">There are too many entries to compare all. The list is from the first ones.</p>`}`;
+  ]);
 }
 
 /** @param {string} used @param {string} limit @param {(amount: string) => string} format */

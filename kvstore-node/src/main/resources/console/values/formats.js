@@ -1,5 +1,6 @@
 // Finds out what a value is, and lays it out for reading. This never changes what is stored.
 import { hex, toText } from '../core/bytes.js';
+import { pieces } from '../core/escapes.js';
 import { describe, kubernetesObject } from './kubernetes.js';
 /** @import { Bytes } from '../core/bytes.js' */
 
@@ -16,6 +17,9 @@ export function isJson(text) {
     return false;
   }
 }
+
+/** Whether a value is text whose lines all end with CRLF. @param {Bytes} value */
+export const hasCrlf = (value) => value.includes('\r\n') && !/\r(?!\n)|(?<!\r)\n/.test(value) && !pieces(value.replaceAll('\r', ''), true).some(({ isEscape }) => isEscape);
 
 /** @param {Bytes} value @returns {Format} */
 export function formatOf(value) {

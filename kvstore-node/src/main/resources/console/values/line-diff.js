@@ -17,6 +17,37 @@ export function lineDiff(a, b) {
   return [...marked(' ', a.slice(0, head)), ...middle, ...marked(' ', a.slice(a.length - tail))];
 }
 
+/** Returns what replaces which lines of the base. @param {string[]} base @param {string} text */
+function edits(base, text) {
+  /** @type {{ from: number, to: number, lines: string[] }[]} */
+  const all = [];
+  let at = 0;
+  for (const line of lineDiff(base, text.split('\n'))) {
+    if (line.sign !== ' ' && all.at(-1)?.to !== at) all.push({ from: at, to: at, lines: [] });
+    if (line.sign === '+') all[all.length - 1].lines.push(line.text);
+    else at++;
+    if (line.sign === '-') all[all.length - 1].to = at;
+  }
+  return all;
+}
+
+/**
+ * Returns a text with the changes of both, or undefined if they overlap or their order is unclear.
+ * @param {string} original @param {string} mine @param {string} theirs
+ */
+export function merged(original, mine, theirs) {
+  const base = original.split('\n');
+  const all = [...edits(base, mine), ...edits(base, theirs)].sort((a, b) => a.from - b.from);
+  const parts = [];
+  for (const [i, edit] of all.entries()) {
+    const last = all[i - 1];
+    if (JSON.stringify(last) === JSON.stringify(edit)) continue;
+    if (last && (edit.from < last.to || edit.from === last.from || (edit.to === last.to))) return undefined;
+    parts.push(base.slice(last?.to ?? 0, edit.from), edit.lines);
+  }
+  return [...parts, base.slice(all.at(-1)?.to ?? 0)].flat().join('\n');
+}
+
 /** Keeps the longest common subsequence. @param {string[]} a @param {string[]} b @returns {Line[]} */
 function aligned(a, b) {
   const width = b.length + 1;

@@ -1,11 +1,12 @@
 import { html, nothing } from 'lit';
-import { toArray } from '../core/bytes.js';
+import { toArray, toText } from '../core/bytes.js';
 import { typed } from '../core/escapes.js';
 import { size } from '../core/format.js';
 import { Element } from '../widgets/element.js';
 import { name } from '../widgets/names.js';
 import { empty } from '../widgets/states.js';
-import { formatOf, hexDump, readable } from './formats.js';
+import { toast } from '../widgets/toast.js';
+import { formatOf, hasCrlf, hexDump, readable } from './formats.js';
 import { highlighted } from './highlight.js';
 import { isSecret, kubernetesObject } from './kubernetes.js';
 import { mask } from './mask.js';
@@ -47,7 +48,8 @@ class ValueView extends Element {
     const modes = { Text: ['Text', 'Hex'], YAML: ['YAML', 'Hex'], JSON: ['JSON', 'Text', 'Hex'], Kubernetes: ['Kubernetes', 'Hex'], Binary: ['Hex', 'Text'] }[format];
     const mode = modes.includes(this.mode) ? this.mode : modes[0];
     const shownAs = mode === format ? format : 'Text';
-    const whole = readable(this.value, shownAs);
+    const isCrlf = mode !== 'Hex' && hasCrlf(this.value);
+    const whole = readable(isCrlf ? this.value.replaceAll('\r', '') : this.value, shownAs);
     let end = this.limit;
     while (mode !== 'Hex' && end < this.limit + 3 && /[\x80-\xbf]/.test(whole.charAt(end))) end++;
     const part = whole.slice(0, end);
@@ -56,10 +58,26 @@ class ValueView extends Element {
         <div class="segments" role="group" aria-label="Format">
           ${modes.map((each) => html`<button aria-pressed=${each === mode} @click=${() => (this.mode = each)}>${each}</button>`)}
         </div>
-        <button class="plain" @click=${this.#download}>Download</button>
+        <div class="buttons">
+          ${isCrlf ? html`<span class="badge" title="The line endings">CRLF</span>` : nothing}
+          ${format === 'Binary' || format === 'Kubernetes' ? nothing : html`<button class="plain" @click=${this.#copy}>Copy</button>`}
+          <button class="plain" @click=${this.#download}>Download</button>
+        </div>
       </div>
       <pre class="code ${mode === 'Hex' ? 'hex' : ''}" dir="ltr" tabindex="0" aria-label="Value">${content}</pre>
       ${whole.length > end ? html`<button @click=${() => (this.limit *= 2)}>Show more (${size(whole.length - end)} left)</button>` : nothing}`;
+  }
+
+  /** A page that came over plain HTTP has no `navigator.clipboard`. */
+  #copy() {
+    /** @param {ClipboardEvent} event */
+    const fill = (event) => {
+      event.clipboardData?.setData('text/plain', toText(this.value) ?? '');
+      event.preventDefault();
+    };
+    document.addEventListener('copy', fill);
+    toast(document.execCommand('copy') ? 'Copied the value.' : 'The browser did not allow the copy.');
+    document.removeEventListener('copy', fill);
   }
 
   #download() {

@@ -21,6 +21,11 @@ public record Rights(
         boolean clusterAdministrator,
         List<Permission> permissions) {
 
+    /** The user that a client has named, who may not exist. */
+    public static String namedBy(RequestContext request) {
+        return request.principal().user();
+    }
+
     static Rights of(Access access, RequestContext request) {
         AuthorizedStore store = access.store(request);
         store.rights().requireLogin();

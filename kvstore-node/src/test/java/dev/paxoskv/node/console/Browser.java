@@ -28,6 +28,9 @@ import org.openqa.selenium.logging.LogType;
 final class Browser implements AutoCloseable {
     private static final Duration PATIENCE = Duration.ofSeconds(Long.getLong("console.patience", 120));
 
+    /** A name of this machine that the browser does not trust as it trusts localhost. */
+    static final String PROXY_HOST = "console-proxy";
+
     private final ChromeDriver driver;
 
     Browser() {
@@ -35,12 +38,16 @@ final class Browser implements AutoCloseable {
                 .setBinary(program("chromium").orElseThrow())
                 // the sandbox does not start as root, and the pages are our own
                 .addArguments("--headless", "--no-sandbox", "--disable-dev-shm-usage", "--window-size=1360,900")
-                .addArguments("--disable-background-networking", "--no-proxy-server");
+                .addArguments(
+                        "--disable-background-networking",
+                        "--no-proxy-server",
+                        "--host-resolver-rules=MAP " + PROXY_HOST + " 127.0.0.1");
         ChromeDriverService service = new ChromeDriverService.Builder()
                 .usingDriverExecutable(program("chromedriver").orElseThrow())
                 .withTimeout(PATIENCE)
                 .build();
         driver = new ChromeDriver(service, options);
+        driver.executeCdpCommand("Emulation.setTimezoneOverride", Map.of("timezoneId", "Asia/Kathmandu"));
     }
 
     static void assumeInstalled() {
@@ -49,7 +56,7 @@ final class Browser implements AutoCloseable {
                 "skipped: chromium or chromedriver is not installed");
     }
 
-    private static Optional<File> program(String name) {
+    static Optional<File> program(String name) {
         return Stream.of(System.getenv().getOrDefault("PATH", "").split(File.pathSeparator, -1))
                 .map(directory -> Path.of(directory, name))
                 .filter(Files::isExecutable)
@@ -59,8 +66,12 @@ final class Browser implements AutoCloseable {
 
     /** Loads a page anew, also if only the part after {@code #} differs. */
     void open(Member node, String target) {
+        open(node.http().request("/").build().uri().resolve(target).toString());
+    }
+
+    void open(String url) {
         driver.get("about:blank");
-        driver.get(node.http().request("/").build().uri().resolve(target).toString());
+        driver.get(url);
     }
 
     String url() {
@@ -142,6 +153,8 @@ final class Browser implements AutoCloseable {
                 .filter(entry -> entry.getLevel().getName().equals("SEVERE"))
                 .map(LogEntry::getMessage)
                 .filter(message -> !message.contains("/api/v1/"))
+                // browsers ignore this header over plain HTTP, and say so
+                .filter(message -> !(message.contains(PROXY_HOST) && message.contains("Cross-Origin-Opener-Policy")))
                 .toList();
     }
 

@@ -30,6 +30,9 @@ class ConsoleFailuresIT extends ConsoleTestBase {
         browser.awaitText("#leader", cluster.awaitLeader().name());
         browser.awaitText("#health", "Degraded");
         browser.awaitText(".notice", leader.name());
+        browser.awaitText("#events", leader.name() + " is not reachable");
+        browser.awaitText("#events", cluster.awaitLeader().name() + " became the leader");
+        assertThat(browser.text("#events")).contains("It reports: ");
 
         others.getLast().process().kill();
         browser.awaitText("#health", "Unavailable");
@@ -44,6 +47,10 @@ class ConsoleFailuresIT extends ConsoleTestBase {
 
         cluster.start();
         browser.awaitText("#health", "Healthy");
+
+        // a member that was down learns from the others what has happened
+        browser.open(leader, "/ui/");
+        browser.awaitText("#events", leader.name() + " is not reachable");
     }
 
     @Test

@@ -3,6 +3,7 @@ package dev.paxoskv.node.console;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vertx.core.json.JsonObject;
+import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -17,6 +18,10 @@ class ConsoleLoginIT extends ConsoleTestBase {
         api.put("app/color", "blue");
         api.put("shared/motto", "read me");
         api.put("hidden/salary", "1");
+        for (String prefix : List.of("app/old/", "hidden/old/")) {
+            api.fill(prefix, prefix.length() + 10);
+            api.send("DELETE", "kv?prefix=" + prefix, "");
+        }
         api.send("POST", "auth/users", "{\"name\":\"root\",\"password\":\"secret\"}");
         api.send("PUT", "auth/users/root/roles/root", "");
         api.send("POST", "auth/users", "{\"name\":\"alice\",\"password\":\"wonder\"}");
@@ -48,7 +53,7 @@ class ConsoleLoginIT extends ConsoleTestBase {
         assertThat(browser.text("kv-tree")).contains("app/").doesNotContain("hidden");
         browser.click(ROW, "motto");
         browser.awaitText("kv-value", "read me");
-        assertThat(browser.text(".detail .buttons")).isBlank();
+        assertThat(browser.text(".detail header .buttons")).isBlank();
 
         browser.click(ROW, "app/");
         browser.click(ROW, "color");
@@ -63,7 +68,12 @@ class ConsoleLoginIT extends ConsoleTestBase {
         assertThat(browser.text("main")).doesNotContain("hidden");
         browser.click("aside a", "Cluster");
         browser.awaitText("#members", "follower");
-        assertThat(browser.count("main button")).isZero();
+        browser.awaitText("#events", "deleted 21 keys");
+        assertThat(browser.text("#events"))
+                .contains("app/old/")
+                .doesNotContain("hidden")
+                .containsOnlyOnce("Undo");
+        assertThat(browser.count("main .card button")).isZero();
         browser.click("aside a", "Access");
         browser.awaitText("#me", "read and write app/");
         assertThat(browser.count("main button, #users")).isZero();

@@ -4,10 +4,15 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.openqa.selenium.Keys;
 
 /** What a user does on each page. Each test has its own prefix. */
@@ -53,7 +58,7 @@ class ConsolePagesIT extends ConsoleTestBase {
         browser.click(".tabs a", "History");
         browser.awaitText(".versions ins", "mine\ntheirs\nfirst");
         browser.click(".versions li:last-child button", "Restore");
-        confirm("Save");
+        confirm("Restore");
         assertThat(api.bytes("conflict/key")).asString().isEqualTo("first");
     }
 
@@ -80,7 +85,7 @@ class ConsolePagesIT extends ConsoleTestBase {
         api.send("DELETE", "kv/feed/a", "");
         browser.click("button.change", "deleted");
         browser.click(CONFIRM, "Undo for this key");
-        confirm("Create");
+        confirm("Restore");
 
         assertThat(api.bytes("feed/a")).asString().isEqualTo("kept");
         browser.awaitText("#received", "3 changes");
@@ -92,13 +97,14 @@ class ConsolePagesIT extends ConsoleTestBase {
         open("keys?folder=gone/");
         browser.click("button", "Delete prefix");
         browser.awaitText("dialog h2", "Delete 3 keys?");
+        assertThat(browser.text("dialog .notice")).contains("five minutes", "0 of 3 keys");
         browser.type("dialog input", "gone", Keys.ENTER);
         assertThat(browser.count(CONFIRM + ":disabled")).isOne();
         browser.press("dialog input", "/");
         confirm("Delete 3 keys");
         assertThat(api.send("GET", "kv?prefix=gone/&count_only", "")).contains("\"count\":0");
 
-        browser.click(".toast a", "Revert");
+        browser.click(".toast a", "Undo");
         browser.awaitText("kv-revert", "restores 3 deleted keys");
         api.put("gone/c", "newer than the preview");
         browser.click("kv-revert button", "Revert 3 keys");
@@ -232,6 +238,166 @@ class ConsolePagesIT extends ConsoleTestBase {
             });
         } finally {
             browser.resize(1360, 900);
+        }
+    }
+
+    @Test
+    void mergesChangesOfDifferentLinesAndKeepsCrlf() {
+        api.put("merge/key", "a: 1\r\nb: 1\r\n");
+        open("keys?key=merge/key");
+        edit("a: 1\nb: 2\nc: 2\n");
+        assertThat(browser.count(".editing .token-property")).isEqualTo(3);
+        api.put("merge/key", "a: 3\r\nb: 1\r\n");
+
+        browser.click(CONFIRM, "Save");
+        confirm("Save both changes");
+
+        assertThat(api.bytes("merge/key")).asString().isEqualTo("a: 3\r\nb: 2\r\nc: 2\r\n");
+        browser.click("kv-value button", "Copy");
+        browser.awaitText(".toast", "Copied");
+    }
+
+    @Test
+    void warnsOfAHeldLockAndDoesNotRestoreItsKey() {
+        api.send("POST", "leases", "{\"ttl\":3600,\"id\":\"c3\"}");
+        api.send("POST", "locks/held", "{\"lease\":\"c3\"}");
+        open("keys?folder=held/");
+        browser.click("button", "Delete prefix");
+        browser.awaitText("dialog .notice", "1 of 1 key");
+        open("keys?key=held/c3");
+        browser.click(".detail button", "Delete");
+        browser.awaitText("dialog", "holds a lock");
+        confirm("Delete");
+
+        open("changes?view=deleted&prefix=held/");
+        browser.click("button.change", "lease");
+        browser.click(CONFIRM, "Undo");
+
+        browser.awaitText("dialog", "had a lease");
+        assertThat(browser.count(CONFIRM)).isZero();
+    }
+
+    @Test
+    void warnsBeforeAnUndoOverwritesALaterChange() {
+        List.of("first", "mistake", "later").forEach(value -> api.put("later/key", value));
+        open("changes?prefix=later/");
+        browser.click("button.change", "mistake");
+        browser.click(CONFIRM, "Undo");
+
+        browser.awaitText("dialog", "written again later");
+        confirm("Restore anyway");
+
+        assertThat(api.bytes("later/key")).asString().isEqualTo("first");
+    }
+
+    @Test
+    void anotherMemberShowsAnEarlierDeletionAndUndoesOnlyThat() {
+        api.fill("lost/", 20);
+        api.send("DELETE", "kv?prefix=lost/", "");
+        api.put("lost/000003", "good");
+        api.put("lost/new", "good");
+
+        browser.open(cluster.member(1), "/ui/");
+        browser.awaitText("#events", "deleted 20 keys. lost/");
+        browser.click("#events a[href*=lost]", "Undo");
+        browser.awaitText("kv-revert", "restores 19 deleted keys, keeps 1 later write");
+        browser.click("kv-revert button", "Revert");
+        confirm("Revert");
+
+        assertThat(api.send("GET", "kv?prefix=lost/&count_only", "")).contains("\"count\":21");
+        assertThat(api.bytes("lost/000003")).asString().isEqualTo("good");
+    }
+
+    @Test
+    void readsTheTimesThatItShows() {
+        open("cluster");
+        Instant now = Instant.now().truncatedTo(ChronoUnit.SECONDS);
+
+        for (Instant shown : List.of(now, now.minus(Duration.ofDays(40)))) {
+            String read = browser.evaluate(
+                    "return import('./core/format.js').then(f => f.pointOf(f.time(arguments[0])))", shown.toString());
+            assertThat(Instant.parse(read)).isEqualTo(shown);
+        }
+    }
+
+    @Test
+    void aHiddenTabEndsItsWatchAndMissesNoChange() {
+        String hide =
+                "Object.defineProperty(document, 'hidden', {value: arguments[0], configurable: true}); document.dispatchEvent(new Event('visibilitychange'))";
+        open("changes?prefix=tab/");
+        browser.awaitText("kv-feed", "Live");
+
+        browser.evaluate(hide, true);
+        browser.await(
+                "the watch has ended",
+                () -> api.send("GET", "usage?prefix=tab/", "").contains("\"watchers\":[]"));
+        api.put("tab/meanwhile", "");
+        browser.evaluate(hide, false);
+
+        browser.awaitText("kv-feed", "tab/meanwhile");
+    }
+
+    @Test
+    void compactsAndStillRevertsToTheOldestTimeThatItShows() {
+        api.put("space/key", new byte[200_000]);
+        api.put("space/key", new byte[102_400]);
+        open("usage");
+        browser.awaitText("#sizes", "100 KiB");
+        browser.awaitText("#space", "History");
+
+        browser.click("#space button", "Compact");
+        confirm("Compact");
+
+        assertThat(api.send("GET", "history?key_base64=c3BhY2Uva2V5", "")).containsOnlyOnce("mod_revision");
+
+        open("changes?view=revert&undo=2");
+        browser.awaitText("kv-revert", "--undo 2 --archive");
+        open("cluster");
+        browser.awaitText(".tile:last-child strong", ":");
+        String oldest = browser.text(".tile:last-child strong");
+        open("changes?view=revert&prefix=space/");
+        browser.type("input[name=to]", oldest, Keys.ENTER);
+        browser.await("the oldest time can be used", () -> {
+            if (browser.count("kv-revert .notice") > 0) {
+                browser.click("button", "Preview");
+            } // it can be a second ahead
+            return browser.text("kv-revert").contains("Nothing to revert");
+        });
+    }
+
+    @Test
+    void explainsAProxyThatChangesTheHost(@TempDir Path directory) throws Exception {
+        api.put("bare/key", "old");
+        try (Nginx proxy = new Nginx(directory, node, "")) {
+            browser.open(proxy.url("keys?key=bare/key"));
+            edit("new");
+            browser.click(CONFIRM, "Save");
+
+            browser.awaitText("dialog", "proxy_set_header Host $http_host");
+            open("cluster");
+        }
+    }
+
+    @Test
+    void worksBehindAProxyThatHidesTheCluster(@TempDir Path directory) throws Exception {
+        api.put("proxied/key", "old");
+        try (Nginx proxy = new Nginx(
+                directory,
+                node,
+                "proxy_http_version 1.1; proxy_set_header Host $http_host; location /api/v1/cluster { return 403; }")) {
+            browser.open(proxy.url("cluster"));
+            browser.awaitText("main", "cluster/status was 403");
+            browser.open(proxy.url("changes?prefix=proxied/"));
+            browser.awaitText("kv-feed", "old");
+            api.send("DELETE", "kv/proxied/key", "");
+
+            browser.click("button.change", "deleted");
+            browser.click(CONFIRM, "Undo");
+            confirm("Restore");
+
+            assertThat(api.bytes("proxied/key")).asString().isEqualTo("old");
+            assertThat(browser.text("main")).doesNotContain("does not answer");
+            open("cluster");
         }
     }
 }

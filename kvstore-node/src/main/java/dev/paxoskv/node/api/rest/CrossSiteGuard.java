@@ -2,6 +2,7 @@ package dev.paxoskv.node.api.rest;
 
 import dev.paxoskv.node.api.rest.request.Exchanges;
 import dev.paxoskv.node.api.rest.request.Problem;
+import dev.paxoskv.node.api.rest.request.RequestTarget;
 import dev.paxoskv.node.api.sites.KnownHosts;
 import dev.paxoskv.node.network.GrpcRequests;
 import dev.paxoskv.node.service.metrics.RequestMetrics.Recorder;
@@ -59,7 +60,12 @@ public final class CrossSiteGuard {
         if (host != null && !hosts.contains(host.host())) {
             return Problem.unknownHost(host.host());
         }
-        return isFromThisSite(request, host) ? null : Problem.crossSite();
+        // the files of the console have no data, and their page can explain a proxy that changes the host
+        return isFromThisSite(request, host) || isForConsole(request) ? null : Problem.crossSite();
+    }
+
+    private static boolean isForConsole(HttpServerRequest request) {
+        return request.method().equals(HttpMethod.GET) && ConsoleFiles.owns(RequestTarget.pathOf(request.uri()));
     }
 
     private static boolean isFromThisSite(HttpServerRequest request, @Nullable HostAndPort host) {

@@ -63,4 +63,12 @@ class ConsoleFilesTest extends HttpTestBase {
 
         assertThat(router.getRoutes()).isEmpty();
     }
+
+    @Test
+    void onlyItsFilesAreServedThroughAProxyThatChangesTheHost() {
+        assertThat(raw().get("/ui/shell/app.js", "Origin: http://proxy.test").statusCode())
+                .isEqualTo(200);
+        assertThat(raw().get("/ui/../api/v1/kv", "Origin: http://proxy.test").statusCode())
+                .isEqualTo(403);
+    }
 }

@@ -5,11 +5,15 @@ import static dev.paxoskv.node.api.rest.request.Exchange.context;
 import dev.paxoskv.node.api.rest.admin.RoleResource.Permitted;
 import dev.paxoskv.node.api.rest.request.Exchange;
 import dev.paxoskv.node.api.rest.request.Measured;
+import dev.paxoskv.node.api.rest.request.Problem;
+import dev.paxoskv.node.api.rest.request.ProblemException;
 import dev.paxoskv.node.service.AtRevision;
 import dev.paxoskv.node.service.Logins;
 import dev.paxoskv.node.service.Rights;
 import dev.paxoskv.node.service.Services;
 import dev.paxoskv.node.service.Users;
+import dev.paxoskv.node.statemachine.DeniedException;
+import dev.paxoskv.node.statemachine.command.ErrorCode;
 import dev.paxoskv.node.statemachine.command.Operation.SwitchAuth;
 import dev.paxoskv.node.statemachine.command.Reply.AuthReply;
 import io.vertx.ext.web.RoutingContext;
@@ -76,12 +80,25 @@ public class AuthResource {
         return services.users().change(context(http), new SwitchAuth(false)).thenApply(Changed::new);
     }
 
+    /** Only a certificate can name a user that does not exist. */
+    private Rights rightsOf(RoutingContext http) {
+        try {
+            return services.rights(context(http));
+        } catch (DeniedException denied) {
+            String detail =
+                    "the common name \"" + Rights.namedBy(context(http)) + "\" of the client certificate is not a user";
+            throw denied.code() == ErrorCode.PERMISSION_DENIED
+                    ? new ProblemException(new Problem(403, "permission_denied", detail, Problem.Effect.NONE))
+                    : denied;
+        }
+    }
+
     /** Returns the user, and the permissions of all its roles. */
     @GET
     @Path("/me")
     public CompletionStage<Me> me(RoutingContext http) {
         Exchange.of(http).onlyReads().target().requireOnly();
-        Rights rights = services.rights(context(http));
+        Rights rights = rightsOf(http);
         return CompletableFuture.completedFuture(new Me(
                 rights.authEnabled(),
                 rights.user().isEmpty() ? null : rights.user(),

@@ -1,0 +1,51 @@
+// Gives one key an earlier state. The node decides what that means, by the same rules as for a prefix.
+import { html, nothing } from 'lit';
+import { get, send } from '../core/api.js';
+import { field } from '../core/bytes.js';
+import { diff } from '../values/diff-view.js';
+import { ask } from '../widgets/dialog.js';
+import { keyName } from '../widgets/names.js';
+import { failure, notice } from '../widgets/states.js';
+import { toast } from '../widgets/toast.js';
+/** @import { Bytes } from '../core/bytes.js' */
+
+/** Executes all parts of a revert. @param {import('../core/api.js').Query} query */
+async function revert(query) {
+  const { left, cursor } = await send('POST', 'revert', { query });
+  if (left.length) throw new Error('Nothing was written: the key has changed since this preview, or is too large.');
+  if (cursor) await revert({ cursor });
+}
+
+/** Offers to give a key the state that it had in a revision. @param {Bytes} key @param {number} to @param {boolean} [losesWrites] */
+export async function restore(key, to, losesWrites = false) {
+  try {
+    const { items: [item], revision } = await get('diff', { key, from: to });
+    if (!item) return toast(html`${keyName(key)} is already as it was then.`);
+    const isLeased = item.action === 'skip';
+    const verb = item.action === 'delete' ? 'Delete' : 'Restore';
+    await ask({
+      title: isLeased ? html`${keyName(key)} cannot be restored` : html`${verb} ${keyName(key)}?`,
+      isWide: true,
+      isDangerous: losesWrites || item.action === 'delete',
+      body: () => html`
+        ${isLeased ? notice('warning', html`<strong>This key has or had a lease,</strong> like a lock or the registration of a service.
+          Without its lease it would never end, and could block a lock for good. Its client must write it again.`) : nothing}
+        ${losesWrites && !isLeased ? notice('warning', html`<strong>This key was written again later.</strong> If you continue, the later changes are lost.`) : nothing}
+        ${diff(key, item.after && (field(item.after, 'value') ?? ''), item.before && (field(item.before, 'value') ?? ''))}`,
+      action: isLeased ? undefined : () => (losesWrites ? `${verb} anyway` : verb),
+      run: async () => {
+        await revert({ key, to, plan_revision: revision });
+        toast(html`${verb}d ${keyName(key)}.`);
+      },
+    });
+    return undefined;
+  } catch (error) {
+    return toast(failure(error));
+  }
+}
+
+/** Offers to undo what a revision did to a key. @param {Bytes} key @param {number} revision */
+export async function undo(key, revision) {
+  const { items: [item] } = await get('diff', { key, undo: revision });
+  await restore(key, revision - 1, item?.action === 'keep' || !item);
+}

@@ -1,0 +1,41 @@
+// What takes the disk space of the members: current data, history and log.
+import { html, nothing } from 'lit';
+import { send } from '../core/api.js';
+import { cluster } from '../core/cluster.js';
+import { size } from '../core/format.js';
+import { session } from '../core/session.js';
+import { ask } from '../widgets/dialog.js';
+import { name } from '../widgets/names.js';
+import { notice } from '../widgets/states.js';
+import { bar, card, table } from '../widgets/table.js';
+import { toast } from '../widgets/toast.js';
+
+function compact() {
+  const revision = cluster.status?.revision;
+  return ask({
+    title: 'Compact the history?',
+    body: () => html`<p>This removes all versions that were replaced or deleted up to revision ${revision}. Current data stays.</p>
+      ${notice('warning', 'Afterwards, only an archive or a backup can undo an earlier change. Watchers that lag must read their keys again.')}`,
+    action: () => 'Compact',
+    isDangerous: true,
+    run: async () => {
+      await send('POST', 'admin/compactions', { json: { revision } });
+      toast('Compacted. The members free the space in the background.');
+    },
+  });
+}
+
+export function spaceCard() {
+  const rows = (cluster.status?.members ?? []).flatMap(({ name: member, status }) => (
+    status?.space.shares ? [{ member, used: Number(status.space.used_bytes), ...status.space.shares }] : []));
+  if (rows.length === 0) return nothing;
+  /** @param {string} bytes @param {number} used */
+  const share = (bytes, used) => html`<span class="gauge">${bar(Number(bytes), used)}${size(bytes)}</span>`;
+  return card('space', 'Disk space', table(rows, [
+    ['Member', (row) => name(row.member)],
+    ['Current data', (row) => share(row.data_bytes, row.used)],
+    ['History', (row) => share(row.history_bytes, row.used)],
+    ['Log', (row) => share(row.log_bytes, row.used)],
+    ['Used', (row) => size(row.used), 'number'],
+  ]), session.me?.administrator ? html`<button class="plain" @click=${compact}>Compact the history…</button>` : nothing);
+}
