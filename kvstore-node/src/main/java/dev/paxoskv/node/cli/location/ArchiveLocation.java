@@ -49,7 +49,7 @@ public sealed interface ArchiveLocation {
     record InBucket(String bucket, String prefix) implements ArchiveLocation {
         @Override
         public ArchiveStore open() {
-            return new BucketStore(Bucket.open(), bucket, prefix);
+            return new BucketStore(Bucket.open(bucket), bucket, prefix);
         }
     }
 }

@@ -3,39 +3,32 @@ package dev.paxoskv.node.cli.location;
 import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.file.NoSuchFileException;
+import java.util.Optional;
+import software.amazon.awssdk.services.s3.model.HeadObjectResponse;
 import software.amazon.awssdk.services.s3.model.MultipartUpload;
-import software.amazon.awssdk.services.s3.model.S3Exception;
 
 /** A snapshot in an S3 bucket. */
 record BucketObject(String bucket, String key) implements SnapshotLocation {
-    private static final int NOT_FOUND = 404;
-
     @Override
     public boolean exists() throws IOException {
-        try (Bucket s3 = Bucket.open()) {
-            return s3.call(client -> {
-                try {
-                    var _ = client.headObject(request -> request.bucket(bucket).key(key));
-                    return true;
-                } catch (S3Exception e) {
-                    if (e.statusCode() == NOT_FOUND) {
-                        return false;
-                    }
-                    throw e;
-                }
-            });
+        try (Bucket s3 = Bucket.open(bucket)) {
+            return head(s3).isPresent();
         }
+    }
+
+    Optional<HeadObjectResponse> head(Bucket s3) throws IOException {
+        return s3.call(client -> Bucket.ifFound(
+                () -> client.headObject(request -> request.bucket(bucket).key(key))));
     }
 
     @Override
     public SnapshotOutput write(boolean parents) {
-        return new ObjectUpload(this, Bucket.open());
+        return new ObjectUpload(this, Bucket.open(bucket));
     }
 
     @Override
     public InputStream read() throws IOException {
-        Bucket s3 = Bucket.open();
+        Bucket s3 = Bucket.open(bucket);
         try {
             ObjectDownload content = open(s3);
             return new FilterInputStream(content) {
@@ -52,22 +45,18 @@ record BucketObject(String bucket, String key) implements SnapshotLocation {
     }
 
     ObjectDownload open(Bucket s3) throws IOException {
-        return s3.call(client -> {
-            try {
-                return new ObjectDownload(
-                        client.getObject(request -> request.bucket(bucket).key(key)));
-            } catch (S3Exception e) {
-                if (e.statusCode() == NOT_FOUND) {
-                    throw new NoSuchFileException(toString());
-                }
-                throw e;
-            }
-        });
+        return new ObjectDownload(this, s3);
+    }
+
+    /** Discards the parts of an upload, if they exist. */
+    void abort(Bucket s3, String upload) throws IOException {
+        var _ = s3.call(client -> Bucket.ifFound(() -> client.abortMultipartUpload(
+                request -> request.bucket(bucket).key(key).uploadId(upload))));
     }
 
     @Override
     public void delete() throws IOException {
-        try (Bucket s3 = Bucket.open()) {
+        try (Bucket s3 = Bucket.open(bucket)) {
             delete(s3);
         }
     }
@@ -80,13 +69,12 @@ record BucketObject(String bucket, String key) implements SnapshotLocation {
     /** Buckets keep and charge for the parts of uploads that were never completed. */
     @Override
     public void deleteParts() throws IOException {
-        try (Bucket s3 = Bucket.open()) {
+        try (Bucket s3 = Bucket.open(bucket)) {
             for (MultipartUpload upload : s3.call(client -> client.listMultipartUploads(
                             request -> request.bucket(bucket).prefix(key))
                     .uploads())) {
                 if (upload.key().equals(key)) {
-                    var _ = s3.call(client -> client.abortMultipartUpload(
-                            request -> request.bucket(bucket).key(key).uploadId(upload.uploadId())));
+                    abort(s3, upload.uploadId());
                 }
             }
         }

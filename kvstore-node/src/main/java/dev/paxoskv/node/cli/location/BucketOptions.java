@@ -19,14 +19,22 @@ import software.amazon.awssdk.regions.Region;
  *
  * @param endpoint null for Amazon's S3
  * @param region null if the SDK has to find it
- * @param pathStyle whether the bucket is in the path of a request, instead of in the host name
- * @param authorities a PEM file with the CAs of the service; null for those of the Java runtime
+ * @param authorities a PEM file with CAs in addition to those of the Java runtime; null for none
  */
 record BucketOptions(
         @Nullable URI endpoint,
         @Nullable Region region,
-        boolean pathStyle,
+        Style style,
         @Nullable Path authorities) {
+
+    /** Where a request names its bucket. */
+    enum Style {
+        PATH,
+        /** In the host name. */
+        VIRTUAL,
+        /** In the path, unless only the host name works. Releases differ in this for the endpoint of a profile. */
+        EITHER
+    }
 
     /** Signatures need a region. Other services than Amazon's mostly ignore it. */
     private static final Region ANY_REGION = Region.US_EAST_1;
@@ -49,11 +57,10 @@ record BucketOptions(
     /** A system property takes precedence over a variable, and a variable over the profile. */
     static BucketOptions of(Properties properties, Map<String, String> environment, ProfileFile profiles) {
         Sources sources = new Sources(properties, environment, profiles);
-        URI endpoint = sources.setting("aws.endpointUrlS3", "AWS_ENDPOINT_URL_S3")
-                .or(() -> sources.setting("aws.endpointUrl", "AWS_ENDPOINT_URL"))
-                .or(sources::endpointOfProfile)
-                .map(BucketOptions::url)
-                .orElse(null);
+        Optional<String> explicit = sources.setting("aws.endpointUrlS3", "AWS_ENDPOINT_URL_S3")
+                .or(() -> sources.setting("aws.endpointUrl", "AWS_ENDPOINT_URL"));
+        URI endpoint =
+                explicit.or(sources::endpointOfProfile).map(BucketOptions::url).orElse(null);
         Region region = sources.setting("aws.region", "AWS_REGION")
                 .or(() -> sources.variable("AWS_DEFAULT_REGION"))
                 .or(() -> sources.profile("region"))
@@ -67,7 +74,11 @@ record BucketOptions(
                 .filter(_ -> endpoint == null || "https".equals(endpoint.getScheme()))
                 .map(Path::of)
                 .orElse(null);
-        return new BucketOptions(endpoint, region, isPathStyle(style, endpoint), authorities);
+        return new BucketOptions(
+                endpoint,
+                region,
+                style(style, endpoint, explicit.isPresent() ? Style.PATH : Style.EITHER),
+                authorities);
     }
 
     private static URI url(String text) {
@@ -83,13 +94,17 @@ record BucketOptions(
         throw usage("invalid S3 endpoint \"" + text + "\": expected a URL such as https://minio.example.org:9000");
     }
 
-    private static boolean isPathStyle(String style, @Nullable URI endpoint) {
+    private static Style style(String style, @Nullable URI endpoint, Style usual) {
         return switch (style.toLowerCase(Locale.ROOT)) {
-            case "path" -> true;
-            case "virtual" -> false;
+            case "path" -> Style.PATH;
+            case "virtual" -> Style.VIRTUAL;
             case "auto" ->
                 endpoint != null
-                        && !VIRTUAL_HOSTED.matcher(endpoint.getAuthority()).matches();
+                                && !VIRTUAL_HOSTED
+                                        .matcher(endpoint.getAuthority())
+                                        .matches()
+                        ? usual
+                        : Style.VIRTUAL;
             default -> throw usage("invalid S3 addressing style \"" + style + "\": expected path, virtual or auto");
         };
     }

@@ -4,9 +4,11 @@ import dev.paxoskv.node.archive.ArchiveStore;
 import java.io.IOException;
 import java.io.InputStream;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import software.amazon.awssdk.services.s3.model.CommonPrefix;
 import software.amazon.awssdk.services.s3.model.ListObjectsV2Response;
 import software.amazon.awssdk.services.s3.model.MultipartUpload;
@@ -36,18 +38,22 @@ record BucketStore(Bucket s3, String bucket, String prefix) implements ArchiveSt
     }
 
     private <T> List<T> listing(String start, Function<ListObjectsV2Response, Stream<T>> items) throws IOException {
-        List<T> all = s3.call(client ->
-                client
-                        .listObjectsV2Paginator(
-                                request -> request.bucket(bucket).prefix(start).delimiter("/"))
-                        .stream()
-                        .flatMap(items)
-                        .limit(MOST_FILES + 1L)
-                        .toList());
-        if (all.size() > MOST_FILES) {
-            throw new IOException("s3://" + bucket + "/" + start + " has more than " + MOST_FILES + " objects");
-        }
+        List<T> all = new ArrayList<>();
+        String token = null;
+        do {
+            ListObjectsV2Response page = page(start, token);
+            items.apply(page).forEach(all::add);
+            if (all.size() > MOST_FILES) {
+                throw new IOException("s3://" + bucket + "/" + start + " has more than " + MOST_FILES + " objects");
+            }
+            token = page.nextContinuationToken();
+        } while (token != null && !token.isEmpty());
         return all;
+    }
+
+    private ListObjectsV2Response page(String start, @Nullable String token) throws IOException {
+        return s3.call(client -> client.listObjectsV2(
+                request -> request.bucket(bucket).prefix(start).delimiter("/").continuationToken(token)));
     }
 
     private BucketObject object(String name) {
@@ -61,16 +67,19 @@ record BucketStore(Bucket s3, String bucket, String prefix) implements ArchiveSt
 
     @Override
     public void put(String name, byte[] content) throws IOException {
-        var _ = s3.call(client -> client.putObject(
-                request ->
-                        request.bucket(bucket).key(prefix + name).contentMD5(ObjectUpload.md5(content, content.length)),
-                ObjectUpload.body(content, content.length)));
+        var _ = s3.call(
+                content.length,
+                client -> client.putObject(
+                        request -> request.bucket(bucket)
+                                .key(prefix + name)
+                                .contentMD5(ObjectUpload.md5(content, content.length)),
+                        ObjectUpload.body(content, content.length)));
     }
 
     /** Has a connection of its own, which the upload closes. */
     @Override
     public void write(String name, Content content) throws IOException {
-        try (SnapshotOutput out = object(name).write(false)) {
+        try (SnapshotOutput out = new ObjectUpload(object(name), s3.another())) {
             content.writeTo(out);
             out.complete(null);
         }
@@ -88,8 +97,7 @@ record BucketStore(Bucket s3, String bucket, String prefix) implements ArchiveSt
                         request -> request.bucket(bucket).prefix(start))
                 .uploads())) {
             if (upload.initiated() != null && upload.initiated().isBefore(before)) {
-                var _ = s3.call(client -> client.abortMultipartUpload(
-                        request -> request.bucket(bucket).key(upload.key()).uploadId(upload.uploadId())));
+                new BucketObject(bucket, upload.key()).abort(s3, upload.uploadId());
             }
         }
     }

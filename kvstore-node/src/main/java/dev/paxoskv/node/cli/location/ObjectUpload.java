@@ -10,8 +10,12 @@ import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import software.amazon.awssdk.core.sync.RequestBody;
+import software.amazon.awssdk.services.s3.model.CompleteMultipartUploadResponse;
 import software.amazon.awssdk.services.s3.model.CompletedPart;
 
 /** Uploads a snapshot in parts, with the memory of one part. */
@@ -21,6 +25,13 @@ final class ObjectUpload extends SnapshotOutput {
 
     private static final int MAX_PARTS = 10_000;
 
+    /** A service may take minutes to join the parts. It gets the time for a transfer of this size. */
+    private static final long JOIN_BYTES = 16L * PART_BYTES;
+
+    /** The metadata by which an upload recognizes its object. */
+    private static final String MARK = "upload";
+
+    private final String mark = UUID.randomUUID().toString();
     private final BucketObject object;
     private final Bucket s3;
     private final byte[] buffer = new byte[PART_BYTES];
@@ -53,14 +64,16 @@ final class ObjectUpload extends SnapshotOutput {
         }
         String id = uploadId();
         int number = parts.size() + 1;
-        String tag = s3.call(client -> client.uploadPart(
-                        request -> request.bucket(object.bucket())
-                                .key(object.key())
-                                .uploadId(id)
-                                .partNumber(number)
-                                .contentMD5(md5(buffer, filled)),
-                        body(buffer, filled))
-                .eTag());
+        String tag = s3.call(
+                filled,
+                client -> client.uploadPart(
+                                request -> request.bucket(object.bucket())
+                                        .key(object.key())
+                                        .uploadId(id)
+                                        .partNumber(number)
+                                        .contentMD5(md5(buffer, filled)),
+                                body(buffer, filled))
+                        .eTag());
         parts.add(CompletedPart.builder().partNumber(number).eTag(tag).build());
         filled = 0;
     }
@@ -68,8 +81,8 @@ final class ObjectUpload extends SnapshotOutput {
     private String uploadId() throws IOException {
         String id = upload;
         if (id == null) {
-            id = s3.call(client -> client.createMultipartUpload(
-                            request -> request.bucket(object.bucket()).key(object.key()))
+            id = s3.call(client -> client.createMultipartUpload(request ->
+                            request.bucket(object.bucket()).key(object.key()).metadata(Map.of(MARK, mark)))
                     .uploadId());
             upload = id;
         }
@@ -108,8 +121,7 @@ final class ObjectUpload extends SnapshotOutput {
         parts.clear();
         filled = 0;
         if (id != null) {
-            var _ = s3.call(client -> client.abortMultipartUpload(
-                    request -> request.bucket(object.bucket()).key(object.key()).uploadId(id)));
+            object.abort(s3, id);
         }
     }
 
@@ -140,24 +152,35 @@ final class ObjectUpload extends SnapshotOutput {
 
     /** Returns the entity tag of the object. */
     private @Nullable String putWhole() throws IOException {
-        return s3.call(client -> client.putObject(
-                        request -> request.bucket(object.bucket())
-                                .key(object.key())
-                                .contentMD5(md5(buffer, filled)),
-                        body(buffer, filled)))
+        return s3.call(
+                        filled,
+                        client -> client.putObject(
+                                request -> request.bucket(object.bucket())
+                                        .key(object.key())
+                                        .contentMD5(md5(buffer, filled)),
+                                body(buffer, filled)))
                 .eTag();
     }
 
     /** Returns the entity tag of the object. */
     private @Nullable String completeParts() throws IOException {
         sendPart();
-        String tag = s3.call(client -> client.completeMultipartUpload(request -> request.bucket(object.bucket())
+        String id = uploadId();
+        Optional<CompleteMultipartUploadResponse> joined = s3.call(
+                JOIN_BYTES,
+                client -> Bucket.ifFound(() -> client.completeMultipartUpload(request -> request.bucket(object.bucket())
                         .key(object.key())
-                        .uploadId(upload)
-                        .multipartUpload(all -> all.parts(parts))))
-                .eTag();
+                        .uploadId(id)
+                        .multipartUpload(all -> all.parts(parts)))));
         upload = null;
-        return tag;
+        if (joined.isPresent()) {
+            return joined.get().eTag();
+        }
+        // An attempt whose response was lost may have completed the upload.
+        return object.head(s3)
+                .filter(found -> found.metadata().containsValue(mark))
+                .orElseThrow(() -> new IOException("S3 has discarded the parts of the upload"))
+                .eTag();
     }
 
     /** Deletes an object that differs from the upload, unless it comes from another upload. Returns what to report. */

@@ -15,27 +15,34 @@ import dev.paxoskv.node.snapshot.SnapshotFile;
 import dev.paxoskv.node.snapshot.SnapshotFormat;
 import dev.paxoskv.node.snapshot.SnapshotSink;
 import java.io.BufferedInputStream;
+import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.InterruptedIOException;
 import java.net.ConnectException;
+import java.net.SocketException;
 import java.net.URI;
-import java.util.ArrayList;
-import java.util.List;
+import java.time.Duration;
+import java.util.LinkedHashSet;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * Downloads a snapshot from the first of several endpoints that delivers it completely. After a failed transfer, the
- * download starts again at the next endpoint, whose snapshot is a different one. Used by one thread.
+ * download starts again at the next endpoint, whose snapshot is a different one. After a broken connection, all endpoints
+ * get further attempts. Used by one thread.
  */
 final class SnapshotDownload {
     private static final String PATH = "/api/v1/admin/snapshot?max_format=" + SnapshotFormat.NEWEST.number();
     private static final int BUFFER_BYTES = 1 << 20;
     private static final byte[] NO_BODY = {};
     private static final int LONGEST_PROBLEM = 64 << 10;
+    private static final int ROUNDS = 4;
 
     private final EndpointOptions endpoints;
     private final SnapshotOutput out;
     private final Console console;
+    private boolean connectionBroke;
 
     SnapshotDownload(EndpointOptions endpoints, SnapshotOutput out, Console console) {
         this.endpoints = endpoints;
@@ -45,18 +52,34 @@ final class SnapshotDownload {
 
     /** Downloads and verifies the snapshot. A failure to write is an {@link IOException}. */
     SnapshotFile.Verified run() throws IOException {
-        List<String> rejections = new ArrayList<>();
+        Set<String> rejections = new LinkedHashSet<>();
         try (Http http = endpoints.http()) {
-            for (URI endpoint : endpoints.addresses()) {
-                try {
-                    return fetch(http, endpoint);
-                } catch (Broken reason) {
-                    rejections.add(endpoint + ": " + reason.getMessage());
+            for (int round = 0; round == 0 || (connectionBroke && round < ROUNDS); round++) {
+                pauseBefore(round);
+                for (URI endpoint : endpoints.addresses()) {
+                    try {
+                        return fetch(http, endpoint);
+                    } catch (Broken reason) {
+                        rejections.add(endpoint + ": " + reason.getMessage());
+                    }
                 }
             }
         }
         throw new CommandFailure(
                 ExitCode.UNAVAILABLE, "no endpoint delivered the snapshot\n  " + String.join("\n  ", rejections));
+    }
+
+    private void pauseBefore(int round) throws InterruptedIOException {
+        if (round == 0) {
+            return;
+        }
+        console.err().println("warning: the download broke; starting attempt " + (round + 1) + " of " + ROUNDS);
+        try {
+            Thread.sleep(Duration.ofSeconds(round - 1L));
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+            throw new InterruptedIOException("the download was interrupted");
+        }
     }
 
     private SnapshotFile.Verified fetch(Http http, URI endpoint) throws IOException, Broken {
@@ -77,6 +100,7 @@ final class SnapshotDownload {
         } catch (SnapshotException damaged) {
             throw new Broken(String.valueOf(damaged.getMessage()));
         } catch (CopyingInput.ReadFailure e) {
+            connectionBroke = true;
             throw new Broken("connection lost after " + SnapshotReport.size(out.length()) + ": " + e.getMessage());
         }
     }
@@ -87,6 +111,7 @@ final class SnapshotDownload {
         } catch (ConnectException _) {
             throw new Broken("cannot connect; check that the node is running");
         } catch (IOException e) {
+            connectionBroke |= e instanceof SocketException || e instanceof EOFException;
             throw new Broken(Causes.of(e));
         }
     }

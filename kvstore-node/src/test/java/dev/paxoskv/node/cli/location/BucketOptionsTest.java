@@ -3,6 +3,7 @@ package dev.paxoskv.node.cli.location;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.paxoskv.node.cli.location.BucketOptions.Style;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.Map;
@@ -72,12 +73,13 @@ class BucketOptionsTest {
 
     @Test
     void withoutSettingsTheSdkDecides() {
-        assertThat(of(Map.of(ENDPOINT, "", "AWS_REGION", " "))).isEqualTo(new BucketOptions(null, null, false, null));
+        assertThat(of(Map.of(ENDPOINT, "", "AWS_REGION", " ")))
+                .isEqualTo(new BucketOptions(null, null, Style.VIRTUAL, null));
     }
 
     @Test
     void anEndpointNeedsNoRegionAndUsesThePathStyle() {
-        BucketOptions expected = new BucketOptions(URI.create(MINIO), Region.US_EAST_1, true, null);
+        BucketOptions expected = new BucketOptions(URI.create(MINIO), Region.US_EAST_1, Style.PATH, null);
         assertThat(of(Map.of(ENDPOINT, MINIO))).isEqualTo(expected);
         assertThat(of(Map.of("AWS_ENDPOINT_URL", "HTTPS://minio.example.org:9000\r\n")))
                 .isEqualTo(expected);
@@ -98,9 +100,11 @@ class BucketOptionsTest {
     @Test
     void aProfileCanHaveAllSettings() {
         assertThat(of(Map.of("AWS_PROFILE", "minio")))
-                .isEqualTo(new BucketOptions(URI.create(MINIO), Region.EU_WEST_3, true, Path.of("profile.pem")));
+                .isEqualTo(
+                        new BucketOptions(URI.create(MINIO), Region.EU_WEST_3, Style.EITHER, Path.of("profile.pem")));
         assertThat(of(Map.of("AWS_PROFILE", "ceph")))
-                .isEqualTo(new BucketOptions(URI.create("https://ceph.example.org"), Region.US_EAST_1, false, null));
+                .isEqualTo(new BucketOptions(
+                        URI.create("https://ceph.example.org"), Region.US_EAST_1, Style.VIRTUAL, null));
         assertThat(of(Map.of("AWS_PROFILE", "minio", "AWS_IGNORE_CONFIGURED_ENDPOINT_URLS", "true"))
                         .endpoint())
                 .isNull();
@@ -111,7 +115,7 @@ class BucketOptionsTest {
         assertThat(of(Map.of("AWS_PROFILE", "minio", "AWS_CA_BUNDLE", "ca.pem")).authorities())
                 .isEqualTo(Path.of("ca.pem"));
         assertThat(of(Map.of("AWS_PROFILE", "ceph", ENDPOINT, MINIO, "AWS_S3_ADDRESSING_STYLE", "Path")))
-                .isEqualTo(new BucketOptions(URI.create(MINIO), Region.US_EAST_1, true, null));
+                .isEqualTo(new BucketOptions(URI.create(MINIO), Region.US_EAST_1, Style.PATH, null));
     }
 
     @ParameterizedTest
@@ -122,7 +126,7 @@ class BucketOptionsTest {
                 "https://obs.cn-north-4.myhuaweicloud.com"
             })
     void servicesWithoutThePathStyleAreKnown(String endpoint) {
-        assertThat(of(Map.of(ENDPOINT, endpoint)).pathStyle()).isFalse();
+        assertThat(of(Map.of(ENDPOINT, endpoint)).style()).isEqualTo(Style.VIRTUAL);
     }
 
     @Test

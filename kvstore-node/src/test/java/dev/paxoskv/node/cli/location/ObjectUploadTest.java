@@ -16,11 +16,16 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.KeyStore;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
+import javax.net.ssl.TrustManagerFactory;
+import javax.net.ssl.X509TrustManager;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -84,7 +89,7 @@ class ObjectUploadTest {
         assertThatThrownBy(() -> uploadAndCheck(http()))
                 .isInstanceOf(CommandFailure.class)
                 .hasMessageContainingAll("s3://backups/one was uploaded", reason, "not deleted");
-        assertThat(methods).containsExactly("PUT", "GET");
+        assertThat(methods).containsOnly("PUT", "GET");
     }
 
     @Test
@@ -100,6 +105,14 @@ class ObjectUploadTest {
         assertThat(methods).containsExactly("PUT", "GET");
         assertThatThrownBy(() -> uploadAndCheck(https(TestCertificates.NODE, Path.of("missing.pem"))))
                 .hasMessageContainingAll("AWS_CA_BUNDLE", "missing.pem does not exist");
+    }
+
+    @Test
+    void aPrivateAuthorityIsAddedToThoseOfJava() throws GeneralSecurityException {
+        TrustManagerFactory runtime = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
+        runtime.init((KeyStore) null);
+        assertThat(((X509TrustManager) Bucket.trust(TestCertificates.NODE.authority())[0]).getAcceptedIssuers())
+                .contains(((X509TrustManager) runtime.getTrustManagers()[0]).getAcceptedIssuers());
     }
 
     @Test
@@ -125,7 +138,9 @@ class ObjectUploadTest {
 
     private static void upload(BucketOptions options, byte[] content, SnapshotOutput.@Nullable Check check)
             throws IOException {
-        try (ObjectUpload out = new ObjectUpload(new BucketObject("backups", "one"), Bucket.open(options))) {
+        try (ObjectUpload out = new ObjectUpload(
+                new BucketObject("backups", "one"),
+                new Bucket("backups", options, new Attempts(Duration.ofMinutes(1), Duration.ZERO)))) {
             out.write(content);
             out.complete(check);
         }
@@ -146,7 +161,7 @@ class ObjectUploadTest {
         server.createContext("/backups/one", this::answer);
         server.start();
         URI endpoint = URI.create(scheme + "://127.0.0.1:" + server.getAddress().getPort());
-        return new BucketOptions(endpoint, Region.EU_WEST_3, true, authorities);
+        return new BucketOptions(endpoint, Region.EU_WEST_3, BucketOptions.Style.PATH, authorities);
     }
 
     private void answer(HttpExchange exchange) throws IOException {
