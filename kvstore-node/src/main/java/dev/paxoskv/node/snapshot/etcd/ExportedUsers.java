@@ -7,6 +7,7 @@ import at.favre.lib.crypto.bcrypt.BCrypt;
 import at.favre.lib.crypto.bcrypt.BCrypt.Version;
 import at.favre.lib.crypto.bcrypt.LongPasswordStrategies;
 import com.google.protobuf.ByteString;
+import dev.paxoskv.etcd.UserAddOptions;
 import dev.paxoskv.node.statemachine.AuthState;
 import dev.paxoskv.node.statemachine.Role;
 import dev.paxoskv.node.statemachine.User;
@@ -76,6 +77,8 @@ final class ExportedUsers {
                             .setName(ByteString.copyFromUtf8(user.name()))
                             .setPassword(ByteString.copyFrom(hash(user)))
                             .addAllRoles(sorted(user.roles()))
+                            // etcd 3.5.0 to 3.5.7 panic when a user without options gets a password.
+                            .setOptions(UserAddOptions.getDefaultInstance())
                             .build()
                             .toByteArray());
         }

@@ -58,6 +58,18 @@ class EtcdExportTest {
         assertThat(directory.toFile().list()).containsExactly("export.db");
     }
 
+    @Test
+    void usersHaveTheOptionsThatEtcdAlwaysWrites() throws IOException {
+        write(store, new Operation.AddUser("alice", new byte[0]));
+        export();
+        try (FileChannel channel = FileChannel.open(file())) {
+            var user = dev.paxoskv.etcd.User.parseFrom(
+                    Objects.requireNonNull(BoltFile.open(channel).find("authUsers", "alice")));
+            assertThat(user.hasOptions()).isTrue();
+            assertThat(user.getOptions().getNoPassword()).isFalse();
+        }
+    }
+
     private static void assertSame(ReadView expected, ReadView actual) {
         assertThat(actual.revision()).isEqualTo(expected.revision());
         assertThat(actual.compactRevision()).isEqualTo(expected.compactRevision());
