@@ -142,7 +142,9 @@ final class Bucket implements AutoCloseable {
     /** Sends a request, with a deadline for this many bytes and with retries. Failures say why. */
     <T> T call(long bytes, Request<T> request) throws IOException {
         try {
-            T result = attempts.run(bytes, () -> attempt(request), this::isTransient);
+            // Pauses bridge an outage. With wrong settings, they would only delay the error.
+            Attempts used = hasWorked ? attempts : new Attempts(attempts.deadline(), Duration.ZERO);
+            T result = used.run(bytes, () -> attempt(request), this::isTransient);
             hasWorked = true;
             return result;
         } catch (AwsServiceException e) {

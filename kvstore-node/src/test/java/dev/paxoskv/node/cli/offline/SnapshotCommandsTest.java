@@ -126,6 +126,13 @@ class SnapshotCommandsTest {
     }
 
     @Test
+    void saveTriesAgainAfterABrokenConnection() {
+        node.answering(0, BINARY, "").answering(200, BINARY, snapshot);
+        assertThat(save("backup").errors()).contains("starting attempt 2");
+        assertThat(directory.resolve("backup")).hasBinaryContent(snapshot);
+    }
+
+    @Test
     void saveCreatesDirectoriesVerifiesAndWritesAResultFile() throws IOException {
         node.answering(200, BINARY, snapshot);
         Path result = directory.resolve("result");
