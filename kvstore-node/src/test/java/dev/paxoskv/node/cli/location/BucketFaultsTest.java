@@ -10,10 +10,14 @@ import com.sun.net.httpserver.HttpHandler;
 import com.sun.net.httpserver.HttpServer;
 import dev.paxoskv.node.archive.ArchiveStore;
 import dev.paxoskv.node.cli.location.BucketOptions.Style;
+import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.InputStreamReader;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,6 +28,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -107,6 +112,38 @@ class BucketFaultsTest {
     }
 
     @Test
+    void aResponseMayBeCutAtAnyByte() throws IOException {
+        String body = "<R><Contents><Key>log/a</Key><Size>1</Size></Contents></R>";
+        String response =
+                "HTTP/1.1 200 OK\r\nConnection: close\r\nContent-Length: " + body.length() + "\r\n\r\n" + body;
+        AtomicInteger nextLength = new AtomicInteger();
+        try (ServerSocket socket = new ServerSocket(0, 10, InetAddress.getLoopbackAddress());
+                ArchiveStore store = open("127.0.0.1:" + socket.getLocalPort(), Style.PATH, PATIENT)) {
+            Thread.ofVirtual()
+                    .start(() -> serve(socket, () -> response.substring(0, nextLength.getAndSet(response.length()))));
+            for (int length = 0; length < response.length(); length++) {
+                nextLength.set(length);
+                assertThat(store.list("log")).as("cut at %d", length).hasSize(1);
+                nextLength.set(length);
+                assertThat(store.read("one")).as("cut at %d", length).hasContent(body);
+            }
+        }
+    }
+
+    private static void serve(ServerSocket socket, Supplier<String> response) {
+        while (!socket.isClosed()) {
+            try (Socket client = socket.accept()) {
+                var _ = new BufferedReader(new InputStreamReader(client.getInputStream(), UTF_8))
+                        .lines()
+                        .anyMatch(String::isEmpty);
+                client.getOutputStream().write(response.get().getBytes(UTF_8));
+            } catch (IOException _) {
+                // the test has ended
+            }
+        }
+    }
+
+    @Test
     @Tag("full") // waits for deadlines
     void stalledTransfersAreRetried() throws IOException {
         HttpHandler stalledBody = exchange -> {
@@ -132,11 +169,15 @@ class BucketFaultsTest {
             marks.add(header(exchange, "x-amz-meta-upload"));
             answer(200, "<R><UploadId>1</UploadId></R>").handle(exchange);
         };
+        HttpHandler part = exchange -> {
+            exchange.getResponseHeaders().set("ETag", "a");
+            answer(200, "").handle(exchange);
+        };
         HttpHandler head = exchange -> {
             exchange.getResponseHeaders().set("x-amz-meta-upload", completed ? marks.getFirst() : "older");
             answer(200, "").handle(exchange);
         };
-        Bucket s3 = store(PATIENT, create, answer(200, ""), answer(200, ""), answer(504, ""), answer(404, ""), head)
+        Bucket s3 = store(PATIENT, create, answer(200, ""), part, part, answer(504, ""), answer(404, ""), head)
                 .s3();
         try (ObjectUpload out = new ObjectUpload(new BucketObject("backups", "one"), s3)) {
             out.write(new byte[ObjectUpload.PART_BYTES + 1]);
@@ -146,7 +187,7 @@ class BucketFaultsTest {
                 assertThatThrownBy(() -> out.complete(null)).hasMessageContaining("discarded");
             }
         }
-        assertThat(requests).hasValue(6);
+        assertThat(requests).hasValue(7);
     }
 
     @Test
@@ -179,7 +220,7 @@ class BucketFaultsTest {
             }
             answer(virtual ? 200 : 403, "<R><Name>backups</Name></R>").handle(exchange);
         });
-        try (ArchiveStore store = open("localhost", Style.EITHER, PATIENT)) {
+        try (ArchiveStore store = open("localhost:" + server.getAddress().getPort(), Style.EITHER, PATIENT)) {
             store.delete("one");
         }
         assertThat(accepted).containsExactly("GET /s3", "DELETE /s3/one");
@@ -198,11 +239,11 @@ class BucketFaultsTest {
     private BucketStore store(Duration deadline, HttpHandler... script) {
         server.createContext(
                 "/", exchange -> script[Math.min(requests.getAndIncrement(), script.length - 1)].handle(exchange));
-        return open("127.0.0.1", Style.PATH, deadline);
+        return open("127.0.0.1:" + server.getAddress().getPort(), Style.PATH, deadline);
     }
 
-    private BucketStore open(String host, Style style, Duration deadline) {
-        URI endpoint = URI.create("http://" + host + ":" + server.getAddress().getPort() + "/s3");
+    private static BucketStore open(String address, Style style, Duration deadline) {
+        URI endpoint = URI.create("http://" + address + "/s3");
         BucketOptions options = new BucketOptions(endpoint, Region.EU_WEST_3, style, null);
         return new BucketStore(new Bucket("backups", options, new Attempts(deadline, Duration.ZERO)), "backups", "");
     }
