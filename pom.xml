@@ -54,6 +54,7 @@
     <bcrypt.version>0.10.2</bcrypt.version>
     <jline.version>4.6.0</jline.version>
     <aws-sdk.version>2.59.7</aws-sdk.version>
+    <jagged.version>1.0.0</jagged.version>
     <!-- The libraries of the web console. .ci/package.json has the same versions, for their types. -->
     <lit.version>3.3.2</lit.version>
     <lit-element.version>4.2.2</lit-element.version>
@@ -382,6 +383,21 @@
         <groupId>software.amazon.awssdk</groupId>
         <artifactId>url-connection-client</artifactId>
         <version>${aws-sdk.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.exceptionfactory.jagged</groupId>
+        <artifactId>jagged-api</artifactId>
+        <version>${jagged.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.exceptionfactory.jagged</groupId>
+        <artifactId>jagged-framework</artifactId>
+        <version>${jagged.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.exceptionfactory.jagged</groupId>
+        <artifactId>jagged-x25519</artifactId>
+        <version>${jagged.version}</version>
       </dependency>
       <dependency>
         <groupId>com.h2database</groupId>

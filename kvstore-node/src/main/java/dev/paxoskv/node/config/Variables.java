@@ -29,6 +29,7 @@ public final class Variables {
             "CACERT",
             "CERT",
             "CONTEXT",
+            "ENCRYPTION_KEY_FILE",
             "ENDPOINTS",
             "KEY",
             "LOCK_KEY",

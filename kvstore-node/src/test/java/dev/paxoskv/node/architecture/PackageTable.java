@@ -218,6 +218,7 @@ final class PackageTable {
 
     /** Libraries that only some packages may use, by package prefix. */
     private static final Map<String, Set<String>> KNOWN_TO = Map.ofEntries(
+            entry("com.exceptionfactory.jagged.", Set.of("cli")),
             entry("software.amazon.", Set.of("cli")),
             entry("dev.paxoskv.command.", Set.of("codec")),
             entry("dev.paxoskv.peer.", Set.of("codec", "transport")),

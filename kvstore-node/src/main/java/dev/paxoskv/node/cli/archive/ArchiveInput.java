@@ -7,6 +7,8 @@ import dev.paxoskv.node.cli.console.Causes;
 import dev.paxoskv.node.cli.console.CommandFailure;
 import dev.paxoskv.node.cli.console.Console;
 import dev.paxoskv.node.cli.console.ExitCode;
+import dev.paxoskv.node.cli.encryption.EncryptionOption;
+import dev.paxoskv.node.cli.encryption.Keys;
 import dev.paxoskv.node.cli.location.ArchiveLocation;
 import dev.paxoskv.node.cli.offline.RestoreOptions;
 import dev.paxoskv.node.input.PointInTime;
@@ -19,6 +21,7 @@ import java.time.ZoneId;
 import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -37,6 +40,9 @@ public final class ArchiveInput {
             description = "The cluster whose archive to read, if LOCATION has several.")
     private @Nullable String cluster;
 
+    @Mixin
+    private EncryptionOption encryption = new EncryptionOption();
+
     /** The work of a command. */
     public interface Use {
         /** The archive can be read until this returns. */
@@ -47,12 +53,12 @@ public final class ArchiveInput {
     void use(Console console, Use use) {
         Optional<ClusterId> wanted =
                 Optional.ofNullable(cluster).map(id -> RestoreOptions.clusterId("--from-cluster", id));
-        use(console, Objects.requireNonNull(location, "picocli sets it"), wanted, use);
+        use(console, Objects.requireNonNull(location, "picocli sets it"), encryption.keys(), wanted, use);
     }
 
     /** The same for a command with other options. */
-    public static void use(Console console, ArchiveLocation location, Optional<ClusterId> wanted, Use use) {
-        try (ArchiveStore store = location.open()) {
+    public static void use(Console console, ArchiveLocation location, Keys keys, Optional<ClusterId> wanted, Use use) {
+        try (ArchiveStore store = location.openToRead(keys)) {
             try {
                 use.of(Archive.open(store, wanted, warning -> console.err().println("warning: " + warning)));
             } catch (IOException e) {

@@ -7,6 +7,7 @@ import dev.paxoskv.node.cli.client.EndpointOptions;
 import dev.paxoskv.node.cli.console.CommandFailure;
 import dev.paxoskv.node.cli.console.Console;
 import dev.paxoskv.node.cli.console.ExitCode;
+import dev.paxoskv.node.cli.encryption.EncryptionOption;
 import dev.paxoskv.node.cli.location.ArchiveLocation;
 import dev.paxoskv.node.cli.usage.Quantities;
 import dev.paxoskv.node.config.Address;
@@ -72,6 +73,9 @@ final class ArchiveRunCommand implements Callable<Integer> {
     private @Nullable String metricsAddress;
 
     @Mixin
+    private EncryptionOption encryption = new EncryptionOption();
+
+    @Mixin
     private EndpointOptions endpoints = new EndpointOptions();
 
     ArchiveRunCommand(Console console) {
@@ -84,7 +88,7 @@ final class ArchiveRunCommand implements Callable<Integer> {
                 checked("--retention", retention), checked("--snapshot-interval", snapshotInterval));
         Optional<Address> address = metricsAddress();
         try (ArchiveStore store =
-                        Objects.requireNonNull(location, "picocli sets it").open();
+                        Objects.requireNonNull(location, "picocli sets it").openToWrite(encryption.keys());
                 RestSource source = new RestSource(endpoints, System::nanoTime);
                 ArchiverTasks tasks = new ArchiverTasks(console.err())) {
             Archiver archiver = new Archiver(store, source, options, Clock.systemUTC(), tasks);

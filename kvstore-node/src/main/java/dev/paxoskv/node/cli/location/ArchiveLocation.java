@@ -1,6 +1,7 @@
 package dev.paxoskv.node.cli.location;
 
 import dev.paxoskv.node.archive.ArchiveStore;
+import dev.paxoskv.node.cli.encryption.Keys;
 import java.nio.file.Path;
 import java.util.Objects;
 import java.util.regex.Matcher;
@@ -30,8 +31,18 @@ public sealed interface ArchiveLocation {
         }
     }
 
-    /** Returns the files of this place. The caller closes them. */
+    /** Returns the files of this place as they are stored. The caller closes them. */
     ArchiveStore open();
+
+    /** The same, decrypted. */
+    default ArchiveStore openToRead(Keys keys) {
+        return new EncryptedStore(open(), keys, false);
+    }
+
+    /** The same for an archiver, which fails before it changes an archive that the keys do not match. */
+    default ArchiveStore openToWrite(Keys keys) {
+        return new EncryptedStore(open(), keys, true);
+    }
 
     /** A directory, which is created with the first file. */
     record InDirectory(Path directory) implements ArchiveLocation {

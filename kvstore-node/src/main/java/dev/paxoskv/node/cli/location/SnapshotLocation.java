@@ -2,6 +2,9 @@ package dev.paxoskv.node.cli.location;
 
 import dev.paxoskv.node.cli.console.CommandFailure;
 import dev.paxoskv.node.cli.console.ExitCode;
+import dev.paxoskv.node.cli.encryption.Age;
+import dev.paxoskv.node.cli.encryption.Keys;
+import dev.paxoskv.node.snapshot.SnapshotException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Path;
@@ -50,8 +53,18 @@ public sealed interface SnapshotLocation permits LocalFile, BucketObject {
      */
     SnapshotOutput write(boolean parents) throws IOException;
 
+    /** The same, encrypted if there are keys. */
+    default SnapshotOutput write(boolean parents, Keys keys) throws IOException {
+        return keys.isEmpty() ? write(parents) : new EncryptedOutput(write(parents), keys);
+    }
+
     /** Opens the snapshot. Throws {@link java.nio.file.NoSuchFileException} if there is none. */
     InputStream read() throws IOException;
+
+    /** The same, decrypted. Damage is a {@link SnapshotException}. */
+    default InputStream read(Keys keys) throws IOException {
+        return Age.decrypt(keys, read(), SnapshotException::new);
+    }
 
     /** Deletes the snapshot. Does nothing if there is none. */
     void delete() throws IOException;

@@ -26,6 +26,7 @@ public final class SnapshotCommand {
                 .addSubcommand(new SnapshotStatusCommand(console))
                 .addSubcommand(new SnapshotRestoreCommand(console))
                 .addSubcommand(new SnapshotExportCommand(console))
-                .addSubcommand(new SnapshotDeleteCommand(console));
+                .addSubcommand(new SnapshotDeleteCommand(console))
+                .addSubcommand(new SnapshotKeygenCommand(console));
     }
 }

@@ -5,7 +5,6 @@ import dev.paxoskv.node.cli.console.CommandFailure;
 import dev.paxoskv.node.cli.console.Console;
 import dev.paxoskv.node.cli.console.ExitCode;
 import dev.paxoskv.node.cli.location.SnapshotLocation;
-import dev.paxoskv.node.snapshot.SnapshotHeader;
 import java.io.IOException;
 import java.util.Objects;
 import java.util.concurrent.Callable;
@@ -43,11 +42,9 @@ public final class SnapshotDeleteCommand implements Callable<Integer> {
         SnapshotLocation deleted = Objects.requireNonNull(file, "picocli sets it");
         try {
             if (deleted.exists()) {
-                SnapshotHeader header = SnapshotInput.header(deleted);
+                String content = SnapshotInput.describe(deleted);
                 deleted.delete();
-                console.out()
-                        .println("deleted " + deleted + ", a snapshot of cluster "
-                                + header.genesis().cluster() + " at revision " + header.revision());
+                console.out().println("deleted " + deleted + ", " + content);
             } else {
                 console.out().println("there is no file " + deleted);
             }

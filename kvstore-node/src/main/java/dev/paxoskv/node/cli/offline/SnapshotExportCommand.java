@@ -8,6 +8,7 @@ import dev.paxoskv.node.cli.console.Console;
 import dev.paxoskv.node.cli.console.ExitCode;
 import dev.paxoskv.node.cli.console.Output;
 import dev.paxoskv.node.cli.console.TextInput;
+import dev.paxoskv.node.cli.encryption.EncryptionOption;
 import dev.paxoskv.node.cli.location.SnapshotLocation;
 import dev.paxoskv.node.cli.location.SnapshotOutput;
 import dev.paxoskv.node.cli.login.PasswordFile;
@@ -80,6 +81,9 @@ public final class SnapshotExportCommand implements Callable<Integer> {
     private @Nullable String rootPasswordFile;
 
     @Mixin
+    private EncryptionOption encryption = new EncryptionOption();
+
+    @Mixin
     private Output output = new Output();
 
     SnapshotExportCommand(Console console) {
@@ -90,11 +94,14 @@ public final class SnapshotExportCommand implements Callable<Integer> {
     public Integer call() {
         SnapshotLocation source = Objects.requireNonNull(file, "picocli sets it");
         SnapshotLocation target = Objects.requireNonNull(to, "picocli sets it");
-        if (SnapshotInput.etcd(source).isPresent()) {
+        if (SnapshotInput.etcd(source, encryption.keys()).isPresent()) {
             throw new CommandFailure(ExitCode.ERROR, source + " is already a snapshot of etcd");
         }
         try {
             report(export(source, target));
+            if (!encryption.keys().isEmpty()) {
+                console.err().println("warning: " + target + " is not encrypted, so that etcdutl can read it");
+            }
             return ExitCode.OK;
         } catch (SnapshotException rejected) {
             throw new CommandFailure(ExitCode.ERROR, source + ": " + rejected.getMessage());
@@ -114,7 +121,7 @@ public final class SnapshotExportCommand implements Callable<Integer> {
         String rootPassword =
                 rootPasswordFile == null ? null : PasswordFile.read(new TextInput(console, rootPasswordFile));
         try (EtcdExport export = new EtcdExport(scratchDirectory(target))) {
-            SnapshotInput.read(source, export, console);
+            SnapshotInput.read(source, encryption.keys(), export, console);
             try (SnapshotOutput out = target.write(false)) {
                 out.restart();
                 EtcdExport.Result result = export.writeTo(out, rootPassword);

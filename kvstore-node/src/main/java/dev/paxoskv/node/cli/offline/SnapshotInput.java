@@ -4,6 +4,8 @@ import dev.paxoskv.node.cli.console.Causes;
 import dev.paxoskv.node.cli.console.CommandFailure;
 import dev.paxoskv.node.cli.console.Console;
 import dev.paxoskv.node.cli.console.ExitCode;
+import dev.paxoskv.node.cli.encryption.KeyMismatchException;
+import dev.paxoskv.node.cli.encryption.Keys;
 import dev.paxoskv.node.cli.location.SnapshotLocation;
 import dev.paxoskv.node.cli.snapshot.SnapshotProgress;
 import dev.paxoskv.node.snapshot.SnapshotException;
@@ -29,16 +31,11 @@ final class SnapshotInput {
         T of(Path file) throws IOException;
     }
 
-    /** A function that reads the bytes of the snapshot. */
-    private interface Read<T> {
-        T of(InputStream in) throws IOException;
-    }
-
-    /** The file if it is a snapshot of etcd. Only local files can be one. */
-    static Optional<Path> etcd(SnapshotLocation file) {
+    /** The file if it is a snapshot of etcd. Only local files can be one, and only without encryption. */
+    static Optional<Path> etcd(SnapshotLocation file, Keys keys) {
         return file.path().filter(path -> {
             try {
-                return EtcdSnapshot.isOne(path);
+                return keys.isEmpty() && EtcdSnapshot.isOne(path);
             } catch (IOException _) {
                 return false;
             }
@@ -46,18 +43,25 @@ final class SnapshotInput {
     }
 
     /** Reads the snapshot to its end, and reports the progress. */
-    static SnapshotFile.Verified read(SnapshotLocation file, SnapshotSink sink, Console console) {
-        return open(file, in -> SnapshotFile.read(in, new SnapshotProgress(console, sink)));
-    }
-
-    static SnapshotHeader header(SnapshotLocation file) {
-        return open(file, SnapshotFile::header);
-    }
-
-    private static <T> T open(SnapshotLocation file, Read<T> read) {
+    static SnapshotFile.Verified read(SnapshotLocation file, Keys keys, SnapshotSink sink, Console console) {
         return use(file.toString(), () -> {
-            try (InputStream in = new BufferedInputStream(file.read(), BUFFER_BYTES)) {
-                return read.of(in);
+            try (InputStream in = new BufferedInputStream(file.read(keys), BUFFER_BYTES)) {
+                return SnapshotFile.read(in, new SnapshotProgress(console, sink));
+            }
+        });
+    }
+
+    /** Says which snapshot a file is. This needs no key. */
+    static String describe(SnapshotLocation file) {
+        return use(file.toString(), () -> {
+            try (InputStream in = file.read(Keys.NONE)) {
+                SnapshotHeader header = SnapshotFile.header(in);
+                return "a snapshot of cluster " + header.genesis().cluster() + " at revision " + header.revision();
+            } catch (KeyMismatchException encrypted) {
+                if (encrypted.kind() != KeyMismatchException.Kind.OTHER_KEY) {
+                    throw new SnapshotException("this is not a snapshot of PaxosKV", encrypted);
+                }
+                return "an encrypted snapshot";
             }
         });
     }

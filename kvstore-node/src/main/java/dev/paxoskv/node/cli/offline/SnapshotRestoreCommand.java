@@ -2,6 +2,7 @@ package dev.paxoskv.node.cli.offline;
 
 import dev.paxoskv.node.cli.console.Console;
 import dev.paxoskv.node.cli.console.ExitCode;
+import dev.paxoskv.node.cli.encryption.EncryptionOption;
 import dev.paxoskv.node.cli.location.SnapshotLocation;
 import java.util.Objects;
 import java.util.concurrent.Callable;
@@ -35,6 +36,9 @@ public final class SnapshotRestoreCommand implements Callable<Integer> {
     private @Nullable SnapshotLocation file;
 
     @Mixin
+    private EncryptionOption encryption = new EncryptionOption();
+
+    @Mixin
     private RestoreOptions restore = new RestoreOptions();
 
     SnapshotRestoreCommand(Console console) {
@@ -44,10 +48,11 @@ public final class SnapshotRestoreCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         SnapshotLocation source = Objects.requireNonNull(file, "picocli sets it");
-        SnapshotInput.etcd(source)
+        SnapshotInput.etcd(source, encryption.keys())
                 .ifPresentOrElse(
                         etcd -> restore.runFromEtcd(console, etcd),
-                        () -> restore.run(console, sink -> SnapshotInput.read(source, sink, console)));
+                        () -> restore.run(
+                                console, sink -> SnapshotInput.read(source, encryption.keys(), sink, console)));
         return ExitCode.OK;
     }
 }

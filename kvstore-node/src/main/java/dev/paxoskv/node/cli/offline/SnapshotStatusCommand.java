@@ -3,6 +3,7 @@ package dev.paxoskv.node.cli.offline;
 import dev.paxoskv.node.cli.console.Console;
 import dev.paxoskv.node.cli.console.ExitCode;
 import dev.paxoskv.node.cli.console.Output;
+import dev.paxoskv.node.cli.encryption.EncryptionOption;
 import dev.paxoskv.node.cli.location.SnapshotLocation;
 import dev.paxoskv.node.cli.snapshot.SnapshotReport;
 import dev.paxoskv.node.snapshot.SnapshotSink;
@@ -32,6 +33,9 @@ public final class SnapshotStatusCommand implements Callable<Integer> {
     private @Nullable SnapshotLocation file;
 
     @Mixin
+    private EncryptionOption encryption = new EncryptionOption();
+
+    @Mixin
     private Output output = new Output();
 
     SnapshotStatusCommand(Console console) {
@@ -41,11 +45,12 @@ public final class SnapshotStatusCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         SnapshotLocation source = Objects.requireNonNull(file, "picocli sets it");
-        Optional<Path> etcd = SnapshotInput.etcd(source);
+        Optional<Path> etcd = SnapshotInput.etcd(source, encryption.keys());
         if (etcd.isPresent()) {
             new EtcdReport(SnapshotInput.use(etcd.get(), EtcdSnapshot::check)).print(console, output);
         } else {
-            new SnapshotReport(SnapshotInput.read(source, SnapshotSink.NONE, console)).print(console, output);
+            new SnapshotReport(SnapshotInput.read(source, encryption.keys(), SnapshotSink.NONE, console))
+                    .print(console, output);
         }
         return ExitCode.OK;
     }

@@ -7,6 +7,7 @@ import dev.paxoskv.node.cli.archive.WorkDirectory;
 import dev.paxoskv.node.cli.console.CommandFailure;
 import dev.paxoskv.node.cli.console.Console;
 import dev.paxoskv.node.cli.console.ExitCode;
+import dev.paxoskv.node.cli.encryption.EncryptionOption;
 import dev.paxoskv.node.cli.location.ArchiveLocation;
 import dev.paxoskv.node.cli.offline.RestoreOptions;
 import dev.paxoskv.node.cli.revert.RevertClient.NoHistoryException;
@@ -29,6 +30,9 @@ final class Past {
             description =
                     "Read POINT from this archive if the cluster has compacted it: a directory, or s3://BUCKET/PREFIX.")
     private @Nullable ArchiveLocation location;
+
+    @Mixin
+    private EncryptionOption encryption = new EncryptionOption();
 
     @Option(
             names = "--from-cluster",
@@ -62,7 +66,7 @@ final class Past {
                 // The archive is opened even if it is not needed, so that a wrong one is noticed before it matters.
                 ClusterId cluster = RestoreOptions.clusterId(
                         "--from-cluster", otherCluster == null ? client.clusterId() : otherCluster);
-                ArchiveInput.use(console, location, Optional.of(cluster), archive -> {
+                ArchiveInput.use(console, location, encryption.keys(), Optional.of(cluster), archive -> {
                     compare(console, archive, differences);
                 });
             }

@@ -7,6 +7,9 @@ import dev.paxoskv.node.cli.console.CommandFailure;
 import dev.paxoskv.node.cli.console.Console;
 import dev.paxoskv.node.cli.console.ExitCode;
 import dev.paxoskv.node.cli.console.Output;
+import dev.paxoskv.node.cli.encryption.Age;
+import dev.paxoskv.node.cli.encryption.EncryptionOption;
+import dev.paxoskv.node.cli.encryption.KeyMismatchException;
 import dev.paxoskv.node.cli.location.SnapshotLocation;
 import dev.paxoskv.node.cli.location.SnapshotOutput;
 import dev.paxoskv.node.snapshot.SnapshotException;
@@ -70,6 +73,9 @@ public final class SnapshotSaveCommand extends ClientCommand {
     private @Nullable Path resultFile;
 
     @Mixin
+    private EncryptionOption encryption = new EncryptionOption();
+
+    @Mixin
     private Output output = new Output();
 
     public SnapshotSaveCommand(Console console) {
@@ -93,7 +99,7 @@ public final class SnapshotSaveCommand extends ClientCommand {
     }
 
     private SnapshotFile.Verified save(SnapshotLocation target) throws IOException {
-        try (SnapshotOutput out = target.write(parents)) {
+        try (SnapshotOutput out = target.write(parents, encryption.keys())) {
             SnapshotFile.Verified saved = new SnapshotDownload(endpoints, out, console).run();
             requireFree(target);
             out.complete(verify ? written -> requireSame(target, written, saved) : null);
@@ -102,15 +108,16 @@ public final class SnapshotSaveCommand extends ClientCommand {
     }
 
     /** The snapshot arrived intact. This finds damage on the way to the disk or bucket. */
-    private static void requireSame(SnapshotLocation target, InputStream written, SnapshotFile.Verified saved)
+    private void requireSame(SnapshotLocation target, InputStream written, SnapshotFile.Verified saved)
             throws IOException {
         try {
+            InputStream plain = Age.decrypt(encryption.keys(), written, SnapshotException::new);
             SnapshotFile.Verified read =
-                    SnapshotFile.read(new BufferedInputStream(written, BUFFER_BYTES), SnapshotSink.NONE);
+                    SnapshotFile.read(new BufferedInputStream(plain, BUFFER_BYTES), SnapshotSink.NONE);
             if (read.sha256().equals(saved.sha256())) {
                 return;
             }
-        } catch (SnapshotException _) {
+        } catch (SnapshotException | KeyMismatchException _) {
             // reported below: the bytes read differ from the bytes written
         }
         throw new CommandFailure(

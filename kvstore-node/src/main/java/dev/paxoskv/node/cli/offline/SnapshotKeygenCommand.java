@@ -1,0 +1,85 @@
+package dev.paxoskv.node.cli.offline;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.paxoskv.node.cli.console.Causes;
+import dev.paxoskv.node.cli.console.CommandFailure;
+import dev.paxoskv.node.cli.console.Console;
+import dev.paxoskv.node.cli.console.ExitCode;
+import dev.paxoskv.node.cli.encryption.Keys;
+import dev.paxoskv.node.cli.location.SnapshotLocation;
+import dev.paxoskv.node.cli.location.SnapshotOutput;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFileAttributeView;
+import java.nio.file.attribute.PosixFileAttributes;
+import java.time.Instant;
+import java.util.Objects;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code paxoskv snapshot keygen FILE}: creates a key file, or adds a key to one. It never drops a key. */
+@Command(
+        name = "keygen",
+        description = "Create or rotate the key that encrypts snapshots and archives.",
+        footer = {
+            "",
+            "The last key of the file encrypts, and all its keys decrypt. It is an identity file of age.",
+            "",
+            "Examples:",
+            "  paxoskv snapshot keygen backup.keys",
+            "  paxoskv snapshot keygen backup.keys --rotate"
+        })
+@SuppressWarnings("unused") // picocli reads the fields of the options
+final class SnapshotKeygenCommand implements Callable<Integer> {
+    private final Console console;
+
+    @Parameters(paramLabel = "FILE", description = "The key file. Only the current user can read a new one.")
+    private @Nullable Path file;
+
+    @Option(names = "--rotate", description = "Add a new key to an existing FILE.")
+    private boolean rotate;
+
+    SnapshotKeygenCommand(Console console) {
+        this.console = console;
+    }
+
+    @Override
+    public Integer call() {
+        Path target = Objects.requireNonNull(file, "picocli sets it");
+        try (SnapshotOutput out =
+                SnapshotLocation.of(rotate ? target.toRealPath() : target).write(false)) {
+            if (!rotate && Files.exists(target)) {
+                throw new CommandFailure(ExitCode.ERROR, target + " exists; use --rotate to add a key to it");
+            }
+            Keys keys = (rotate ? Keys.read(target) : Keys.NONE).withNewKey(Instant.now());
+            out.restart();
+            out.write(keys.text().getBytes(UTF_8));
+            complete(out, target);
+            console.out()
+                    .println("added key " + keys.lastId() + " to " + target
+                            + ". Keep a copy of this file in a safe place: a restore is impossible without it");
+            return ExitCode.OK;
+        } catch (IOException e) {
+            throw new CommandFailure(ExitCode.ERROR, "cannot write " + target + ": " + Causes.of(e));
+        }
+    }
+
+    /** An archiver that runs as another user must still be able to read a rotated file. */
+    private void complete(SnapshotOutput out, Path target) throws IOException {
+        PosixFileAttributeView access = Files.getFileAttributeView(target, PosixFileAttributeView.class);
+        if (!rotate || access == null) {
+            out.complete(null);
+            return;
+        }
+        PosixFileAttributes before = access.readAttributes();
+        out.complete(null);
+        access.setOwner(before.owner());
+        access.setGroup(before.group());
+        access.setPermissions(before.permissions());
+    }
+}
