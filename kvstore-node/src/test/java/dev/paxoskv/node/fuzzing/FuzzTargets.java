@@ -2,6 +2,8 @@ package dev.paxoskv.node.fuzzing;
 
 import dev.paxoskv.node.api.etcd.http.GatewayTargets;
 import dev.paxoskv.node.api.rest.v1.RestTargets;
+import dev.paxoskv.node.cli.encryption.EncryptionTargets;
+import dev.paxoskv.node.cli.imports.ImportTargets;
 import dev.paxoskv.node.codec.CodecTargets;
 import dev.paxoskv.node.config.ConfigTargets;
 import dev.paxoskv.node.revert.PlanTargets;
@@ -28,6 +30,8 @@ final class FuzzTargets {
                         TableTargets.all(),
                         RestTargets.all(),
                         PlanTargets.all(),
+                        ImportTargets.all(),
+                        EncryptionTargets.all(),
                         GatewayTargets.all(),
                         AuthTargets.all(),
                         ConfigTargets.all(),
