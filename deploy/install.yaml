@@ -79,6 +79,11 @@ spec:
                       maxLength: 512
                       pattern: "^[A-Za-z0-9][A-Za-z0-9._-]*(/[A-Za-z0-9][A-Za-z0-9._-]*)*$"
                       type: string
+                    encryptionSecret:
+                      description: A Secret in the same namespace whose entry keys is a key file from paxoskv snapshot keygen. The data is encrypted with it. The default is no encryption.
+                      maxLength: 253
+                      pattern: "^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$"
+                      type: string
                     s3:
                       description: The bucket for backups.
                       properties:
@@ -448,6 +453,11 @@ spec:
                           maxLength: 512
                           pattern: "^[A-Za-z0-9][A-Za-z0-9._-]*(/[A-Za-z0-9][A-Za-z0-9._-]*)*$"
                           type: string
+                        encryptionSecret:
+                          description: A Secret in the same namespace whose entry keys is a key file from paxoskv snapshot keygen. The data is encrypted with it. The default is no encryption.
+                          maxLength: 253
+                          pattern: "^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$"
+                          type: string
                         s3:
                           description: The bucket for backups.
                           properties:
@@ -660,6 +670,11 @@ spec:
                           maxLength: 512
                           pattern: "^[A-Za-z0-9][A-Za-z0-9._-]*(/[A-Za-z0-9][A-Za-z0-9._-]*)*$"
                           type: string
+                        encryptionSecret:
+                          description: A Secret in the same namespace whose entry keys is a key file from paxoskv snapshot keygen. The data is encrypted with it. The default is no encryption.
+                          maxLength: 253
+                          pattern: "^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$"
+                          type: string
                         s3:
                           description: The bucket for backups.
                           properties:
@@ -745,6 +760,9 @@ spec:
                   required:
                     - destination
                   type: object
+                  x-kubernetes-validations:
+                    - message: "to turn encryption on or off, also change destination.directory"
+                      rule: has(self.destination.encryptionSecret) == has(oldSelf.destination.encryptionSecret) || has(self.destination.directory) != has(oldSelf.destination.directory) || (has(self.destination.directory) && self.destination.directory != oldSelf.destination.directory)
                 auth:
                   description: "Users and roles. By default, new clusters with TLS have the user app, which can read and write all keys. Clients log in with the Secret NAME-app. The operator does not change the users of other clusters."
                   properties:
@@ -852,6 +870,11 @@ spec:
                               maxLength: 512
                               pattern: "^[A-Za-z0-9][A-Za-z0-9._-]*(/[A-Za-z0-9][A-Za-z0-9._-]*)*$"
                               type: string
+                            encryptionSecret:
+                              description: A Secret in the same namespace whose entry keys is a key file from paxoskv snapshot keygen. The data is encrypted with it. The default is no encryption.
+                              maxLength: 253
+                              pattern: "^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$"
+                              type: string
                             s3:
                               description: The bucket for backups.
                               properties:
@@ -907,6 +930,11 @@ spec:
                       properties:
                         claimName:
                           description: "The claim of the volume with the backup, in the same namespace."
+                          maxLength: 253
+                          pattern: "^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$"
+                          type: string
+                        encryptionSecret:
+                          description: A Secret in the same namespace whose entry keys is a key file from paxoskv snapshot keygen. The data is encrypted with it. The default is no encryption.
                           maxLength: 253
                           pattern: "^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$"
                           type: string

@@ -70,6 +70,11 @@ spec:
                     maxLength: 512
                     pattern: "^[A-Za-z0-9][A-Za-z0-9._-]*(/[A-Za-z0-9][A-Za-z0-9._-]*)*$"
                     type: string
+                  encryptionSecret:
+                    description: A Secret in the same namespace whose entry keys is a key file from paxoskv snapshot keygen. The data is encrypted with it. The default is no encryption.
+                    maxLength: 253
+                    pattern: "^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$"
+                    type: string
                   s3:
                     description: The bucket for backups.
                     properties:

@@ -105,7 +105,7 @@ public final class BackupJobs {
                 deleteName(),
                 "backup-deletion",
                 runner,
-                store.access(),
+                store.access().withoutEncryption(),
                 List.of("snapshot", "delete", store.location(file())),
                 DELETION_SECONDS);
     }

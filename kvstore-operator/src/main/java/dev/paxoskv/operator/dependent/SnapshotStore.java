@@ -21,27 +21,33 @@ public final class SnapshotStore {
 
     private final @Nullable String claim;
     private final @Nullable S3Spec s3;
+    private final @Nullable String encryption;
     private final boolean readOnly;
 
-    private SnapshotStore(@Nullable String claim, @Nullable S3Spec s3, boolean readOnly) {
+    private SnapshotStore(@Nullable String claim, @Nullable S3Spec s3, @Nullable String encryption, boolean readOnly) {
         this.claim = claim;
         this.s3 = s3;
+        this.encryption = encryption;
         this.readOnly = readOnly;
     }
 
     /** A store for writing and deleting files. */
     public static SnapshotStore of(BackupDestinationSpec destination) {
-        return new SnapshotStore(destination.claimName(), destination.s3(), false);
+        return new SnapshotStore(destination.claimName(), destination.s3(), destination.encryptionSecret(), false);
     }
 
     /** A store for reading files. */
     public static SnapshotStore of(RestoreSpec restore) {
-        return new SnapshotStore(restore.claimName(), restore.s3(), true);
+        return new SnapshotStore(restore.claimName(), restore.s3(), restore.encryptionSecret(), true);
     }
 
     /** A store for reading an archive. */
     public static SnapshotStore of(ArchiveRestoreSpec restore) {
-        return new SnapshotStore(restore.source().claimName(), restore.source().s3(), true);
+        return new SnapshotStore(
+                restore.source().claimName(),
+                restore.source().s3(),
+                restore.source().encryptionSecret(),
+                true);
     }
 
     /** The path or URL of a file or directory for commands. Null stands for the top directory. */
@@ -59,10 +65,10 @@ public final class SnapshotStore {
         return claim == null ? List.of() : List.of(new Mount(VOLUME, claim, PATH, readOnly));
     }
 
-    /** The credentials and variables that the pod needs to access a bucket. */
+    /** The credentials, variables and keys that the pod needs. */
     public Access access() {
         if (s3 == null) {
-            return Access.NONE;
+            return new Access(null, List.of(), null, null, null, encryption);
         }
         List<EnvVar> environment = new ArrayList<>();
         if (s3.region() != null) {
@@ -71,6 +77,7 @@ public final class SnapshotStore {
         if (s3.endpoint() != null) {
             environment.add(new EnvVar("AWS_ENDPOINT_URL_S3", s3.endpoint(), null));
         }
-        return new Access(null, environment, s3.credentialsSecret(), s3.serviceAccountName(), s3.caSecret());
+        return new Access(
+                null, environment, s3.credentialsSecret(), s3.serviceAccountName(), s3.caSecret(), encryption);
     }
 }

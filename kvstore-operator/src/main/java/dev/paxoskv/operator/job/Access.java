@@ -13,16 +13,18 @@ import org.jspecify.annotations.Nullable;
  * @param secret a Secret whose keys become variables; null for none
  * @param serviceAccount the service account of the pod; null for the default one of the namespace
  * @param bucketCa a Secret whose key ca.crt verifies the service of the bucket; null to trust the public CAs
+ * @param encryption a Secret with the key file for snapshots and archives; null for no encryption
  */
 public record Access(
         @Nullable String login,
         List<EnvVar> environment,
         @Nullable String secret,
         @Nullable String serviceAccount,
-        @Nullable String bucketCa) {
+        @Nullable String bucketCa,
+        @Nullable String encryption) {
 
     /** No access. */
-    public static final Access NONE = new Access(null, List.of(), null, null, null);
+    public static final Access NONE = new Access(null, List.of(), null, null, null, null);
 
     /** The directory in the container with the files of {@link #login}. */
     public static final String LOGIN_PATH = "/etc/paxoskv/tls";
@@ -39,11 +41,16 @@ public record Access(
     public Access withVariable(String name, String value) {
         List<EnvVar> more = new ArrayList<>(environment);
         more.add(new EnvVar(name, value, null));
-        return new Access(login, more, secret, serviceAccount, bucketCa);
+        return new Access(login, more, secret, serviceAccount, bucketCa, encryption);
+    }
+
+    /** For a command that needs no key, and must not wait for a Secret that is gone. */
+    public Access withoutEncryption() {
+        return new Access(login, environment, secret, serviceAccount, bucketCa, null);
     }
 
     /** Adds a Secret with which the job logs in to the members. */
     public Access withLogin(String tlsSecret) {
-        return new Access(tlsSecret, environment, secret, serviceAccount, bucketCa);
+        return new Access(tlsSecret, environment, secret, serviceAccount, bucketCa, encryption);
     }
 }

@@ -46,6 +46,9 @@ public record CommandPod(
     private static final String BUCKET_CA = "bucket-ca";
     private static final String BUCKET_CA_PATH = "/etc/paxoskv/bucket-ca";
     private static final String CA_FILE = "ca.crt";
+    private static final String ENCRYPTION = "encryption";
+    private static final String ENCRYPTION_PATH = "/etc/paxoskv/encryption";
+    private static final String KEY_FILE = "keys";
     private static final long MIN_HEAP_MIB = 64;
 
     public CommandPod {
@@ -101,11 +104,14 @@ public record CommandPod(
         if (access.bucketCa() != null) {
             inside.add(Mounts.of(BUCKET_CA, BUCKET_CA_PATH, true));
         }
+        if (access.encryption() != null) {
+            inside.add(Mounts.of(ENCRYPTION, ENCRYPTION_PATH, true));
+        }
         return new ContainerBuilder()
                 .withName(component)
                 .withImage(runner.image())
                 .withImagePullPolicy(runner.pullPolicy())
-                .withArgs(command)
+                .withArgs(arguments())
                 .withEnv(environment())
                 .withEnvFrom(secret())
                 .withResources(resources)
@@ -114,6 +120,15 @@ public record CommandPod(
                 .withTerminationMessagePolicy("FallbackToLogsOnError")
                 .withVolumeMounts(inside)
                 .build();
+    }
+
+    /** An image without encryption rejects the option. It would ignore a variable, and write plain text. */
+    private List<String> arguments() {
+        List<String> arguments = new ArrayList<>(command);
+        if (access.encryption() != null) {
+            arguments.addAll(List.of("--encryption-key-file", ENCRYPTION_PATH + "/" + KEY_FILE));
+        }
+        return arguments;
     }
 
     private List<EnvVar> environment() {
@@ -171,6 +186,14 @@ public record CommandPod(
                     .withNewSecret()
                     .withSecretName(access.bucketCa())
                     .withItems(new KeyToPath(CA_FILE, null, CA_FILE))
+                    .endSecret()
+                    .build());
+        }
+        if (access.encryption() != null) {
+            volumes.add(new VolumeBuilder()
+                    .withName(ENCRYPTION)
+                    .withNewSecret()
+                    .withSecretName(access.encryption())
                     .endSecret()
                     .build());
         }

@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.paxoskv.operator.api.v1alpha1.Admission;
 import dev.paxoskv.operator.api.v1alpha1.ResourceDefinitions;
+import dev.paxoskv.operator.job.CommandJob;
+import dev.paxoskv.operator.job.CommandPod;
 import io.fabric8.kubernetes.api.model.apiextensions.v1.CustomResourceDefinition;
 import java.io.File;
 import java.io.IOException;
@@ -111,6 +113,21 @@ class DeployTest {
                     .allSatisfy(file ->
                             assertThat(Manifests.read(file)).isNotEmpty().allSatisfy(DeployTest::assertValid));
         }
+    }
+
+    @Test
+    void undoJobIsRestrictedAndFindsTheArchiverOfTheSample() {
+        JsonNode job = Manifests.read(DEPLOY.resolve("jobs/undo.yaml")).getFirst();
+        job.withObject("/metadata").put("namespace", "shop");
+        ObjectChecks.check(List.of(job));
+        assertThat(job.at("/spec/template/metadata/labels")
+                        .path(CommandJob.CLIENT_OF)
+                        .asText())
+                .isEqualTo("orders");
+        CommandPod.selector("orders", "archiver")
+                .forEach((label, value) -> assertThat(
+                                job.findPath("matchLabels").path(label).asText())
+                        .isEqualTo(value));
     }
 
     private static void assertValid(JsonNode object) {

@@ -201,6 +201,7 @@ class BackupScenarioTest {
             clusterName: demo
             destination:
               directory: daily
+              encryptionSecret: backup-keys
               s3:
                 bucket: backups
                 region: eu-central-1
@@ -239,6 +240,12 @@ class BackupScenarioTest {
                         new EnvVar("AWS_REGION", "eu-central-1", null),
                         new EnvVar("AWS_ENDPOINT_URL_S3", "https://s3.example.org", null));
         assertThat(container.getArgs()).contains("s3://backups/" + status().file());
+        assertThat(container.getArgs())
+                .endsWith("--encryption-key-file", RealProgram.mountPath(container, "encryption") + "/keys");
+        assertThat(pod.getVolumes())
+                .filteredOn(volume -> volume.getName().equals("encryption"))
+                .extracting(volume -> volume.getSecret().getSecretName())
+                .containsExactly("backup-keys");
     }
 
     /** Kubernetes creates no job in a namespace that is being deleted. */

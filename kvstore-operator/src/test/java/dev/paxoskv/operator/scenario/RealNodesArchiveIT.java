@@ -4,11 +4,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.paxoskv.operator.api.v1alpha1.ArchiveStatus;
+import dev.paxoskv.operator.job.CommandJob;
+import dev.paxoskv.operator.manifests.Golden;
+import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
+import io.fabric8.kubernetes.api.model.SecretBuilder;
+import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.Base64;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.SortedMap;
@@ -16,7 +24,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests a real archiver of real nodes with TLS and users, and a second cluster that starts from a time in its archive. */
+/**
+ * Tests a real archiver of real nodes with TLS, users and encryption, a second cluster that starts from a time in its archive,
+ * and the Job for an undo.
+ */
 @Tag("full")
 class RealNodesArchiveIT {
 
@@ -27,9 +38,12 @@ class RealNodesArchiveIT {
         try (RealCluster cluster = new RealCluster(directory)) {
             OperatorHarness<RealNodes> world = cluster.world;
             String claim = createClaim(world);
+            createKeys(world);
             ArchiverPods archiver =
                     new ArchiverPods(world, pod -> world.nodes.startArchiver(pod, Map.of("backups", claim)));
-            world.apply(ONE + "archive: {destination: {claimName: archive, directory: all}, retention: 2d}\n");
+            world.apply(
+                    ONE
+                            + "archive: {destination: {claimName: archive, directory: all, encryptionSecret: backup-keys}, retention: 2d}\n");
             world.until("a member", () -> world.isStable(1) && world.nodes.endpoint() != null);
             archiver.until("an archive", () -> world.isStable(1) && world.has("Archived", "True", "UpToDate"));
 
@@ -43,7 +57,7 @@ class RealNodesArchiveIT {
             ArchiveStatus window =
                     Objects.requireNonNull(world.resource().getStatus().archive());
             world.apply("PaxosKVCluster", "copy", RealCluster.THREE + """
-                bootstrap: {archive: {source: {claimName: archive, directory: all}, clusterId: "%s", time: "%s"}}
+                bootstrap: {archive: {source: {claimName: archive, directory: all, encryptionSecret: backup-keys}, clusterId: "%s", time: "%s"}}
                 """.formatted(window.clusterId(), time));
             archiver.until(
                     "the restored cluster",
@@ -54,9 +68,52 @@ class RealNodesArchiveIT {
                         .isEqualTo(then);
             }
             assertThat(world.resource("copy").getStatus().clusterId()).isNotEqualTo(window.clusterId());
+            undo(world, claim, "archive", "verify", "/backups/all");
+            undo(world, claim, "archive", "log", "/backups/all");
+            undo(world, claim, "compact", Long.toString(revision(cluster)));
+            undo(world, claim, "revert", "--prefix=", "--to=" + time, "--archive", "/backups/all", "--yes");
+            assertThat(cluster.writes.contents(cluster.endpoint(), "")).isEqualTo(then);
             assertThat(cluster.writes.errors).isEmpty();
             assertThat(world.nodes.crashes).isEmpty();
         }
+    }
+
+    private static long revision(RealCluster cluster) throws IOException {
+        return cluster.writes.contents(cluster.endpoint(), "").values().stream()
+                .mapToLong(item -> item.path("mod_revision").asLong())
+                .max()
+                .orElseThrow();
+    }
+
+    /** Runs a command with the variables and volumes of the shipped Job. It must succeed. */
+    private static void undo(OperatorHarness<RealNodes> world, String claim, String... command) throws IOException {
+        Job job = Serialization.unmarshal(
+                Files.readString(Golden.path("deploy/jobs/undo.yaml"))
+                        .replace("orders", "demo")
+                        .replace("valueFrom: {fieldRef: {fieldPath: metadata.namespace}}", "value: " + world.namespace)
+                        .replace("# - {name: PAXOSKV_ENCRYPTION", "- {name: PAXOSKV_ENCRYPTION"),
+                Job.class);
+        job.getMetadata().setNamespace(world.namespace);
+        Container container =
+                job.getSpec().getTemplate().getSpec().getContainers().getFirst();
+        container.setArgs(List.of(command));
+        container.setTerminationMessagePath(CommandJob.RESULT_FILE);
+        var end = world.nodes.execute(job, Map.of("backups", claim)).orElseThrow();
+        assertThat(end.succeeded()).as(end.message()).isTrue();
+    }
+
+    private static void createKeys(OperatorHarness<RealNodes> world) throws IOException {
+        byte[] keys = Files.readAllBytes(Golden.path("kvstore-node/src/test/resources/encryption/test.keys"));
+        world.client
+                .secrets()
+                .inNamespace(world.namespace)
+                .resource(new SecretBuilder()
+                        .withNewMetadata()
+                        .withName("backup-keys")
+                        .endMetadata()
+                        .addToData("keys", Base64.getEncoder().encodeToString(keys))
+                        .build())
+                .create();
     }
 
     private static String createClaim(OperatorHarness<RealNodes> world) {

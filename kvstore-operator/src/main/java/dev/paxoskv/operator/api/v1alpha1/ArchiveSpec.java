@@ -11,18 +11,28 @@ import org.jspecify.annotations.Nullable;
 
 /** The continuous archive of a cluster. */
 @JsonInclude(JsonInclude.Include.NON_NULL)
+@ValidationRule(
+        value =
+                "has(self.destination.encryptionSecret) == has(oldSelf.destination.encryptionSecret)"
+                        + " || has(self.destination.directory) != has(oldSelf.destination.directory)"
+                        + " || (has(self.destination.directory) && self.destination.directory != oldSelf.destination.directory)",
+        message = "to turn encryption on or off, also change destination.directory")
 public record ArchiveSpec(
         @JsonPropertyDescription("Where the archive is stored, with the same fields as the destination of a backup.")
         @Required
         BackupDestinationSpec destination,
 
         @JsonPropertyDescription("How far back the archive can restore. The default is 7d.")
-        @Size(max = 6) @Pattern(Durations.PATTERN) @ValidationRule(value = ArchiveSpec.IN_RANGE, message = "must be from 1m to 9999d")
+        @Size(max = 6)
+        @Pattern(Durations.PATTERN)
+        @ValidationRule(value = ArchiveSpec.IN_RANGE, message = "must be from 1m to 9999d")
         @Nullable String retention,
 
         @JsonPropertyDescription(
                 "The time between two snapshots. A restore replays the log since a snapshot. The default is 6h.")
-        @Size(max = 6) @Pattern(Durations.PATTERN) @ValidationRule(value = ArchiveSpec.IN_RANGE, message = "must be from 1m to 9999d")
+        @Size(max = 6)
+        @Pattern(Durations.PATTERN)
+        @ValidationRule(value = ArchiveSpec.IN_RANGE, message = "must be from 1m to 9999d")
         @Nullable String snapshotInterval,
 
         @JsonPropertyDescription("CPU and memory of the archiver. The default is a tenth of a CPU and 512 MiB.")

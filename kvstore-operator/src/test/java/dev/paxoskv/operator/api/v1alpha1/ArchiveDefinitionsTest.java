@@ -2,6 +2,7 @@ package dev.paxoskv.operator.api.v1alpha1;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import io.fabric8.kubernetes.api.model.apiextensions.v1.CustomResourceDefinition;
 import java.io.IOException;
@@ -16,8 +17,28 @@ class ArchiveDefinitionsTest {
     private static final CustomResourceDefinition CLUSTER = ResourceDefinitions.of(PaxosKVCluster.class);
 
     private static List<String> problems(String field) throws IOException {
+        return Admission.problems(CLUSTER, resource(field), null);
+    }
+
+    private static JsonNode resource(String field) throws IOException {
         String resource = "{metadata: {name: demo}, spec: {version: 1.0.0, storage: {size: 1Gi}, " + field + "}}";
-        return Admission.problems(CLUSTER, new YAMLMapper().readTree(resource), null);
+        return new YAMLMapper().readTree(resource);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        claimName: a                      | claimName: a, encryptionSecret: k               | 1
+        claimName: a, directory: b        | claimName: a, directory: b, encryptionSecret: k | 1
+        claimName: a, encryptionSecret: k | claimName: a                                    | 1
+        claimName: a                      | claimName: a, directory: b, encryptionSecret: k | 0
+        claimName: a, directory: b        | claimName: a, directory: c, encryptionSecret: k | 0
+        claimName: a, encryptionSecret: k | claimName: a, encryptionSecret: l               | 0
+        """)
+    void encryptionStartsInAnotherDirectory(String before, String after, int errors) throws IOException {
+        String field = "archive: {destination: {%s}}";
+        assertThat(Admission.problems(CLUSTER, resource(field.formatted(after)), resource(field.formatted(before))))
+                .hasSize(errors)
+                .allMatch(error -> error.contains("also change destination.directory"));
     }
 
     @ParameterizedTest
