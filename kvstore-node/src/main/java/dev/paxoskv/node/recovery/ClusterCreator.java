@@ -35,7 +35,8 @@ final class ClusterCreator implements SnapshotSink, AutoCloseable {
     private final NodeStorage storage;
     private final FirstMember founder;
     private final ClusterId cluster;
-    private final long addedRevisions;
+    private final RevisionBump bump;
+    private long addedRevisions;
     private @Nullable Genesis genesis;
     private @Nullable StateInstall install;
     private @Nullable StateFiller filler;
@@ -46,10 +47,10 @@ final class ClusterCreator implements SnapshotSink, AutoCloseable {
      * @param storage a new, formatted directory
      * @param founder the only member
      * @param cluster the new cluster's id
-     * @param addedRevisions the number to add to the revision
+     * @param bump raises the revision
      */
-    ClusterCreator(NodeStorage storage, FirstMember founder, ClusterId cluster, long addedRevisions) {
-        this.addedRevisions = addedRevisions;
+    ClusterCreator(NodeStorage storage, FirstMember founder, ClusterId cluster, RevisionBump bump) {
+        this.bump = bump;
         this.storage = storage;
         this.founder = founder;
         this.cluster = cluster;
@@ -62,6 +63,7 @@ final class ClusterCreator implements SnapshotSink, AutoCloseable {
                     + ", but this version supports only levels up to " + Envelope.PROTOCOL_VERSION
                     + ". Use the version that wrote the snapshot, or a newer one");
         }
+        addedRevisions = bump.addedTo(header.revision());
         StateSink state =
                 begin(header.genesis().alpha(), header.latestConfiguration().epoch() + 1, header.featureLevel());
         StateFiller filling = StateFiller.otherCluster(state, Limits.DEFAULT);
@@ -69,8 +71,9 @@ final class ClusterCreator implements SnapshotSink, AutoCloseable {
         filler = filling;
     }
 
-    /** Begins with a state from another system. */
+    /** Begins with a state from another system, whose revision is not known yet. */
     StateSink beginImport() {
+        addedRevisions = bump.addedTo(0);
         return begin(DEFAULT_ALPHA, 1, Envelope.PROTOCOL_VERSION);
     }
 

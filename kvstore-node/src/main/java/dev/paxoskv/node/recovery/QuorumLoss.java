@@ -162,16 +162,16 @@ public final class QuorumLoss implements AutoCloseable {
      * @param acknowledged the cluster id of the survivor: the caller confirms that the other members and their data are lost
      * @param founder the name and addresses of the only member
      * @param cluster the new cluster's id
-     * @param addedRevisions the number to add to the revision, because the lost members may have been ahead
+     * @param bump raises the revision, because the lost members may have been ahead
      * @throws IllegalArgumentException if another cluster was acknowledged, or the new id is the old one
      * @throws StorageException if the directory cannot be read or written
      */
-    public Recovery createCluster(ClusterId acknowledged, FirstMember founder, ClusterId cluster, long addedRevisions) {
+    public Recovery createCluster(ClusterId acknowledged, FirstMember founder, ClusterId cluster, RevisionBump bump) {
         if (!acknowledged.equals(survivor.genesis().cluster()) || cluster.equals(acknowledged)) {
             throw new IllegalArgumentException("the loss of cluster " + acknowledged + " was acknowledged, not that of "
                     + survivor.genesis().cluster());
         }
-        Created founded = Replacement.build(held, engine, founder, cluster, addedRevisions, this::moveTo);
+        Created founded = Replacement.build(held, engine, founder, cluster, bump, this::moveTo);
         return new Recovery(founded, survivor, held.replace());
     }
 

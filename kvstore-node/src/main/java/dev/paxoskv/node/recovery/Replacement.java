@@ -23,10 +23,10 @@ final class Replacement {
             StorageEngine engine,
             FirstMember founder,
             ClusterId cluster,
-            long addedRevisions,
+            RevisionBump bump,
             SnapshotOrigin<E> origin)
             throws E {
-        return buildWith(held, engine, founder, cluster, addedRevisions, (Content<E>) foundation -> {
+        return buildWith(held, engine, founder, cluster, bump, (Content<E>) foundation -> {
             origin.readInto(foundation);
             return foundation.complete();
         });
@@ -38,10 +38,10 @@ final class Replacement {
             StorageEngine engine,
             FirstMember founder,
             ClusterId cluster,
-            long addedRevisions,
+            RevisionBump bump,
             EtcdSnapshot snapshot)
             throws IOException {
-        return buildWith(held, engine, founder, cluster, addedRevisions, (Content<IOException>) foundation -> {
+        return buildWith(held, engine, founder, cluster, bump, (Content<IOException>) foundation -> {
             EtcdSummary read = snapshot.readInto(foundation.beginImport(), Limits.DEFAULT, FIRST_SLOT);
             return foundation.complete(read, FIRST_SLOT);
         });
@@ -57,14 +57,14 @@ final class Replacement {
             StorageEngine engine,
             FirstMember founder,
             ClusterId cluster,
-            long addedRevisions,
+            RevisionBump bump,
             Content<E> content)
             throws E {
         boolean built = false;
         try {
             Created founded;
             try (NodeStorage fresh = engine.open(held.beginReplacement(), StorageOptions.defaults());
-                    ClusterCreator foundation = new ClusterCreator(fresh, founder, cluster, addedRevisions)) {
+                    ClusterCreator foundation = new ClusterCreator(fresh, founder, cluster, bump)) {
                 fresh.space().stopWaiting(); // on a full volume, the command must fail
                 founded = content.fill(foundation);
             }

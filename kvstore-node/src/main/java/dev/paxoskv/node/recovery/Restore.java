@@ -28,7 +28,7 @@ public final class Restore {
      * @param directory where; missing, empty, or left by an earlier run
      * @param founder the new cluster's only member
      * @param cluster the new cluster's id
-     * @param addedRevisions the number to add to the revision. If it is not 0, all earlier revisions count as compacted
+     * @param bump raises the revision
      * @return the new cluster
      * @throws dev.paxoskv.node.snapshot.SnapshotException if the snapshot is damaged, or not for this build
      * @throws StorageException if the directory holds anything else, or cannot be written
@@ -40,13 +40,10 @@ public final class Restore {
             Path directory,
             FirstMember founder,
             ClusterId cluster,
-            long addedRevisions)
+            RevisionBump bump)
             throws E {
         return run(
-                engine,
-                directory,
-                cluster,
-                held -> Replacement.build(held, engine, founder, cluster, addedRevisions, snapshot));
+                engine, directory, cluster, held -> Replacement.build(held, engine, founder, cluster, bump, snapshot));
     }
 
     /**
@@ -61,11 +58,11 @@ public final class Restore {
             Path directory,
             FirstMember founder,
             ClusterId cluster,
-            long addedRevisions)
+            RevisionBump bump)
             throws IOException {
         return run(engine, directory, cluster, (Builder<IOException>) held -> {
             try (EtcdSnapshot opened = EtcdSnapshot.open(snapshot)) {
-                return Replacement.build(held, engine, founder, cluster, addedRevisions, opened);
+                return Replacement.build(held, engine, founder, cluster, bump, opened);
             }
         });
     }

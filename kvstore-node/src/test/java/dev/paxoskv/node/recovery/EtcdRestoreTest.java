@@ -41,7 +41,7 @@ class EtcdRestoreTest {
     void keysRevisionsAndLeasesAreKept(String version) throws Exception {
         Path to = temporary.resolve("to");
         Path from = EtcdSnapshots.in(temporary, version);
-        Created founded = (Created) Restore.fromEtcd(from, Cluster.ENGINE, to, FOUNDER, NEW, 0);
+        Created founded = (Created) Restore.fromEtcd(from, Cluster.ENGINE, to, FOUNDER, NEW, RevisionBump.NONE);
         assertThat(founded.origin().revision()).isEqualTo(13);
         assertThat(founded.origin().keys()).isEqualTo(114);
         assertContent(to);
@@ -54,7 +54,7 @@ class EtcdRestoreTest {
             assertThat(node.write(permitted).revision()).isEqualTo(14);
             assertThat(node.failures()).isEmpty();
         }
-        assertThat(Restore.fromEtcd(temporary.resolve("missing"), Cluster.ENGINE, to, FOUNDER, NEW, 0))
+        assertThat(Restore.fromEtcd(temporary.resolve("missing"), Cluster.ENGINE, to, FOUNDER, NEW, RevisionBump.NONE))
                 .isEqualTo(new AlreadyCreated(founded.genesis(), founded.member(), false));
     }
 

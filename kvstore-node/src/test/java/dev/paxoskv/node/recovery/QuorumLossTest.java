@@ -118,7 +118,7 @@ class QuorumLossTest {
             cluster.chosen(1, 5);
         }
         try (QuorumLoss loss = QuorumLoss.in(directory, Cluster.ENGINE)) {
-            assertThatThrownBy(() -> loss.createCluster(new ClusterId(1), FOUNDER, NEW, 0))
+            assertThatThrownBy(() -> loss.createCluster(new ClusterId(1), FOUNDER, NEW, RevisionBump.NONE))
                     .isInstanceOf(IllegalArgumentException.class)
                     .hasMessageContaining(Cluster.ID.toString());
         }
@@ -168,7 +168,7 @@ class QuorumLossTest {
         List<String> calls = new ArrayList<>();
         StorageEngine engine = RecordedCalls.of(StorageEngine.class, Cluster.ENGINE, calls);
         try (QuorumLoss loss = QuorumLoss.in(directory, engine)) {
-            loss.createCluster(Cluster.ID, FOUNDER, NEW, 0);
+            loss.createCluster(Cluster.ID, FOUNDER, NEW, RevisionBump.NONE);
         }
         assertThat(calls).containsSubsequence("NodeStorage.close", "StateInstall.complete", "NodeStorage.close");
     }
@@ -180,7 +180,7 @@ class QuorumLossTest {
         }
         try (QuorumLoss loss = QuorumLoss.in(directory, Cluster.ENGINE)) {
             assertThatThrownBy(() -> new Cluster(directory)).hasMessageContaining("in use");
-            loss.createCluster(Cluster.ID, FOUNDER, NEW, 0);
+            loss.createCluster(Cluster.ID, FOUNDER, NEW, RevisionBump.NONE);
             assertThatThrownBy(() -> new Cluster(directory)).hasMessageContaining("in use");
         }
     }
@@ -234,7 +234,7 @@ class QuorumLossTest {
         }
         Path first = recover().kept().orElseThrow();
         try (QuorumLoss loss = QuorumLoss.in(directory, Cluster.ENGINE)) {
-            Recovery again = loss.createCluster(NEW, FOUNDER, new ClusterId(0x123), 0);
+            Recovery again = loss.createCluster(NEW, FOUNDER, new ClusterId(0x123), RevisionBump.NONE);
             assertThat(again.kept().orElseThrow()).isNotEqualTo(first);
             assertThat(again.founded().origin().slot()).isEqualTo(5);
         }
@@ -308,7 +308,7 @@ class QuorumLossTest {
 
     private Recovery recover() {
         try (QuorumLoss loss = QuorumLoss.in(directory, Cluster.ENGINE)) {
-            return loss.createCluster(Cluster.ID, FOUNDER, NEW, 0);
+            return loss.createCluster(Cluster.ID, FOUNDER, NEW, RevisionBump.NONE);
         }
     }
 }

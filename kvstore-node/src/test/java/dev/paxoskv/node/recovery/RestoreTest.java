@@ -76,7 +76,8 @@ class RestoreTest {
         try (Backup backup = Backup.of(temporary.resolve("from"), 500)) {
             Path to = temporary.resolve("to");
             long next = backup.view().revision() + 1000;
-            Created founded = (Created) Restore.run(reading(backup.file()), Cluster.ENGINE, to, FOUNDER, NEW, 1000);
+            Created founded =
+                    (Created) Restore.run(reading(backup.file()), Cluster.ENGINE, to, FOUNDER, NEW, _ -> 1000);
             assertThat(founded.origin().revision()).isEqualTo(next);
             try (SingleNode node = new SingleNode(to);
                     Watches watches = new Watches(() -> view(node))) {
@@ -159,10 +160,11 @@ class RestoreTest {
             SnapshotOrigin<RuntimeException> unread = _ -> {
                 throw new AssertionError("unexpected read of the snapshot");
             };
-            assertThat(Restore.run(unread, Cluster.ENGINE, to, FOUNDER, NEW, 0))
+            assertThat(Restore.run(unread, Cluster.ENGINE, to, FOUNDER, NEW, RevisionBump.NONE))
                     .isEqualTo(new AlreadyCreated(founded.genesis(), founded.member(), false));
             assertThat(DirectoryContent.of(to)).containsExactlyEntriesOf(files);
-            assertThatThrownBy(() -> Restore.run(unread, Cluster.ENGINE, to, FOUNDER, new ClusterId(0x123), 0))
+            assertThatThrownBy(() ->
+                            Restore.run(unread, Cluster.ENGINE, to, FOUNDER, new ClusterId(0x123), RevisionBump.NONE))
                     .isInstanceOf(StorageException.class)
                     .hasMessageContaining("cluster " + NEW);
             assertThat(DirectoryContent.of(to)).containsExactlyEntriesOf(files);
@@ -216,7 +218,7 @@ class RestoreTest {
 
     private static Created buildWithoutReplacing(byte[] file, Path to) throws Exception {
         try (HeldDirectory held = Cluster.ENGINE.hold(to)) {
-            return Replacement.build(held, Cluster.ENGINE, FOUNDER, NEW, 0, reading(file));
+            return Replacement.build(held, Cluster.ENGINE, FOUNDER, NEW, RevisionBump.NONE, reading(file));
         }
     }
 
@@ -225,7 +227,7 @@ class RestoreTest {
     }
 
     private static RestoreResult restoring(byte[] file, Path to) throws Exception {
-        return Restore.run(reading(file), Cluster.ENGINE, to, FOUNDER, NEW, 0);
+        return Restore.run(reading(file), Cluster.ENGINE, to, FOUNDER, NEW, RevisionBump.NONE);
     }
 
     private static SnapshotOrigin<IOException> reading(byte[] file) {

@@ -1,15 +1,18 @@
 package dev.paxoskv.node.cli.offline;
 
 import dev.paxoskv.node.cli.console.CommandFailure;
+import dev.paxoskv.node.cli.console.Console;
 import dev.paxoskv.node.cli.console.ExitCode;
 import dev.paxoskv.node.cli.console.Output;
 import dev.paxoskv.node.config.Address;
 import dev.paxoskv.node.config.ConfigException;
 import dev.paxoskv.node.paxos.model.ClusterId;
 import dev.paxoskv.node.recovery.FirstMember;
+import dev.paxoskv.node.recovery.RevisionBump;
 import dev.paxoskv.node.storage.StorageEngine;
 import dev.paxoskv.node.storage.StorageEngines;
 import java.security.SecureRandom;
+import java.time.Clock;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
@@ -18,10 +21,7 @@ import picocli.CommandLine.Option;
 /** The options of commands that found a cluster in a data directory: cluster id, the only member, storage engine. */
 @SuppressWarnings("unused") // picocli sets the fields
 final class FoundingOptions {
-    /** More than a cluster writes after its last backup, or than the lost members were ahead. */
-    private static final long ENOUGH_REVISIONS = 1_000_000_000;
-
-    private static final long MOST_REVISIONS = 1_000_000_000_000L;
+    private static final long MOST_REVISIONS = 1_000_000_000_000_000L;
 
     @Option(
             names = "--cluster-id",
@@ -64,8 +64,8 @@ final class FoundingOptions {
             paramLabel = "N",
             description =
                     "Add N to the revision, so that the new cluster uses no revision that clients have seen in the old"
-                            + " one (default: 1000000000; 0 for snapshots of etcd). With 0, old revisions can still be"
-                            + " read.")
+                            + " one (default: up to a number that grows with the time; 0 for snapshots of etcd). With 0,"
+                            + " old revisions can still be read.")
     private @Nullable Long addedRevisions;
 
     @Mixin
@@ -86,22 +86,24 @@ final class FoundingOptions {
                         .orElseThrow()));
     }
 
-    /** Returns the number to add to the revision of a cluster of PaxosKV. */
-    long addedRevisions() {
-        return addedRevisions(ENOUGH_REVISIONS);
+    /** Returns how to raise the revision of a cluster of PaxosKV. */
+    RevisionBump bump(Console console) {
+        return addedRevisions == null
+                ? RevisionBump.byClock(
+                        Clock.systemUTC(), warning -> console.err().println("warning: " + warning))
+                : adding(addedRevisions);
     }
 
     /** The same for a snapshot of etcd: clients that move from there continue with its revisions. */
-    long addedRevisionsOfEtcd() {
-        return addedRevisions(0);
+    RevisionBump bumpOfEtcd() {
+        return addedRevisions == null ? RevisionBump.NONE : adding(addedRevisions);
     }
 
-    private long addedRevisions(long usual) {
-        long added = addedRevisions == null ? usual : addedRevisions;
+    private static RevisionBump adding(long added) {
         if (added < 0 || added > MOST_REVISIONS) {
             throw usage("invalid --bump-revision " + added + ": expected a number from 0 to " + MOST_REVISIONS);
         }
-        return added;
+        return _ -> added;
     }
 
     StorageEngine engine() {

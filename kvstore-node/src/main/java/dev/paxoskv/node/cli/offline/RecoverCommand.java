@@ -103,7 +103,7 @@ public final class RecoverCommand implements Callable<Integer> {
                         loss.survivor().genesis().cluster(),
                         founding.founder(loss.survivor().founder()),
                         founding.cluster(),
-                        founding.addedRevisions()));
+                        founding.bump(console)));
                 return ExitCode.OK;
             }
         } catch (StorageException rejected) {

@@ -59,7 +59,7 @@ public final class RestoreOptions {
         report(
                 console,
                 only -> Restore.run(
-                        source, founding.engine(), directory, only, founding.cluster(), founding.addedRevisions()));
+                        source, founding.engine(), directory, only, founding.cluster(), founding.bump(console)));
     }
 
     /** Restores a snapshot of etcd. */
@@ -69,12 +69,7 @@ public final class RestoreOptions {
                 only -> SnapshotInput.use(
                         file,
                         path -> Restore.fromEtcd(
-                                path,
-                                founding.engine(),
-                                directory,
-                                only,
-                                founding.cluster(),
-                                founding.addedRevisionsOfEtcd())));
+                                path, founding.engine(), directory, only, founding.cluster(), founding.bumpOfEtcd())));
     }
 
     private void report(Console console, Function<FirstMember, RestoreResult> restore) {

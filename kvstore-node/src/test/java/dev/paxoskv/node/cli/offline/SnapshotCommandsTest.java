@@ -35,7 +35,7 @@ import org.junit.jupiter.api.io.TempDir;
 class SnapshotCommandsTest {
     private static final String BINARY = "application/octet-stream";
     private static final int KEYS = 2_000;
-    private static final long ADDED_REVISIONS = 1_000_000_000;
+
     private static final String CLUSTER = LocalKeyValueService.CLUSTER.toString();
 
     @TempDir
@@ -215,7 +215,9 @@ class SnapshotCommandsTest {
             assertThat(storage.member().toString())
                     .isEqualTo(json.path("member_id").asText());
             ReadView view = new StateMachine(storage.state(), Limits.DEFAULT).view();
-            assertThat(view.revision()).isEqualTo(KEYS + 1 + ADDED_REVISIONS);
+            assertThat(view.revision())
+                    .isEqualTo(json.path("revision").asLong())
+                    .isGreaterThan(1_000_000_000);
             for (int i = 0; i < KEYS; i++) {
                 assertThat(Objects.requireNonNull(view.get(key(i))).value())
                         .isEqualTo(("value of " + i).repeat(30).getBytes(UTF_8));
@@ -304,7 +306,8 @@ class SnapshotCommandsTest {
         JsonNode recovered = json(recover(data, cluster, "-o", "json"));
         assertThat(recovered.path("from_cluster_id").asText()).isEqualTo(cluster);
         assertThat(recovered.path("cluster_id").asText()).isNotEqualTo(cluster);
-        assertThat(recovered.path("revision").asLong()).isEqualTo(KEYS + 1 + 2 * ADDED_REVISIONS);
+        assertThat(recovered.path("revision").asLong())
+                .isGreaterThan(founded.path("revision").asLong());
         assertThat(Path.of(recovered.path("kept").asText())).isDirectory();
         assertThat(recover(data, cluster).errors()).contains("Nothing was changed");
     }
