@@ -2315,6 +2315,48 @@ paths:
           $ref: '#/components/responses/Unavailable'
         '504':
           $ref: '#/components/responses/Unknown'
+  /api/v1/admin/archiver:
+    put:
+      tags:
+        - Admin
+      operationId: reportArchiverError
+      summary: Tell this node that its archiver fails
+      description: An archiver repeats the request while the error lasts. Needs the role `root`.
+      parameters:
+        - name: error
+          in: query
+          required: true
+          description: What fails; the node keeps 500 characters
+          schema:
+            type: string
+      responses:
+        '204':
+          description: Recorded
+        '400':
+          $ref: '#/components/responses/BadRequest'
+        '403':
+          $ref: '#/components/responses/Forbidden'
+        '429':
+          $ref: '#/components/responses/Overloaded'
+        '503':
+          $ref: '#/components/responses/Unavailable'
+    delete:
+      tags:
+        - Admin
+      operationId: retireArchiver
+      summary: Make this node forget its archiver
+      description: Send it to each member to end the alarm about a stopped archiver. Needs the role `root`.
+      responses:
+        '204':
+          description: Forgotten
+        '400':
+          $ref: '#/components/responses/BadRequest'
+        '403':
+          $ref: '#/components/responses/Forbidden'
+        '429':
+          $ref: '#/components/responses/Overloaded'
+        '503':
+          $ref: '#/components/responses/Unavailable'
   /api/v1/admin/snapshot:
     get:
       tags:

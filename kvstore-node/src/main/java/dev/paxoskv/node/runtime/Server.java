@@ -93,6 +93,7 @@ public final class Server {
                 audit);
         metrics.reportTo(services.overview().connect(node::ask));
         metrics.vitals().watchSecurity(this::security);
+        services.logPages().rememberArchiverIn(config.dataDirectory().resolve("archiver"));
         endpoint.serveReports(services.overview()::answer);
         etcd = new EtcdServer(services, new RequestMetrics(registry), etcdMetrics, tls, audit, knownHosts);
         peers = new PeerServer(

@@ -2,6 +2,8 @@ package dev.paxoskv.node.service;
 
 import dev.paxoskv.node.replica.KeyValueService.Consistency;
 import dev.paxoskv.node.replica.LogService;
+import java.nio.file.Path;
+import java.time.InstantSource;
 import java.util.concurrent.CompletableFuture;
 
 /** This node's applied log, for administrators who copy it. It has deleted values too. */
@@ -15,12 +17,14 @@ public final class LogPages {
 
     private final Access access;
     private final LogService log;
+    private final ArchiverContact archiver = new ArchiverContact(System::nanoTime, InstantSource.system());
     private String auditedUser = "";
     private long auditedMillis;
 
     LogPages(Access access, LogService log) {
         this.access = access;
         this.log = log;
+        access.meter().vitals().archiver(archiver::status);
     }
 
     /**
@@ -39,11 +43,37 @@ public final class LogPages {
             }
             if (keepSlot != 0) {
                 log.keepLog(keepSlot);
+                archiver.archived(keepSlot - 1);
             }
             long completeUntil = consistency == Consistency.LINEARIZABLE ? now : 0;
             return log.readLog(fromSlot, (int) Math.min(maxBytes, MAX_BYTES), completeUntil)
                     .encode();
         });
+    }
+
+    /** Keeps the last contact of an archiver in a file, so that it outlasts a restart. */
+    public void rememberArchiverIn(Path file) {
+        archiver.keepIn(file);
+    }
+
+    /** Takes the error of an archiver, for the alarms. Needs no quorum. */
+    public CompletableFuture<Void> archiverFails(RequestContext request, String error) {
+        return asAdministrator(request, () -> archiver.failed(error));
+    }
+
+    /** Forgets the archiver until one makes contact again. Needs no quorum. */
+    public CompletableFuture<Void> retireArchiver(RequestContext request) {
+        request.audit().administers("retire the archiver");
+        return asAdministrator(request, archiver::forget);
+    }
+
+    private CompletableFuture<Void> asAdministrator(RequestContext request, Runnable change) {
+        return access.readLong(request, Consistency.STALE, view -> {
+                    view.authorization().requireAdministrator();
+                    change.run();
+                    return true;
+                })
+                .thenAccept(_ -> {});
     }
 
     private synchronized boolean isAuditDue(String user, long now) {

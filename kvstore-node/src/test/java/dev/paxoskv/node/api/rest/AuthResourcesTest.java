@@ -79,6 +79,11 @@ class AuthResourcesTest extends HttpTestBase {
         request().header(alice).get("/api/v1/admin/hash").then().statusCode(403);
         request().header(alice).get("/api/v1/admin/log?from=1").then().statusCode(403);
         request().header(ROOT).get("/api/v1/admin/log?from=1").then().statusCode(200);
+        request().header(alice).put("/api/v1/admin/archiver?error=full").then().statusCode(403);
+        request().header(alice).delete("/api/v1/admin/archiver").then().statusCode(403);
+        request().header(ROOT).put("/api/v1/admin/archiver").then().statusCode(400);
+        request().header(ROOT).put("/api/v1/admin/archiver?error=full").then().statusCode(204);
+        request().header(ROOT).delete("/api/v1/admin/archiver").then().statusCode(204);
         request().header(alice).get("/api/v1/kv/b?at=3").then().statusCode(403);
         request().header(alice).get("/api/v1/watch?key=b").then().statusCode(403);
         jsonRequest()
