@@ -1,11 +1,11 @@
 package dev.paxoskv.node.archive;
 
 import dev.paxoskv.node.input.PointInTime;
+import dev.paxoskv.node.input.Times;
 import dev.paxoskv.node.paxos.model.ClusterId;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Clock;
-import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -36,24 +36,25 @@ public final class Archive {
     public static Archive open(ArchiveStore store, Optional<ClusterId> cluster, Consumer<String> warnings)
             throws IOException {
         List<ClusterId> found = clusters(store);
-        String names = found.stream().map(ClusterId::toString).collect(Collectors.joining(", "));
         if (found.isEmpty()) {
             throw new ArchiveException(store + " has no archive");
         }
         if (cluster.isEmpty() && found.size() > 1) {
-            throw new ArchiveException(
-                    store + " has archives of several clusters: " + names + ". Choose one with --from-cluster");
+            throw new ArchiveException(store + " has archives of several clusters. Choose one with --from-cluster:"
+                    + describe(store, found));
         }
         ClusterId chosen = cluster.orElse(found.getFirst());
         if (!found.contains(chosen)) {
-            throw new ArchiveException(store + " has no archive of cluster " + chosen + ", only of " + names
-                    + ". To use another cluster's archive, name it with --from-cluster");
+            throw new ArchiveException(store + " has no archive of cluster " + chosen + ", only of "
+                    + found.stream().map(ClusterId::toString).collect(Collectors.joining(", "))
+                    + ". To use another cluster's archive, name it with --from-cluster:" + describe(store, found));
         }
         ArchiveFiles files = new ArchiveFiles(store, chosen);
         Catalog catalog = Catalog.of(files);
         if (catalog.windows().isEmpty()) {
-            throw new ArchiveException("the archive of cluster " + chosen + " in " + store
-                    + " has no snapshot yet, so nothing can be restored");
+            throw new ArchiveException(catalog.missingBase()
+                    .orElse("the archive of cluster " + chosen + " in " + store
+                            + " has no snapshot yet, so nothing can be restored"));
         }
         return new Archive(files, catalog, warnings);
     }
@@ -67,6 +68,26 @@ public final class Archive {
                 .toList();
     }
 
+    /** Returns a line for each cluster, with the times that its archive has. */
+    private static String describe(ArchiveStore store, List<ClusterId> clusters) {
+        return clusters.stream()
+                .map(cluster -> "\n  " + cluster + "  " + span(new ArchiveFiles(store, cluster)))
+                .collect(Collectors.joining());
+    }
+
+    private static String span(ArchiveFiles files) {
+        try {
+            List<Window> windows = Catalog.of(files).windows();
+            return windows.isEmpty()
+                    ? "has no snapshot"
+                    : "from " + Times.local(windows.getFirst().fromMillis()) + " (revision "
+                            + windows.getFirst().firstRevision() + ") to "
+                            + Times.local(windows.getLast().toMillis());
+        } catch (IOException | ArchiveException e) { // such as one with another key, which must not hide the others
+            return "cannot be read: " + e.getMessage();
+        }
+    }
+
     public ClusterId cluster() {
         return files.cluster();
     }
@@ -75,11 +96,80 @@ public final class Archive {
         return catalog;
     }
 
-    /** Returns the state at a point. The caller closes it. */
+    /**
+     * Returns the state at a point. For a revision, that is the state just before the next one, because changes of users, roles,
+     * quotas and leases create no revision. The caller closes it.
+     */
     public Replay stateAt(PointInTime point, Clock clock, Path workDirectory) throws IOException {
         Points points = new Points(files, catalog, clock);
-        Target target = points.exactly(point);
-        Replay replay = replay(target, workDirectory);
+        Target target = find(points, point);
+        if (target.revision() == Target.ANY) {
+            return replay(target, workDirectory);
+        }
+        Replay ahead = replay(target, workDirectory, warnings, replay -> pass(replay, target));
+        if (ahead.view().revision() <= target.revision()) {
+            return checked(ahead, points, target);
+        }
+        // Only its execution shows whether a command creates a revision, and a replay cannot go back.
+        Replay.Place end = ahead.beforeLastCommand();
+        long next = ahead.view().revision();
+        ahead.close();
+        Replay state = replay(target, workDirectory, _ -> {}, replay -> replay.advanceTo(end));
+        if (state.view().revision() != target.revision()) {
+            state.close();
+            throw insideACommand(target, next);
+        }
+        return state;
+    }
+
+    /** Advances to the first command after the target's revision, or as far as the log is known. */
+    private void pass(Replay replay, Target target) throws IOException {
+        String unknown = ". Changes of users, roles and quotas after revision " + target.revision() + " may be missing";
+        try {
+            boolean ended =
+                    replay.advanceTo(target.slot(), (_, outcome) -> Target.revisionAfter(outcome) <= target.revision());
+            if (ended && replay.view().revision() == target.revision()) {
+                catalog.gapAfter(target.window())
+                        .ifPresent(gap -> warnings.accept("there is a gap " + gap.text() + unknown));
+            }
+        } catch (DamagedFileException damage) {
+            if (replay.view().revision() < target.revision()) {
+                throw damage;
+            }
+            warnings.accept(damage.getMessage() + unknown);
+        }
+    }
+
+    /** Returns a state with the keys of a point. It takes one replay where {@link #stateAt} takes two. The caller closes it. */
+    public Replay keysAt(PointInTime point, Clock clock, Path workDirectory) throws IOException {
+        Points points = new Points(files, catalog, clock);
+        Target target = find(points, point);
+        return checked(replay(target, workDirectory), points, target);
+    }
+
+    private Target find(Points points, PointInTime point) throws IOException {
+        try {
+            return points.exactly(point);
+        } catch (ArchiveException unknown) {
+            throw points.isBeforeTheStart(point)
+                    ? new ArchiveException(unknown.getMessage() + whereElse(), unknown)
+                    : unknown;
+        }
+    }
+
+    /** Each restore and recovery begins a new archive, so an earlier point is often in that of another cluster. */
+    private String whereElse() throws IOException {
+        List<ClusterId> others = clusters(files.store()).stream()
+                .filter(each -> !each.equals(cluster()))
+                .toList();
+        return catalog.missingBase().map(damage -> "; " + damage).orElse("")
+                + (others.isEmpty()
+                        ? ""
+                        : ". To read the archive of an earlier cluster, name it with --from-cluster:"
+                                + describe(files.store(), others));
+    }
+
+    private static Replay checked(Replay replay, Points points, Target target) {
         long reached = replay.view().revision();
         if (target.revision() == Target.ANY || target.revision() == reached) {
             return replay;
@@ -88,14 +178,19 @@ public final class Archive {
         String wanted = "revision " + target.revision();
         throw reached < target.revision()
                 ? points.beyond(target.window(), wanted, "revision, " + reached)
-                : new ArchiveException(wanted + " is one of several that one command created, such as the expiry of"
+                : insideACommand(target, reached);
+    }
+
+    private static ArchiveException insideACommand(Target target, long reached) {
+        return new ArchiveException(
+                "revision " + target.revision() + " is one of several that one command created, such as the expiry of"
                         + " leases. The state after that command is revision " + reached);
     }
 
     /** Returns the newest state, unless the archive may once have had a newer one. The caller closes it. */
     public Replay latest(Path workDirectory) throws IOException {
         Window window = catalog.windows().getLast();
-        String advice = ". Name the point with --to: a time up to " + Instant.ofEpochMilli(window.toMillis())
+        String advice = ". Name the point with --to: a time up to " + Times.local(window.toMillis())
                 + ", or a revision from 'paxoskv archive log'";
         if (!catalog.reachesTheEnd()) {
             throw new ArchiveException(
@@ -117,12 +212,22 @@ public final class Archive {
     }
 
     private Replay replay(Target target, Path workDirectory) throws IOException {
-        Replay replay = Replay.towards(files, target, workDirectory, warnings);
-        try {
+        return replay(target, workDirectory, warnings, replay -> {
             if (replay.view().revision() < target.revision()) {
                 boolean _ = replay.advanceTo(
                         target.slot(), (_, outcome) -> Target.revisionAfter(outcome) < target.revision());
             }
+        });
+    }
+
+    private interface Advance {
+        void of(Replay replay) throws IOException;
+    }
+
+    private Replay replay(Target target, Path work, Consumer<String> damage, Advance advance) throws IOException {
+        Replay replay = Replay.towards(files, target, work, damage);
+        try {
+            advance.of(replay);
             return replay;
         } catch (IOException | RuntimeException e) {
             replay.close();
@@ -151,9 +256,11 @@ public final class Archive {
             throws IOException {
         Points points = new Points(files, catalog, clock);
         Window oldest = catalog.windows().getFirst();
-        Target start = from.isPresent()
-                ? points.start(from.get(), warnings)
-                : new Target(oldest, oldest.firstSlot(), Target.ANY);
+        if (from.isPresent() && points.isBeforeTheStart(from.get())) {
+            warnings.accept("the archive has no changes before " + Times.local(oldest.fromMillis()) + " (revision "
+                    + oldest.firstRevision() + ")" + whereElse());
+        }
+        Target start = from.isPresent() ? points.start(from.get()) : new Target(oldest, oldest.firstSlot(), Target.ANY);
         Target end = to.isPresent()
                 ? points.near(to.get())
                 : Target.endOf(catalog.windows().getLast());

@@ -9,7 +9,6 @@ import dev.paxoskv.node.snapshot.SnapshotSink;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.file.NoSuchFileException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiFunction;
@@ -17,7 +16,6 @@ import java.util.function.BiFunction;
 /** The files of one cluster in a store. Whatever is read is checked. Thread-safe. */
 record ArchiveFiles(ArchiveStore store, ClusterId cluster) {
     private static final int BUFFER_BYTES = 1 << 20;
-    private static final int MOST_HEAD_BYTES = 100;
 
     String path(String name) {
         return cluster + "/" + name;
@@ -33,18 +31,6 @@ record ArchiveFiles(ArchiveStore store, ClusterId cluster) {
             }
         }
         return parts;
-    }
-
-    Head head() throws IOException {
-        try (InputStream in = store.read(path(Head.NAME))) {
-            return Head.decode(in.readNBytes(MOST_HEAD_BYTES));
-        } catch (NoSuchFileException _) {
-            return Head.NONE;
-        }
-    }
-
-    void put(Head head) throws IOException {
-        store.put(path(Head.NAME), head.encode());
     }
 
     Part.Segment put(LogSegment segment) throws IOException {

@@ -1,11 +1,13 @@
 package dev.paxoskv.node.archive;
 
+import dev.paxoskv.node.input.Times;
 import dev.paxoskv.node.paxos.model.ClusterId;
 import java.io.IOException;
 import java.time.Clock;
 import java.time.Duration;
-import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,6 +30,7 @@ public final class Archiver {
     private final Options options;
     private final Clock clock;
     private final Events events;
+    private final ClusterTime clusterTime;
 
     private @Nullable LogCopier copier;
     private @Nullable Housekeeping housekeeping;
@@ -38,15 +41,24 @@ public final class Archiver {
     private volatile @Nullable ArchiveFiles files;
     private volatile LogCopier.@Nullable Position position;
     private volatile @Nullable Catalog catalog;
-    private volatile long clusterMillis;
+    private volatile List<String> damage = List.of();
+
+    /** Since when the archive has needed a snapshot; 0 while it needs none. */
+    private volatile long snapshotDue;
 
     /**
      * The settings of an archiver.
      *
      * @param retention how long points stay restorable
      * @param snapshotInterval the time between two snapshots of a cluster that has writes
+     * @param inBucket whether the store limits how often a file may be replaced
      */
-    public record Options(Duration retention, Duration snapshotInterval) {}
+    public record Options(Duration retention, Duration snapshotInterval, boolean inBucket) {
+        /** The settings for a directory. */
+        public Options(Duration retention, Duration snapshotInterval) {
+            this(retention, snapshotInterval, false);
+        }
+    }
 
     /** Receives what operators should know, from both threads. */
     public interface Events {
@@ -72,12 +84,31 @@ public final class Archiver {
             long bytes,
             long behind) {}
 
+    /**
+     * What may be wrong although the log advances. Times are 0 if there is none.
+     *
+     * @param snapshotMillis the time of the newest snapshot
+     * @param snapshotOverdue for how long the next one has been due
+     * @param gapMillis the time at which the newest gap ends; the present while it is open
+     * @param doubts the number of periods that can only be restored by revision
+     * @param skewMillis how far the cluster's clock is ahead of the archiver's
+     * @param damage describes the damaged files, and a missing oldest snapshot
+     */
+    public record Health(
+            long snapshotMillis,
+            Duration snapshotOverdue,
+            long gapMillis,
+            int doubts,
+            long skewMillis,
+            List<String> damage) {}
+
     public Archiver(ArchiveStore store, ArchiveSource source, Options options, Clock clock, Events events) {
         this.store = store;
         this.source = source;
         this.options = options;
         this.clock = clock;
         this.events = events;
+        clusterTime = new ClusterTime(events::info);
     }
 
     /** Copies the next part of the log, and returns whether the cluster has more. Call it once a second, or at once. */
@@ -87,7 +118,20 @@ public final class Archiver {
         LogCopier.Position reached = running.copy();
         copier = running;
         position = reached;
+        watchSnapshots(reached);
         return reached.behind() > 0;
+    }
+
+    /** Runs with the log, because the thread of the snapshots may be stuck. */
+    private void watchSnapshots(LogCopier.Position log) {
+        Catalog known = catalog;
+        if (known != null
+                && isBased(known, log)
+                && !isOutdated(known.snapshots().getLast(), log)) {
+            snapshotDue = 0;
+        } else if (snapshotDue == 0) {
+            snapshotDue = clock.millis();
+        }
     }
 
     private LogCopier start() throws IOException {
@@ -97,7 +141,7 @@ public final class Archiver {
             files = own;
             events.info("archiving cluster " + own.cluster() + " to " + store);
         }
-        return new LogCopier(own, source, clock, events::info, millis -> clusterMillis = millis);
+        return new LogCopier(own, source, clock, events::info, clusterTime, options.inBucket());
     }
 
     /**
@@ -109,7 +153,7 @@ public final class Archiver {
     public void maintain() throws IOException {
         LogCopier.Position log = position;
         ArchiveFiles own = files;
-        if (clusterMillis == 0 || own == null) {
+        if (clusterTime.millis() == 0 || own == null) {
             return;
         }
         Catalog known = catalog;
@@ -136,11 +180,14 @@ public final class Archiver {
         }
         Catalog listed = Catalog.of(own);
         catalog = listed;
+        listed.missingBase().filter(missing -> !damage.contains(missing)).ifPresent(events::damage);
         // With the earlier of two clocks, nothing expires too early if one of them is wrong.
-        long now = Math.min(clock.millis(), clusterMillis);
+        long now = Math.min(clock.millis(), clusterTime.millis());
         try {
             housekeeping.run(listed, now);
         } finally { // an archiver that may not delete must still take snapshots
+            damage = Stream.concat(listed.missingBase().stream(), housekeeping.damage().stream())
+                    .toList();
             if (log != null
                     && (!isBased(listed, log) || housekeeping.needsSnapshot(listed) || isSnapshotDue(listed, log))) {
                 takeSnapshot(own);
@@ -167,9 +214,13 @@ public final class Archiver {
                 .filter(segment -> segment.last() > newest.slot())
                 .mapToLong(Part.Segment::bytes)
                 .sum();
-        boolean isOld = Math.abs(clock.millis() - newest.millis())
-                >= options.snapshotInterval().toMillis();
-        return logBytes > Math.max(LOG_BYTES_PER_SNAPSHOT, newest.bytes()) || (isOld && log.slot() > newest.slot());
+        return logBytes > Math.max(LOG_BYTES_PER_SNAPSHOT, newest.bytes()) || isOutdated(newest, log);
+    }
+
+    private boolean isOutdated(Part.Snapshot newest, LogCopier.Position log) {
+        return log.slot() > newest.slot()
+                && Math.abs(clock.millis() - newest.millis())
+                        >= options.snapshotInterval().toMillis();
     }
 
     private void takeSnapshot(ArchiveFiles own) throws IOException {
@@ -183,7 +234,7 @@ public final class Archiver {
     private void announceWindow(Catalog listed) {
         listed.windows().stream()
                 .findFirst()
-                .ifPresent(first -> events.info("restorable from " + Instant.ofEpochMilli(first.fromMillis())));
+                .ifPresent(first -> events.info("restorable from " + Times.local(first.fromMillis())));
     }
 
     /** Returns what can be restored now. Thread-safe. */
@@ -210,5 +261,28 @@ public final class Archiver {
                         .count(),
                 known.bytes(),
                 log.behind());
+    }
+
+    /** Returns what needs attention. Thread-safe. */
+    public Health health() {
+        long now = clock.millis();
+        long due = snapshotDue;
+        Duration overdue = Duration.ofMillis(due == 0 ? 0 : Math.max(0, now - due));
+        Catalog known = catalog;
+        if (known == null || known.snapshots().isEmpty()) {
+            return new Health(0, overdue, 0, 0, clusterTime.skew(), damage);
+        }
+        long gap = known.gaps().stream()
+                .filter(each -> each.cause() != Gap.Cause.PENDING)
+                .mapToLong(each -> each.toMillis() == 0 ? now : each.toMillis())
+                .max()
+                .orElse(0);
+        return new Health(
+                known.snapshots().getLast().millis(),
+                overdue,
+                gap,
+                known.doubts().size(),
+                clusterTime.skew(),
+                damage);
     }
 }

@@ -7,6 +7,7 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.List;
+import java.util.Optional;
 
 /** What an archive had at one time, according to the names of its files. Immutable. */
 public final class Catalog {
@@ -15,6 +16,7 @@ public final class Catalog {
     private final List<Part.Segment> segments;
     private final List<Part.Skip> skips;
     private final List<Part.Doubt> doubts;
+    private final List<Part.Start> starts;
     private final List<Part.Segment> chain = new ArrayList<>();
     private final List<Window> windows = new ArrayList<>();
     private final List<Gap> gaps = new ArrayList<>();
@@ -24,7 +26,9 @@ public final class Catalog {
             List<Part.Snapshot> snapshots,
             List<Part.Segment> segments,
             List<Part.Skip> skips,
-            List<Part.Doubt> doubts) {
+            List<Part.Doubt> doubts,
+            List<Part.Start> starts) {
+        this.starts = sorted(starts, Comparator.comparingLong(Part.Start::slot));
         this.head = head;
         this.snapshots = sorted(
                 snapshots, Comparator.comparingLong(Part.Snapshot::slot).thenComparingLong(Part.Snapshot::millis));
@@ -43,7 +47,7 @@ public final class Catalog {
 
     /** Lists the files in the opposite order of their writing, so that it sees all that an earlier one depends on. */
     static Catalog of(ArchiveFiles files) throws IOException {
-        Head head = files.head();
+        Head head = new Heads(files).read();
         List<Part.Segment> segments = segments(files);
         Catalog catalog = of(files, head, segments);
         if (catalog.gaps.stream().noneMatch(gap -> gap.cause() == Gap.Cause.MISSING)) {
@@ -63,7 +67,8 @@ public final class Catalog {
                 files.list(Part.Snapshot.DIRECTORY, 3, (n, bytes) -> new Part.Snapshot(n[0], n[1], n[2], bytes)),
                 segments,
                 files.list(Part.Skip.DIRECTORY, 2, (n, _) -> new Part.Skip(n[0], n[1])),
-                files.list(Part.Doubt.DIRECTORY, 3, (n, _) -> new Part.Doubt(n[0], n[1], n[2])));
+                files.list(Part.Doubt.DIRECTORY, 3, (n, _) -> new Part.Doubt(n[0], n[1], n[2])),
+                files.list(Part.Start.DIRECTORY, 1, (n, _) -> new Part.Start(n[0])));
     }
 
     private static List<Part.Segment> segments(ArchiveFiles files) throws IOException {
@@ -97,6 +102,7 @@ public final class Catalog {
             if (start <= head.slot() && head.slot() <= end) {
                 toMillis = Math.max(toMillis, head.millis());
             }
+            assert windows.isEmpty() || windows.getLast().lastSlot() < start : "windows do not overlap";
             windows.add(new Window(List.copyOf(inside), List.copyOf(following), toMillis));
         }
     }
@@ -144,6 +150,30 @@ public final class Catalog {
     /** Whether the loss of the newest segments would show as a gap. */
     public boolean knowsItsEnd() {
         return !head.equals(Head.NONE);
+    }
+
+    /** The newest restorable time. Needs a window. */
+    public long endMillis() {
+        return windows.getLast().toMillis();
+    }
+
+    /** Describes the loss of the oldest snapshot, if it is lost. */
+    public Optional<String> missingBase() {
+        return starts.stream()
+                .findFirst()
+                .filter(start -> snapshots.isEmpty()
+                        || start.slot() < snapshots.getFirst().slot())
+                .map(start -> "the oldest snapshot, of log index " + start.slot()
+                        + ", is missing. Put it back, or delete the file " + start.name()
+                        + " to give up the points that need it");
+    }
+
+    List<Part.Start> starts() {
+        return starts;
+    }
+
+    Optional<Gap> gapAfter(Window window) {
+        return gaps.stream().skip(windows.indexOf(window)).findFirst();
     }
 
     Head head() {

@@ -1,6 +1,8 @@
 package dev.paxoskv.node.archive;
 
 import dev.paxoskv.node.statemachine.command.Operation;
+import dev.paxoskv.node.statemachine.command.Outcome;
+import dev.paxoskv.node.statemachine.command.Reply;
 import dev.paxoskv.node.statemachine.store.Version;
 import dev.paxoskv.node.statemachine.store.VersionCursor;
 import java.io.IOException;
@@ -26,17 +28,27 @@ public final class ChangeLog {
     /**
      * The change of a key.
      *
-     * @param millis the time of the leader; 0 if it is unknown
+     * @param millis the time of the leader
      * @param user empty if nobody had logged in
      * @param request the kind of the request, such as {@code txn} or {@code lease-expiry}
      * @param version the new version, or a tombstone
      */
     public record Change(long millis, String user, String request, byte[] key, Version version) {}
 
+    /**
+     * A change of users, roles or quotas. It creates no revision.
+     *
+     * @param revision the revision that the store had at that time
+     */
+    public record Administration(long millis, String user, long revision, Operation operation) {}
+
     /** Receives the result. */
     public interface Reader {
         /** Returns whether it wants more. */
         boolean changed(Change change);
+
+        /** Receives these whatever the prefix is. */
+        default void administered(Administration change) {}
 
         /** The changes in a gap are unknown. */
         void skipped(Gap gap);
@@ -79,19 +91,51 @@ public final class ChangeLog {
                 replay.advanceTo(from.slot());
             }
             revision = Math.max(replay.view().revision(), from.revision() == Target.ANY ? 0 : from.revision());
-            return replay.advanceTo(
-                    to.slot(),
-                    (operation, outcome) -> report(replay, operation, Target.revisionAfter(outcome), to.revision()));
+            try {
+                return replay.advanceTo(to.slot(), (operation, outcome) -> {
+                            reportAdministration(replay, operation, outcome, from);
+                            return report(replay, operation, Target.revisionAfter(outcome), to.revision());
+                        })
+                        && revision < to.revision();
+            } catch (DamagedFileException damage) {
+                if (replay.view().revision() < to.revision()) {
+                    throw damage;
+                }
+                warnings.accept(String.valueOf(damage.getMessage())); // all keys are reported
+                return false;
+            }
         }
+    }
+
+    /** The point of a revision includes what happens until the next one. */
+    private void reportAdministration(Replay replay, Operation request, Outcome outcome, Target from) {
+        Operation operation = request instanceof Operation.OnBehalf behalf ? behalf.operation() : request;
+        if (outcome instanceof Outcome.Applied(Reply reply, boolean repeated)
+                && !repeated
+                && (from.revision() == Target.ANY || reply.revision() > from.revision())
+                && isAdministration(operation, reply)) {
+            reader.administered(new Administration(replay.millis(), user(request), reply.revision(), operation));
+        }
+    }
+
+    /** Nodes add token keys by themselves, and repeat a quota until its keys are counted. */
+    private static boolean isAdministration(Operation operation, Reply reply) {
+        return reply instanceof Reply.QuotaReply quota
+                ? quota.counted() || operation instanceof Operation.RemoveQuota
+                : reply instanceof Reply.AuthReply && !(operation instanceof Operation.AddTokenKey);
+    }
+
+    private static String user(Operation operation) {
+        return operation instanceof Operation.OnBehalf behalf
+                ? behalf.principal().user()
+                : "";
     }
 
     private boolean report(Replay replay, Operation operation, long reached, long lastRevision) {
         if (reached <= revision) {
             return true;
         }
-        String user = operation instanceof Operation.OnBehalf behalf
-                ? behalf.principal().user()
-                : "";
+        String user = user(operation);
         VersionCursor changes = replay.changes(revision + 1);
         revision = reached;
         while (changes.next() && changes.info().modRevision() <= lastRevision) {
@@ -103,7 +147,7 @@ public final class ChangeLog {
                 return false;
             }
         }
-        return revision < lastRevision;
+        return revision <= lastRevision;
     }
 
     private static String request(Operation operation) {

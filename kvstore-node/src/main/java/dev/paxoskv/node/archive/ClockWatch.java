@@ -38,7 +38,7 @@ final class ClockWatch {
      * Returns the doubt that the next stamp raises.
      *
      * @param notBefore a time at which the slot was not chosen yet; 0 if none is known
-     * @param now the time of the archiver
+     * @param now the time of the archiver, plus the {@linkplain ClusterTime#lead known lead} of the cluster
      */
     Optional<Part.Doubt> next(long slot, Stamp stamp, long notBefore, long now) {
         long millis = stamp.millis();

@@ -1,6 +1,6 @@
 package dev.paxoskv.node.archive;
 
-import java.time.Instant;
+import dev.paxoskv.node.input.Times;
 
 /**
  * Slots after a window that cannot be restored.
@@ -24,8 +24,8 @@ public record Gap(long firstSlot, long lastSlot, long fromMillis, long toMillis,
 
     /** Describes the gap for users. */
     public String text() {
-        return "from " + Instant.ofEpochMilli(fromMillis)
-                + (toMillis == 0 ? " on" : " to " + Instant.ofEpochMilli(toMillis)) + " (log index " + firstSlot
+        return "from " + Times.local(fromMillis)
+                + (toMillis == 0 ? " on" : " to " + Times.local(toMillis)) + " (log index " + firstSlot
                 + " to " + lastSlot + "): " + cause.text;
     }
 }

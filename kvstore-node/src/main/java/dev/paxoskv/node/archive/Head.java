@@ -9,7 +9,7 @@ import java.util.zip.CRC32C;
 
 /**
  * The only file that changes. It extends the window while a cluster is idle, and reveals the loss of the newest segments.
- * It is written after each segment, and before the first snapshot.
+ * It is written before the first snapshot. {@link Heads} stores it.
  *
  * @param slot a slot up to which the log was stored
  * @param millis a time before which no later slot was acknowledged

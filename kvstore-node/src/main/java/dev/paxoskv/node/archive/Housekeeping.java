@@ -6,11 +6,11 @@ import java.nio.file.NoSuchFileException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.HashSet;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
@@ -36,7 +36,7 @@ final class Housekeeping {
     private final ArchiveFiles files;
     private final Retention retention;
     private final Consumer<String> failures;
-    private final Set<Part> damaged = new HashSet<>();
+    private final Map<Part, String> damaged = new HashMap<>();
     private Part.@Nullable Snapshot checked;
 
     Housekeeping(ArchiveFiles files, Retention retention, Consumer<String> failures) {
@@ -47,12 +47,14 @@ final class Housekeeping {
 
     /** Deletes first, because the store may be full. */
     void run(Catalog catalog, long now) throws IOException {
-        damaged.retainAll(Stream.concat(catalog.snapshots().stream(), catalog.segments().stream())
-                .collect(Collectors.toSet()));
+        damaged.keySet()
+                .retainAll(Stream.concat(catalog.snapshots().stream(), catalog.segments().stream())
+                        .collect(Collectors.toSet()));
         long limit = retention.limit(now);
         long oldest = catalog.snapshots().isEmpty() ? 0 : expire(catalog, limit);
         checkNewestSnapshot(catalog);
         retention.renew(now);
+        markStart(catalog, oldest);
         try {
             deleteContained(catalog.segments().stream()
                     .filter(each -> each.last() > oldest)
@@ -61,6 +63,19 @@ final class Housekeeping {
         } catch (NoSuchFileException _) {
             // another archiver does the same work
         }
+        new Heads(files).deleteOld();
+    }
+
+    /** Records the slot of the oldest snapshot. An earlier record counts until it expires. */
+    private void markStart(Catalog catalog, long oldest) throws IOException {
+        if (oldest > 0 && catalog.starts().stream().noneMatch(start -> start.slot() == oldest)) {
+            files.mark(new Part.Start(oldest));
+        }
+    }
+
+    /** Describes the files that were found damaged and still exist. */
+    List<String> damage() {
+        return damaged.values().stream().sorted().toList();
     }
 
     /** Reads each new snapshot once: the archiver must not report points as restorable that rest on a damaged one. */
@@ -74,8 +89,8 @@ final class Housekeeping {
     /** Whether damage was found in the newest snapshot, or in the log after it. */
     boolean needsSnapshot(Catalog catalog) {
         Part.Snapshot newest = catalog.snapshots().getLast();
-        return damaged.contains(newest)
-                || catalog.chain().stream().anyMatch(each -> each.last() > newest.slot() && damaged.contains(each));
+        return damaged.containsKey(newest)
+                || catalog.chain().stream().anyMatch(each -> each.last() > newest.slot() && damaged.containsKey(each));
     }
 
     /** Deletes the leftovers of crashed archivers. */
@@ -85,32 +100,42 @@ final class Housekeeping {
                         files.cluster().toString(), Instant.ofEpochMilli(now).minus(ABANDONED));
     }
 
-    /** Keeps the newest snapshot before the limit, which the point at the limit needs. Returns the oldest slot. */
+    /**
+     * Keeps the newest snapshot before the limit, which the point at the limit needs, and all that follows. Without such a snapshot
+     * nothing expires: the log before the oldest one may belong to a snapshot that is missing for a while.
+     *
+     * @return the slot of the oldest snapshot that remains
+     */
     private long expire(Catalog catalog, long limit) throws IOException {
         List<Part.Snapshot> snapshots = catalog.snapshots();
         Part.Snapshot oldest = snapshots.getFirst();
+        int index = 0;
+        while (index + 1 < snapshots.size() && snapshots.get(index + 1).millis() <= limit) {
+            index++;
+        }
+        Part.Snapshot base = index > 0 && isIntact(snapshots.get(index)) ? snapshots.get(index) : oldest;
+        if (base.millis() > limit) {
+            return base.slot();
+        }
         List<Part> expired = new ArrayList<>();
-        int base = 0;
-        while (base + 1 < snapshots.size() && snapshots.get(base + 1).millis() <= limit) {
-            base++;
-        }
-        if (base > 0 && isIntact(snapshots.get(base))) {
-            expired.addAll(snapshots.subList(0, base));
-        }
+        // These go before their snapshots, or a reader would report those as missing.
+        catalog.starts().stream().filter(each -> each.slot() < base.slot()).forEach(expired::add);
+        expired.addAll(snapshots.subList(0, snapshots.indexOf(base)));
         catalog.segments().stream().filter(each -> each.last() <= oldest.slot()).forEach(expired::add);
         catalog.skips().stream().filter(each -> each.last() < oldest.slot()).forEach(expired::add);
         catalog.doubts().stream()
                 .filter(each -> each.slot() <= oldest.slot() && each.toMillis() < oldest.millis())
                 .forEach(expired::add);
+        assert !expired.contains(snapshots.getLast()) : "the newest snapshot never expires";
         for (Part part : expired) {
             files.delete(part);
         }
-        return oldest.slot();
+        return base.slot();
     }
 
     private boolean isIntact(Part.Snapshot snapshot) throws IOException {
         try {
-            if (!damaged.contains(snapshot)) {
+            if (!damaged.containsKey(snapshot)) {
                 files.read(snapshot, SnapshotSink.NONE);
                 return true;
             }
@@ -124,7 +149,7 @@ final class Housekeeping {
 
     private Optional<LogSegment> read(Part.Segment part) throws IOException {
         try {
-            return damaged.contains(part) ? Optional.empty() : Optional.of(files.read(part));
+            return damaged.containsKey(part) ? Optional.empty() : Optional.of(files.read(part));
         } catch (ArchiveException damage) {
             found(part, damage);
             return Optional.empty();
@@ -132,7 +157,7 @@ final class Housekeeping {
     }
 
     private void found(Part part, ArchiveException damage) {
-        damaged.add(part);
+        damaged.put(part, String.valueOf(damage.getMessage()));
         failures.accept(String.valueOf(damage.getMessage()));
     }
 
@@ -155,6 +180,8 @@ final class Housekeeping {
 
     private void deleteIfShorter(Part.Segment inner, Part.Segment outer) throws IOException {
         if (inner.last() - inner.first() < outer.last() - outer.first()) {
+            assert outer.first() <= inner.first() && inner.last() <= outer.last()
+                    : "a merged segment has all slots of those that it replaces";
             files.delete(inner);
         }
     }
@@ -166,7 +193,7 @@ final class Housekeeping {
         List<Part.Segment> group = new ArrayList<>();
         long bytes = 0;
         for (Part.Segment part : chain) {
-            boolean small = part.bytes() < SMALL_BYTES && !damaged.contains(part);
+            boolean small = part.bytes() < SMALL_BYTES && !damaged.containsKey(part);
             boolean fits = bytes + part.bytes() <= MERGED_BYTES && group.size() < MOST_TO_MERGE;
             if (!group.isEmpty() && !(small && fits && follows(part, group.getLast(), bases))) {
                 mergeGroup(group);
@@ -186,7 +213,13 @@ final class Housekeeping {
                 && bases.subSet(before.first(), before.last() + 1).isEmpty();
     }
 
-    private void mergeGroup(List<Part.Segment> group) throws IOException {
+    /** A segment is only rewritten with at least as much newer log, so each entry is uploaded a few times at most. */
+    private void mergeGroup(List<Part.Segment> candidates) throws IOException {
+        List<Part.Segment> group = new ArrayList<>(candidates);
+        long bytes = group.stream().mapToLong(Part.Segment::bytes).sum();
+        while (!group.isEmpty() && 2 * group.getFirst().bytes() > bytes) {
+            bytes -= group.removeFirst().bytes();
+        }
         if (group.size() < FEWEST_TO_MERGE) {
             return;
         }
@@ -202,6 +235,9 @@ final class Housekeeping {
             }
             segments.add(next.get());
         }
-        var _ = files.put(LogSegment.join(segments));
+        LogSegment merged = LogSegment.join(segments);
+        assert merged.last() == group.getLast().last() && merged.continues(segments.getLast())
+                : "a merge keeps each entry at its slot";
+        var _ = files.put(merged);
     }
 }

@@ -1,15 +1,14 @@
 package dev.paxoskv.node.archive;
 
 import dev.paxoskv.node.codec.LogPage;
+import dev.paxoskv.node.input.Times;
 import dev.paxoskv.node.paxos.model.Entry;
 import dev.paxoskv.node.paxos.model.Stamp;
 import java.io.IOException;
 import java.time.Clock;
-import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.function.LongConsumer;
 
 /**
  * Copies the log of a cluster to its archive. It keeps nothing that the archive does not tell, so after a failure a new
@@ -22,7 +21,8 @@ final class LogCopier {
     private final ArchiveSource source;
     private final Clock clock;
     private final Consumer<String> events;
-    private final LongConsumer clusterTime;
+    private final ClusterTime clusterTime;
+    private final boolean inBucket;
     private final ClockWatch clocks;
     private long stored;
     private String link = "";
@@ -47,9 +47,16 @@ final class LogCopier {
      * @param clusterTime receives the time of each member that was read, even if its page cannot be stored
      * @throws ArchiveException if the archive has another history
      */
-    LogCopier(ArchiveFiles files, ArchiveSource source, Clock clock, Consumer<String> events, LongConsumer clusterTime)
+    LogCopier(
+            ArchiveFiles files,
+            ArchiveSource source,
+            Clock clock,
+            Consumer<String> events,
+            ClusterTime clusterTime,
+            boolean inBucket)
             throws IOException {
         this.clusterTime = clusterTime;
+        this.inBucket = inBucket;
         this.files = files;
         this.source = source;
         this.clock = clock;
@@ -57,6 +64,7 @@ final class LogCopier {
         Catalog catalog = Catalog.of(files);
         clocks = new ClockWatch(catalog);
         head = catalog.head();
+        headWritten = inBucket ? head.millis() : 0;
         stored = catalog.resumeAfter();
         needsSnapshotAt =
                 catalog.skips().stream().mapToLong(Part.Skip::last).max().orElse(0);
@@ -95,10 +103,14 @@ final class LogCopier {
         } else if (!page.entries().isEmpty()) {
             store(page);
         }
-        boolean due = stored > head.slot() || Math.abs(asked - headWritten) >= HEAD_EVERY_MILLIS;
+        boolean due = (!inBucket && stored > head.slot()) || Math.abs(asked - headWritten) >= HEAD_EVERY_MILLIS;
         if (due && stored >= head.slot()) { // a head that is further on is the only sign of lost segments
             head = new Head(stored, stored >= page.appliedSlot() ? Math.min(asked, page.millis()) : head.millis());
-            files.put(head);
+            if (inBucket) {
+                new Heads(files).putHourly(head, asked);
+            } else {
+                new Heads(files).putSingle(head);
+            }
             headWritten = asked;
             millis = Math.max(millis, head.millis());
         }
@@ -107,11 +119,12 @@ final class LogCopier {
     }
 
     private LogPage read(long from) throws IOException {
+        long asked = clock.millis();
         LogPage page = source.read(from);
         if (page.appliedSlot() < stored) {
             throw otherHistory();
         }
-        clusterTime.accept(page.millis());
+        clusterTime.read(page.millis(), asked, clock.millis());
         return page;
     }
 
@@ -121,6 +134,7 @@ final class LogCopier {
     }
 
     private void skipTo(long slot) throws IOException {
+        assert slot >= stored : "the end of the archive never moves back";
         files.mark(new Part.Skip(stored + 1, slot));
         stored = slot;
         needsSnapshotAt = slot;
@@ -129,14 +143,19 @@ final class LogCopier {
 
     /** Doubts come first: a reader must not find a wrong time without them. */
     private void store(LogPage page) throws IOException {
+        assert page.fromSlot() == stored + 1 : "a segment begins after the last one";
         LogSegment segment = new LogSegment(files.cluster(), stored + 1, link, page.entries(), page.chainHashes());
         long now = clock.millis();
         for (long slot = segment.first(); slot <= segment.last(); slot++) {
             if (segment.entry(slot) instanceof Entry.Batch batch && batch.stamp() != null) {
-                watch(slot, batch.stamp(), now);
+                watch(slot, batch.stamp(), now + clusterTime.lead());
             }
         }
-        millis = Math.max(millis, files.put(segment).millis());
+        long stamp = files.put(segment).millis();
+        if (stamp != 0 && segment.last() >= page.appliedSlot()) {
+            clusterTime.accept(stamp, now);
+        }
+        millis = Math.max(millis, stamp);
         stored = segment.last();
         link = segment.link(stored);
     }
@@ -146,8 +165,8 @@ final class LogCopier {
         if (doubt.isPresent()) {
             files.mark(doubt.get());
             events.accept("a clock jumped: points between "
-                    + Instant.ofEpochMilli(doubt.get().fromMillis()) + " and "
-                    + Instant.ofEpochMilli(doubt.get().toMillis()) + " can only be restored by revision");
+                    + Times.local(doubt.get().fromMillis()) + " and "
+                    + Times.local(doubt.get().toMillis()) + " can only be restored by revision");
         }
     }
 }

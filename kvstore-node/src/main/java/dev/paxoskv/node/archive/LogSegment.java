@@ -126,6 +126,9 @@ record LogSegment(
             for (int left = in.getInt(); left > 0; left--) {
                 hashes.put(in.getLong(), in.getLong());
             }
+            if (entries.isEmpty() || first < 1 || first > Long.MAX_VALUE - entries.size()) {
+                throw new IllegalArgumentException("it has no valid range of log entries");
+            }
             return new LogSegment(cluster, first, previous, entries, hashes);
         } catch (BufferUnderflowException e) {
             throw new IllegalArgumentException("its lengths do not match its content", e);

@@ -36,6 +36,16 @@ public sealed interface Part {
         }
     }
 
+    /** The slot of the oldest snapshot that the retention needs, which reveals its loss. The file is empty. */
+    record Start(long slot) implements Part {
+        static final String DIRECTORY = "start";
+
+        @Override
+        public String name() {
+            return Names.of(DIRECTORY, slot);
+        }
+    }
+
     /** Slots that an archiver left out, because no member had them any more. The file is empty. */
     record Skip(long first, long last) implements Part {
         static final String DIRECTORY = "skipped";

@@ -1,12 +1,12 @@
 package dev.paxoskv.node.archive;
 
 import dev.paxoskv.node.input.PointInTime;
+import dev.paxoskv.node.input.Times;
 import java.io.IOException;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /** Finds points in time in an archive. A point whose state is not certain is an {@link ArchiveException}. */
@@ -25,19 +25,19 @@ record Points(ArchiveFiles files, Catalog catalog, Clock clock) {
         return near(point);
     }
 
-    /** Returns where a list of changes begins. Warns if the archive begins later. */
-    Target start(PointInTime point, Consumer<String> warnings) throws IOException {
-        Window oldest = catalog.windows().getFirst();
+    /** Returns where a list of changes begins. */
+    Target start(PointInTime point) throws IOException {
         if (!(point instanceof PointInTime.Revision)) {
             requirePast(millis(point));
         }
-        if (point instanceof PointInTime.Revision(long revision)
-                ? revision < oldest.firstRevision()
-                : millis(point) < oldest.fromMillis()) {
-            warnings.accept("the archive has no changes before " + Instant.ofEpochMilli(oldest.fromMillis())
-                    + " (revision " + oldest.firstRevision() + ")");
-        }
         return near(point);
+    }
+
+    boolean isBeforeTheStart(PointInTime point) {
+        Window oldest = catalog.windows().getFirst();
+        return point instanceof PointInTime.Revision(long revision)
+                ? revision < oldest.firstRevision()
+                : millis(point) < oldest.fromMillis();
     }
 
     /** Returns the last restorable point up to this one, or else the first of all. */
@@ -66,37 +66,35 @@ record Points(ArchiveFiles files, Catalog catalog, Clock clock) {
 
     private void requirePast(long millis) {
         if (millis > clock.millis()) {
-            throw new ArchiveException(Instant.ofEpochMilli(millis) + " is in the future");
+            throw new ArchiveException(Times.local(millis) + " is in the future");
         }
     }
 
     private void requireKnown(long millis) {
         requirePast(millis);
-        Instant time = Instant.ofEpochMilli(millis);
+        String time = Times.local(millis);
         for (Part.Doubt doubt : catalog.doubts()) {
             if (doubt.contains(millis)) {
                 throw new ArchiveException("the state at " + time + " is uncertain, because a clock jumped between "
-                        + Instant.ofEpochMilli(doubt.fromMillis()) + " and " + Instant.ofEpochMilli(doubt.toMillis())
+                        + Times.local(doubt.fromMillis()) + " and " + Times.local(doubt.toMillis())
                         + ". Use a revision; 'paxoskv archive log' shows them");
             }
         }
         Window window = newest(each -> each.fromMillis() <= millis);
         if (millis < window.fromMillis()) {
             throw new ArchiveException(
-                    time + " is before the oldest restorable time, " + Instant.ofEpochMilli(window.fromMillis()));
+                    time + " is before the oldest restorable time, " + Times.local(window.fromMillis()));
         }
         if (millis > window.toMillis()) {
-            throw beyond(window, time.toString(), "time, " + Instant.ofEpochMilli(window.toMillis()));
+            throw beyond(window, time, "time, " + Times.withAge(window.toMillis()));
         }
     }
 
     /** Returns the error for a point after the end of a window. */
     ArchiveException beyond(Window window, String point, String end) {
-        int index = catalog.windows().indexOf(window);
-        return new ArchiveException(
-                index < catalog.gaps().size()
-                        ? point + " is in the gap " + catalog.gaps().get(index).text()
-                        : point + " is after the newest restorable " + end);
+        return new ArchiveException(catalog.gapAfter(window)
+                .map(gap -> point + " is in the gap " + gap.text())
+                .orElse(point + " is after the newest restorable " + end));
     }
 
     private long lastSlotBefore(Window window, long millis) throws IOException {

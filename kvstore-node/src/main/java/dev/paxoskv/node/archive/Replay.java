@@ -44,6 +44,7 @@ public final class Replay implements AutoCloseable {
     private long applied;
     private long millis;
     private long commands;
+    private int commandsOfSlot;
     private long comparedHashes;
 
     /** Sees each command right after it was applied. */
@@ -52,6 +53,9 @@ public final class Replay implements AutoCloseable {
         boolean applied(Operation operation, Outcome outcome);
     }
 
+    /** A place in the log: after the slots before this one, and after some of its commands. */
+    record Place(long slot, int commands) {}
+
     /** Leaves the applier in the middle of a batch. */
     private static final class Stop extends RuntimeException {
         Stop() {
@@ -59,7 +63,7 @@ public final class Replay implements AutoCloseable {
         }
     }
 
-    private Replay(ArchiveFiles files, Window window, Scratch scratch, SnapshotHeader header) {
+    private Replay(ArchiveFiles files, Window window, Scratch scratch, SnapshotHeader header, long baseMillis) {
         this.files = files;
         this.scratch = scratch;
         this.genesis = header.genesis();
@@ -68,6 +72,7 @@ public final class Replay implements AutoCloseable {
                 machine, genesis, header.configurations(), command -> OperationCodec.decode(command.payload()));
         this.log = new LogCursor(files, window.segments());
         this.applied = header.slot();
+        this.millis = baseMillis;
     }
 
     /** Starts with the newest snapshot before a target that is intact. */
@@ -88,7 +93,7 @@ public final class Replay implements AutoCloseable {
     static Replay of(ArchiveFiles files, Window window, Part.Snapshot base, Path workDirectory) throws IOException {
         Scratch scratch = Scratch.in(workDirectory);
         try {
-            return new Replay(files, window, scratch, scratch.load(files, base));
+            return new Replay(files, window, scratch, scratch.load(files, base), base.millis());
         } catch (IOException | RuntimeException e) {
             scratch.close();
             throw e;
@@ -99,12 +104,26 @@ public final class Replay implements AutoCloseable {
         boolean _ = advanceTo(slot, (_, _) -> true);
     }
 
+    /** Applies the log up to a place, which ends the replay for good. */
+    void advanceTo(Place place) throws IOException {
+        advanceTo(place.slot() - 1);
+        if (place.commands() > 0) {
+            boolean _ = advanceTo(place.slot(), (_, _) -> commandsOfSlot < place.commands());
+        }
+    }
+
+    /** The place before the command at which an observer ended the replay. */
+    Place beforeLastCommand() {
+        return new Place(applied, commandsOfSlot - 1);
+    }
+
     /** Applies the log up to a slot. Returns false if the observer ended it. */
     boolean advanceTo(long slot, Observer observer) throws IOException {
         EntryApplier.Listener listener = new EntryApplier.Listener() {
             @Override
             public void applied(Command command, Operation operation, Outcome outcome) {
                 commands++;
+                commandsOfSlot++;
                 if (!observer.applied(operation, outcome)) {
                     throw new Stop();
                 }
@@ -122,6 +141,7 @@ public final class Replay implements AutoCloseable {
     }
 
     private void applyGroup(LogSegment segment, long upTo, EntryApplier.Listener listener) {
+        assert segment.first() <= applied + 1 && applied < segment.last() : "a replay leaves out no slot";
         long last = Math.min(upTo, segment.last());
         for (long bytes = 0; applied < last && bytes < GROUP_BYTES; ) {
             Entry entry = segment.entry(++applied);
@@ -143,7 +163,8 @@ public final class Replay implements AutoCloseable {
             throw new ArchiveException(
                     "log entry " + applied + " is from a newer version of PaxosKV; use that version");
         }
-        millis = LogSegment.millis(entry);
+        millis = LogSegment.millis(entry) == 0 ? millis : LogSegment.millis(entry);
+        commandsOfSlot = 0;
         applier.apply(applied, entry, listener);
     }
 
@@ -188,8 +209,8 @@ public final class Replay implements AutoCloseable {
         return comparedHashes;
     }
 
-    /** The stamp of the entry that is being applied; 0 if it has none. */
-    long millis() {
+    /** The time of the state: the last stamp that was applied, or else the time of the snapshot. */
+    public long millis() {
         return millis;
     }
 

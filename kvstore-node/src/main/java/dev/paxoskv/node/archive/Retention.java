@@ -1,8 +1,8 @@
 package dev.paxoskv.node.archive;
 
+import dev.paxoskv.node.input.Times;
 import java.io.IOException;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
 import java.util.function.Consumer;
 
@@ -35,7 +35,7 @@ final class Retention {
                 .mapToLong(Part.Claim::retentionMillis)
                 .reduce(own, Math::max);
         if (longest != announced && longest != own) {
-            events.accept("another archiver keeps points longer, since " + Instant.ofEpochMilli(now - longest)
+            events.accept("another archiver keeps points longer, since " + Times.local(now - longest)
                     + ". Its retention applies until a day after it stops");
         }
         announced = longest;

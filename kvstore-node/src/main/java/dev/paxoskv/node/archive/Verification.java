@@ -27,6 +27,7 @@ public record Verification(int snapshots, long commands, Duration replayTime, lo
         catalog.gaps().stream()
                 .filter(gap -> gap.cause() == Gap.Cause.MISSING)
                 .forEach(gap -> run.problems.add("there is a gap " + gap.text()));
+        catalog.missingBase().ifPresent(run.problems::add);
         if (!catalog.knowsItsEnd()) {
             run.problems.add(Head.LOST);
         }

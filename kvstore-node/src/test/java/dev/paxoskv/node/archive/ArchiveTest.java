@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.paxoskv.node.input.PointInTime;
+import dev.paxoskv.node.input.Times;
 import dev.paxoskv.node.paxos.model.ClusterId;
 import dev.paxoskv.node.paxos.model.Entry;
 import dev.paxoskv.node.statemachine.command.KeyValue;
@@ -138,9 +139,12 @@ class ArchiveTest {
         writeValues(1);
         cluster.pass(MINUTE);
 
-        assertRejected(time(ArchivedCluster.START - 1), "before the oldest restorable time, 2026-03-01T10:00:00Z");
+        assertRejected(
+                time(ArchivedCluster.START - 1),
+                "before the oldest restorable time, " + Times.local(ArchivedCluster.START));
         assertRejected(time(cluster.now() + 1), "is in the future");
-        assertRejected(time(cluster.now()), "after the newest restorable time, 2026-03-01T10:00:01Z");
+        assertRejected(
+                time(cluster.now()), "after the newest restorable time, " + Times.local(ArchivedCluster.START + 1000));
     }
 
     @Test

@@ -102,7 +102,7 @@ public final class ArchivedCluster implements ArchiveSource {
         return machine.view().revision();
     }
 
-    long stateHash(long slot) {
+    public long stateHash(long slot) {
         return Objects.requireNonNull(stateHashes.get(slot));
     }
 

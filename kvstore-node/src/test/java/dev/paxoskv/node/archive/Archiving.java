@@ -3,6 +3,7 @@ package dev.paxoskv.node.archive;
 import dev.paxoskv.node.statemachine.command.Operation;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,8 +23,12 @@ public final class Archiving implements Archiver.Events {
     private final List<String> events = new ArrayList<>();
 
     public Archiving(ArchivedCluster cluster, ArchiveStore store, Archiver.Options options) {
+        this(cluster, store, options, cluster.clock());
+    }
+
+    Archiving(ArchivedCluster cluster, ArchiveStore store, Archiver.Options options, Clock clock) {
         this.cluster = cluster;
-        this.archiver = new Archiver(store, cluster, options, cluster.clock(), this);
+        this.archiver = new Archiver(store, cluster, options, clock, this);
     }
 
     public Archiving(ArchivedCluster cluster, ArchiveStore store) {
@@ -50,7 +55,7 @@ public final class Archiving implements Archiver.Events {
         return archiver;
     }
 
-    List<String> events() {
+    public List<String> events() {
         return events;
     }
 

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.NoSuchFileException;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.concurrent.ConcurrentSkipListMap;
@@ -14,6 +15,7 @@ import java.util.function.BooleanSupplier;
 /** Files in memory. Each change can fail, before or after it takes effect. One thread changes them. */
 public final class MemoryArchiveStore implements ArchiveStore {
     private final NavigableMap<String, byte[]> files = new ConcurrentSkipListMap<>();
+    private final List<Item> written = new ArrayList<>();
     private BooleanSupplier fails = () -> false;
     private int mostFiles = Integer.MAX_VALUE;
 
@@ -28,6 +30,11 @@ public final class MemoryArchiveStore implements ArchiveStore {
 
     NavigableMap<String, byte[]> files() {
         return files;
+    }
+
+    /** All uploads so far. */
+    public List<Item> written() {
+        return written;
     }
 
     private void mayFail() throws IOException {
@@ -67,6 +74,7 @@ public final class MemoryArchiveStore implements ArchiveStore {
             throw new IOException("the bucket is full");
         }
         files.put(name, content);
+        written.add(new Item(name, content.length));
         mayFail();
     }
 

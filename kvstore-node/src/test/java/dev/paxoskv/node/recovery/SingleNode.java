@@ -3,6 +3,7 @@ package dev.paxoskv.node.recovery;
 import dev.paxoskv.node.paxos.message.Envelope;
 import dev.paxoskv.node.paxos.model.MemberId;
 import dev.paxoskv.node.replica.KeyValueService.Consistency;
+import dev.paxoskv.node.replica.LogService;
 import dev.paxoskv.node.replica.Replica;
 import dev.paxoskv.node.replica.ReplicaDependencies;
 import dev.paxoskv.node.replica.ReplicaListener;
@@ -51,6 +52,10 @@ final class SingleNode implements AutoCloseable {
 
     NodeStorage storage() {
         return storage;
+    }
+
+    LogService log() {
+        return replica;
     }
 
     /** Returns a linearizable view. */

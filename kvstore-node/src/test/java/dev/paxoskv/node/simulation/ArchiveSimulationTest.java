@@ -2,9 +2,11 @@ package dev.paxoskv.node.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.paxoskv.node.archive.ArchiveStore;
 import dev.paxoskv.node.archive.ArchivedCluster;
 import dev.paxoskv.node.archive.Archiver;
 import dev.paxoskv.node.archive.Archiving;
+import dev.paxoskv.node.archive.Catalog;
 import dev.paxoskv.node.archive.Gap;
 import dev.paxoskv.node.archive.MemoryArchiveStore;
 import dev.paxoskv.node.codec.OperationCodec;
@@ -26,8 +28,6 @@ import org.junit.jupiter.api.io.TempDir;
  * sometimes the log is dropped. Every restorable slot must have the state hash that the simulated members had there.
  */
 class ArchiveSimulationTest {
-    private static final Archiver.Options OPTIONS = new Archiver.Options(Duration.ofDays(1), Duration.ofMinutes(15));
-
     @TempDir
     private Path work;
 
@@ -43,7 +43,9 @@ class ArchiveSimulationTest {
         ArchivedCluster cluster = new ArchivedCluster(run.genesis());
         MemoryArchiveStore store = new MemoryArchiveStore();
         try {
-            boolean dropped = archive(run, cluster, store, new SplittableRandom(seed));
+            Duration retention = seed % 3 == 0 ? Duration.ofMinutes(20) : Duration.ofDays(1);
+            Archiver.Options options = new Archiver.Options(retention, Duration.ofMinutes(15), seed % 2 == 0);
+            boolean dropped = archive(run, cluster, store, options, new SplittableRandom(seed));
             if (!cluster.hasStamps()) {
                 return 0;
             }
@@ -55,6 +57,17 @@ class ArchiveSimulationTest {
             assertThat(Archiving.open(store).catalog().gaps())
                     .as("seed %d", seed)
                     .allMatch(gap -> dropped && gap.cause() == Gap.Cause.SKIPPED);
+            Catalog catalog = Archiving.open(store).catalog();
+            assertThat(catalog.missingBase()).as("seed %d", seed).isEmpty();
+            long firstSnapshot = store.written().stream()
+                    .map(ArchiveStore.Item::name)
+                    .filter(name -> name.contains("/snapshots/"))
+                    .mapToLong(name -> Long.parseLong(name.substring(name.lastIndexOf('-') + 1)))
+                    .min()
+                    .orElseThrow();
+            assertThat(catalog.windows().getFirst().fromMillis())
+                    .as("seed %d keeps its retention", seed)
+                    .isLessThanOrEqualTo(Math.max(firstSnapshot, cluster.now() - retention.toMillis()));
             return restored.size();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
@@ -63,9 +76,13 @@ class ArchiveSimulationTest {
 
     /** Returns whether the log was dropped. */
     private static boolean archive(
-            Simulation.Applied run, ArchivedCluster cluster, MemoryArchiveStore store, SplittableRandom random)
+            Simulation.Applied run,
+            ArchivedCluster cluster,
+            MemoryArchiveStore store,
+            Archiver.Options options,
+            SplittableRandom random)
             throws IOException {
-        Archiving[] archivers = {new Archiving(cluster, store, OPTIONS), new Archiving(cluster, store, OPTIONS)};
+        Archiving[] archivers = {new Archiving(cluster, store, options), new Archiving(cluster, store, options)};
         long dropAt = random.nextLong(2L * run.entries().size());
         store.failWhen(() -> random.nextInt(20) == 0);
         for (Entry entry : run.entries()) {
@@ -79,12 +96,12 @@ class ArchiveSimulationTest {
                     && cluster.hasStamps()
                     && !survives(archivers[which])
                     && random.nextBoolean()) {
-                archivers[which] = new Archiving(cluster, store, OPTIONS);
+                archivers[which] = new Archiving(cluster, store, options);
             }
         }
         store.failWhen(() -> false);
         if (cluster.hasStamps()) {
-            new Archiving(cluster, store, OPTIONS).step();
+            new Archiving(cluster, store, options).step();
         }
         return dropAt <= cluster.slot();
     }

@@ -25,6 +25,7 @@ public final class ArchiveCommand {
                 .addSubcommand(new ArchiveStatusCommand(console))
                 .addSubcommand(new ArchiveVerifyCommand(console))
                 .addSubcommand(new ArchiveLogCommand(console))
-                .addSubcommand(new ArchiveRestoreCommand(console));
+                .addSubcommand(new ArchiveRestoreCommand(console))
+                .addSubcommand(new ArchiveRetireCommand(console));
     }
 }

@@ -12,10 +12,12 @@ import dev.paxoskv.node.cli.encryption.Keys;
 import dev.paxoskv.node.cli.location.ArchiveLocation;
 import dev.paxoskv.node.cli.offline.RestoreOptions;
 import dev.paxoskv.node.input.PointInTime;
+import dev.paxoskv.node.input.Times;
 import dev.paxoskv.node.paxos.model.ClusterId;
 import dev.paxoskv.node.storage.StorageException;
 import java.io.IOException;
 import java.time.Clock;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.util.Objects;
@@ -79,7 +81,26 @@ public final class ArchiveInput {
         }
     }
 
-    /** Returns a time in the form of RFC 3339. */
+    /** Describes a point for people: a revision, or a time with its age. */
+    static String describe(PointInTime point, Clock clock) {
+        return switch (point) {
+            case PointInTime.Revision(long revision) -> "revision " + revision;
+            case PointInTime.Time(Instant time) -> Times.withAge(time.toEpochMilli());
+            case PointInTime.Ago(Duration distance) -> Times.withAge(clock.millis() - distance.toMillis());
+        };
+    }
+
+    /** Says where an archive ends, so that nobody takes a stale one for complete. */
+    public static String end(Archive archive) {
+        return "the archive ends at " + Times.withAge(archive.catalog().endMillis());
+    }
+
+    /** Returns a clock that stands still, so that a distance means the same time throughout a command. */
+    static Clock now() {
+        return Clock.fixed(Instant.now(), ZoneId.systemDefault());
+    }
+
+    /** Returns a time for programs: RFC 3339, in UTC. */
     static String time(long millis) {
         return Instant.ofEpochMilli(millis).toString();
     }

@@ -12,6 +12,9 @@ import dev.paxoskv.node.cli.console.Console;
 import dev.paxoskv.node.cli.console.ExitCode;
 import dev.paxoskv.node.cli.console.Output;
 import dev.paxoskv.node.input.PointInTime;
+import dev.paxoskv.node.input.Times;
+import dev.paxoskv.node.statemachine.command.Operation;
+import dev.paxoskv.node.statemachine.command.OperationText;
 import dev.paxoskv.node.statemachine.store.Version;
 import java.time.Clock;
 import java.time.Instant;
@@ -59,6 +62,9 @@ final class ArchiveLogCommand implements Callable<Integer> {
     @Option(names = "--to", paramLabel = "POINT", description = "End at this point (default: the newest).")
     private @Nullable String to;
 
+    @Option(names = "--admin", description = "Also print the changes of users, roles and quotas.")
+    private boolean admin;
+
     @Mixin
     private WorkDirectory work = new WorkDirectory();
 
@@ -77,29 +83,54 @@ final class ArchiveLogCommand implements Callable<Integer> {
             if (start.isPresent() || end.isPresent()) {
                 archive.catalog().doubts().forEach(this::warn);
             }
-            archive.changes(prefix.getBytes(UTF_8), start, end, Clock.systemUTC(), work.path(), new Printer());
+            Clock now = ArchiveInput.now();
+            Printer printer = new Printer();
+            archive.changes(prefix.getBytes(UTF_8), start, end, now, work.path(), printer);
+            if (printer.hidden > 0) {
+                console.err()
+                        .println("changes of users, roles and quotas: " + printer.hidden
+                                + "; add --admin to print them");
+            }
+            console.err()
+                    .println("searched from "
+                            + start.map(point -> ArchiveInput.describe(point, now))
+                                    .orElse(Times.withAge(archive.catalog()
+                                            .windows()
+                                            .getFirst()
+                                            .fromMillis()))
+                            + end.map(point -> " to " + ArchiveInput.describe(point, now))
+                                    .orElse("") + "; " + ArchiveInput.end(archive));
         });
         return ExitCode.OK;
     }
 
     private void warn(Part.Doubt doubt) {
         console.err()
-                .println("warning: a clock jumped, so times from " + ArchiveInput.time(doubt.fromMillis()) + " to "
-                        + ArchiveInput.time(doubt.toMillis()) + " may be wrong");
+                .println("warning: a clock jumped, so times from " + Times.local(doubt.fromMillis()) + " to "
+                        + Times.local(doubt.toMillis()) + " may be wrong");
     }
 
     private final class Printer implements ChangeLog.Reader {
+        private long hidden;
+
+        @Override
+        public void administered(ChangeLog.Administration change) {
+            if (!admin) {
+                hidden++;
+                return;
+            }
+            ObjectNode json = json(change.millis(), change.revision(), change.user())
+                    .put("request", change.operation() instanceof Operation.QuotaOperation ? "quota" : "auth")
+                    .put("type", "admin")
+                    .put("change", OperationText.of(change.operation()));
+            String line = line(change.millis(), json, "change");
+            output.print(console, line, line, () -> json);
+        }
+
         @Override
         public boolean changed(ChangeLog.Change change) {
             ObjectNode json = json(change);
-            String line = String.join(
-                    "\t",
-                    json.path("time").asText("-"),
-                    json.path("revision").asText(),
-                    json.has("user") ? OneLine.of(json, "user") : "-",
-                    change.request(),
-                    json.path("type").asText(),
-                    OneLine.of(json, "key"));
+            String line = line(change.millis(), json, "key");
             boolean withValue = output.isWide() && !change.version().isTombstone();
             output.print(console, withValue ? line + "\t" + OneLine.of(json, "value") : line, line, () -> json);
             return !console.out().checkError();
@@ -111,16 +142,28 @@ final class ArchiveLogCommand implements Callable<Integer> {
         }
     }
 
+    /** The raw format is for scripts, so it has UTC like JSON. */
+    private String line(long millis, ObjectNode json, String subject) {
+        return String.join(
+                "\t",
+                output.isRaw() ? json.path("time").asText() : Times.local(millis),
+                json.path("revision").asText(),
+                json.has("user") ? OneLine.of(json, "user") : "-",
+                json.path("request").asText(),
+                json.path("type").asText(),
+                OneLine.of(json, subject));
+    }
+
+    private static ObjectNode json(long millis, long revision, String user) {
+        ObjectNode json = Json.object()
+                .put("time", TIME.format(Instant.ofEpochMilli(millis)))
+                .put("revision", Long.toString(revision));
+        return user.isEmpty() ? json : json.put("user", user);
+    }
+
     private static ObjectNode json(ChangeLog.Change change) {
         Version version = change.version();
-        ObjectNode json = Json.object();
-        if (change.millis() != 0) {
-            json.put("time", TIME.format(Instant.ofEpochMilli(change.millis())));
-        }
-        json.put("revision", Long.toString(version.modRevision()));
-        if (!change.user().isEmpty()) {
-            json.put("user", change.user());
-        }
+        ObjectNode json = json(change.millis(), version.modRevision(), change.user());
         json.put("request", change.request()).put("type", version.isTombstone() ? "delete" : "put");
         Json.putBytes(json, "key", change.key());
         if (!version.isTombstone()) {

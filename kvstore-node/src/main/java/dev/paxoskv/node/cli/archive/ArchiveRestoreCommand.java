@@ -8,6 +8,7 @@ import dev.paxoskv.node.cli.console.ExitCode;
 import dev.paxoskv.node.cli.offline.RestoreOptions;
 import dev.paxoskv.node.cli.snapshot.SnapshotProgress;
 import dev.paxoskv.node.input.PointInTime;
+import dev.paxoskv.node.input.Times;
 import dev.paxoskv.node.snapshot.SnapshotSink;
 import java.io.IOException;
 import java.time.Clock;
@@ -72,11 +73,17 @@ final class ArchiveRestoreCommand implements Callable<Integer> {
         if (restore.wantedCluster().equals(Optional.of(archive.cluster()))) {
             throw new CommandFailure(ExitCode.USAGE, "--cluster-id must be a new id, not that of the archived cluster");
         }
-        try (Replay state = point.isPresent()
-                ? archive.stateAt(point.get(), Clock.systemUTC(), work.path())
-                : archive.latest(work.path())) {
+        Clock now = ArchiveInput.now();
+        console.err().println(ArchiveInput.end(archive));
+        try (Replay state =
+                point.isPresent() ? archive.stateAt(point.get(), now, work.path()) : archive.latest(work.path())) {
             long revision = state.view().revision();
-            console.err().println("restoring revision " + revision + " of cluster " + archive.cluster());
+            String time = point.map(given -> given instanceof PointInTime.Revision
+                            ? Times.withAge(state.millis())
+                            : ArchiveInput.describe(given, now))
+                    .orElse(Times.withAge(archive.catalog().endMillis()));
+            console.err()
+                    .println("restoring revision " + revision + " of cluster " + archive.cluster() + ", as of " + time);
             state.copyTo(new SnapshotProgress(console, sink));
         }
     }

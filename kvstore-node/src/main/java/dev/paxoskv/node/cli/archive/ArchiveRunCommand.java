@@ -44,6 +44,9 @@ final class ArchiveRunCommand implements Callable<Integer> {
     private static final Duration LONGEST = Duration.ofDays(36_500);
     private static final Duration SECOND = Duration.ofSeconds(1);
 
+    /** An archive counts as behind after a minute. */
+    private static final Duration LONGEST_SYNC = Duration.ofSeconds(30);
+
     private final Console console;
 
     @Parameters(
@@ -67,6 +70,15 @@ final class ArchiveRunCommand implements Callable<Integer> {
     private Duration snapshotInterval = Duration.ofHours(6);
 
     @Option(
+            names = "--sync-interval",
+            paramLabel = "DURATION",
+            converter = Quantities.Time.class,
+            description =
+                    "The time between uploads of new writes, from 1s to 30s. A longer one costs fewer requests, but a"
+                            + " disaster loses more (default: 1s).")
+    private Duration syncInterval = SECOND;
+
+    @Option(
             names = "--metrics-addr",
             paramLabel = "HOST:PORT",
             description = "Serve /metrics, /status, /healthz and /readyz there, over plain HTTP (default: nowhere).")
@@ -85,7 +97,12 @@ final class ArchiveRunCommand implements Callable<Integer> {
     @Override
     public Integer call() throws IOException {
         Archiver.Options options = new Archiver.Options(
-                checked("--retention", retention), checked("--snapshot-interval", snapshotInterval));
+                checked("--retention", retention),
+                checked("--snapshot-interval", snapshotInterval),
+                location instanceof ArchiveLocation.InBucket);
+        if (syncInterval.compareTo(SECOND) < 0 || syncInterval.compareTo(LONGEST_SYNC) > 0) {
+            throw new CommandFailure(ExitCode.USAGE, "--sync-interval must be from 1s to 30s");
+        }
         Optional<Address> address = metricsAddress();
         try (ArchiveStore store =
                         Objects.requireNonNull(location, "picocli sets it").openToWrite(encryption.keys());
@@ -102,14 +119,20 @@ final class ArchiveRunCommand implements Callable<Integer> {
         }
     }
 
-    private static void start(ArchiverTasks tasks, Archiver archiver, RestSource source) {
-        tasks.repeat("archive the log", SECOND, SECOND.multipliedBy(2), archiver::copyLog);
+    private void start(ArchiverTasks tasks, Archiver archiver, RestSource source) {
+        tasks.repeat(
+                "archive the log",
+                syncInterval,
+                SECOND.multipliedBy(2),
+                new RejectedLogins(archiver::copyLog, System::nanoTime));
         tasks.repeat("take snapshots and tidy up", SECOND.dividedBy(4), Duration.ofMinutes(2), () -> {
             archiver.maintain();
             return false;
         });
+        ArchiverProblems problems = new ArchiverProblems(archiver, tasks);
         tasks.repeat("follow the members", SECOND.multipliedBy(3), SECOND, () -> {
-            source.remindMembers();
+            source.remindMembers(tasks::countAndLog);
+            problems.lasting(System.currentTimeMillis()).ifPresent(source::report);
             return false;
         });
     }

@@ -11,6 +11,7 @@ import dev.paxoskv.node.cli.console.Console;
 import dev.paxoskv.node.cli.console.ExitCode;
 import dev.paxoskv.node.cli.console.Output;
 import dev.paxoskv.node.cli.snapshot.SnapshotReport;
+import dev.paxoskv.node.input.Times;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -37,6 +38,9 @@ final class ArchiveStatusCommand implements Callable<Integer> {
     private ArchiveInput input = new ArchiveInput();
 
     @Mixin
+    private MaxAge maxAge = new MaxAge();
+
+    @Mixin
     private Output output = new Output();
 
     ArchiveStatusCommand(Console console) {
@@ -47,6 +51,7 @@ final class ArchiveStatusCommand implements Callable<Integer> {
     public Integer call() {
         input.use(console, archive -> {
             output.print(console, lines(archive), () -> json(archive));
+            maxAge.check(archive, System.currentTimeMillis());
         });
         return ExitCode.OK;
     }
@@ -56,18 +61,19 @@ final class ArchiveStatusCommand implements Callable<Integer> {
         List<String> lines = new ArrayList<>(List.of("cluster     " + archive.cluster()));
         for (int i = 0; i < catalog.windows().size(); i++) {
             Window window = catalog.windows().get(i);
-            lines.add("restorable  from " + ArchiveInput.time(window.fromMillis()) + " (revision "
-                    + window.firstRevision() + ") to " + ArchiveInput.time(window.toMillis()));
+            lines.add("restorable  from " + Times.local(window.fromMillis()) + " (revision " + window.firstRevision()
+                    + ") to " + Times.withAge(window.toMillis()));
             if (i < catalog.gaps().size()) {
                 lines.add("gap         " + catalog.gaps().get(i).text());
             }
         }
+        catalog.missingBase().ifPresent(damage -> lines.add("damage      " + damage));
         if (!catalog.knowsItsEnd()) {
             lines.add("end         uncertain: the file head is missing or damaged");
         }
         for (Part.Doubt doubt : catalog.doubts()) {
-            lines.add("clock jump  from " + ArchiveInput.time(doubt.fromMillis()) + " to "
-                    + ArchiveInput.time(doubt.toMillis()) + ": restorable only by revision");
+            lines.add("clock jump  from " + Times.local(doubt.fromMillis()) + " to " + Times.local(doubt.toMillis())
+                    + ": restorable only by revision");
         }
         lines.add("snapshots   " + catalog.snapshots().size());
         lines.add("segments    " + catalog.segments().size());
@@ -83,7 +89,8 @@ final class ArchiveStatusCommand implements Callable<Integer> {
                 .put("bytes", Long.toString(catalog.bytes()))
                 .put("snapshots", catalog.snapshots().size())
                 .put("segments", catalog.segments().size())
-                .put("end_known", catalog.knowsItsEnd());
+                .put("end_known", catalog.knowsItsEnd())
+                .put("start_missing", catalog.missingBase().isPresent());
         ArrayNode windows = json.putArray("windows");
         for (int i = 0; i < catalog.windows().size(); i++) {
             Window window = catalog.windows().get(i);

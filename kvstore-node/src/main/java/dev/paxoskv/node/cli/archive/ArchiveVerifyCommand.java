@@ -8,6 +8,7 @@ import dev.paxoskv.node.cli.console.CommandFailure;
 import dev.paxoskv.node.cli.console.Console;
 import dev.paxoskv.node.cli.console.ExitCode;
 import dev.paxoskv.node.cli.console.Output;
+import dev.paxoskv.node.input.Times;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -33,6 +34,9 @@ final class ArchiveVerifyCommand implements Callable<Integer> {
     private ArchiveInput input = new ArchiveInput();
 
     @Mixin
+    private MaxAge maxAge = new MaxAge();
+
+    @Mixin
     private WorkDirectory work = new WorkDirectory();
 
     @Mixin
@@ -45,12 +49,14 @@ final class ArchiveVerifyCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         input.use(console, archive -> {
+            long opened = System.currentTimeMillis();
             Verification result = archive.verify(work.path());
             output.print(console, lines(archive, result), () -> json(archive, result));
             if (!result.problems().isEmpty()) {
                 throw new CommandFailure(
                         ExitCode.ERROR, "the archive is damaged\n  " + String.join("\n  ", result.problems()));
             }
+            maxAge.check(archive, opened);
         });
         return ExitCode.OK;
     }
@@ -62,6 +68,7 @@ final class ArchiveVerifyCommand implements Callable<Integer> {
         lines.add("replayed    " + result.commands() + " commands in "
                 + result.replayTime().toMillis() + " ms");
         lines.add("hashes      " + result.hashes() + " equal");
+        lines.add("ends        " + Times.withAge(archive.catalog().endMillis()));
         archive.catalog().gaps().forEach(gap -> lines.add("gap         " + gap.text()));
         return lines;
     }
@@ -69,6 +76,7 @@ final class ArchiveVerifyCommand implements Callable<Integer> {
     private static ObjectNode json(Archive archive, Verification result) {
         ObjectNode json = Json.object()
                 .put("cluster_id", archive.cluster().toString())
+                .put("latest_time", ArchiveInput.time(archive.catalog().endMillis()))
                 .put("snapshots", result.snapshots())
                 .put("commands", Long.toString(result.commands()))
                 .put("replay_ms", Long.toString(result.replayTime().toMillis()))

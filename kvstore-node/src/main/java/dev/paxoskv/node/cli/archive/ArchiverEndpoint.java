@@ -29,18 +29,33 @@ final class ArchiverEndpoint implements AutoCloseable {
     private static final String TEXT = "text/plain; charset=utf-8";
 
     private final Archiver archiver;
-    private final ArchiverTasks tasks;
+    private final ArchiverProblems problems;
     private final PrometheusMeterRegistry metrics = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
     private final HttpServer server;
 
     ArchiverEndpoint(Address address, Archiver archiver, ArchiverTasks tasks) {
         this.archiver = archiver;
-        this.tasks = tasks;
+        problems = new ArchiverProblems(archiver, tasks);
         gauge("latest.restorable.timestamp.seconds", "The newest restorable time", now -> now.toMillis() / MILLIS);
         gauge("earliest.restorable.timestamp.seconds", "The oldest restorable time", now -> now.fromMillis() / MILLIS);
         gauge("gaps", "Parts of the log that cannot be restored", Archiver.Status::gaps);
         gauge("size.bytes", "The size of the snapshots and segments", now -> (double) now.bytes());
         gauge("lag.entries", "Log entries that are not archived yet", now -> (double) now.behind());
+        gauge(
+                "failing",
+                "1 while the status has an error",
+                _ -> problems.current().isEmpty() ? 0 : 1);
+        health(
+                "latest.snapshot.timestamp.seconds",
+                "The time of the newest snapshot",
+                now -> now.snapshotMillis() / MILLIS);
+        health(
+                "snapshot.overdue.seconds",
+                "For how long a snapshot has been due",
+                now -> now.snapshotOverdue().toMillis() / MILLIS);
+        health("latest.gap.timestamp.seconds", "The end of the newest gap", now -> now.gapMillis() / MILLIS);
+        health("clock.jumps", "Periods that can only be restored by revision", Archiver.Health::doubts);
+        health("clock.skew.seconds", "How far the cluster's clock is ahead", now -> now.skewMillis() / MILLIS);
         FunctionCounter.builder("paxoskv.archive.failures", tasks, all -> (double) all.failures())
                 .description("Failed attempts and damaged files")
                 .register(metrics);
@@ -63,6 +78,10 @@ final class ArchiverEndpoint implements AutoCloseable {
         Gauge.builder("paxoskv.archive." + name, () -> value.applyAsDouble(archiver.status()))
                 .description(description)
                 .register(metrics);
+    }
+
+    private void health(String name, String description, ToDoubleFunction<Archiver.Health> value) {
+        gauge(name, description, _ -> value.applyAsDouble(archiver.health()));
     }
 
     private void serve(HttpExchange exchange) throws IOException {
@@ -102,7 +121,12 @@ final class ArchiverEndpoint implements AutoCloseable {
                     .put("last_log_index", Long.toString(status.lastSlot()));
         }
         json.put("gaps", status.gaps()).put("bytes", Long.toString(status.bytes()));
-        String error = tasks.error();
+        Archiver.Health health = archiver.health();
+        if (health.snapshotMillis() != 0) {
+            json.put("snapshot_time", ArchiveInput.time(health.snapshotMillis()));
+        }
+        json.put("clock_jumps", health.doubts()).put("clock_skew_ms", Long.toString(health.skewMillis()));
+        String error = problems.current();
         return error.isEmpty() ? json : json.put("error", error);
     }
 

@@ -2,6 +2,7 @@ package dev.paxoskv.node.cli.archive;
 
 import dev.paxoskv.node.archive.Archiver;
 import dev.paxoskv.node.cli.console.Causes;
+import dev.paxoskv.node.input.Times;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.time.Duration;
@@ -93,11 +94,16 @@ final class ArchiverTasks implements Archiver.Events, AutoCloseable {
 
     @Override
     public void info(String message) {
-        log.println(Instant.now().truncatedTo(ChronoUnit.SECONDS) + " " + message);
+        log.println(Times.local(Instant.now().truncatedTo(ChronoUnit.SECONDS).toEpochMilli()) + " " + message);
     }
 
     @Override
     public void damage(String message) {
+        countAndLog(message);
+    }
+
+    /** Records a failure that ends no round. */
+    void countAndLog(String message) {
         failures.incrementAndGet();
         info(message);
     }

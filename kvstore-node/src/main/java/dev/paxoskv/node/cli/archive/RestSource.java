@@ -1,5 +1,7 @@
 package dev.paxoskv.node.cli.archive;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import dev.paxoskv.node.archive.ArchiveException;
 import dev.paxoskv.node.archive.ArchiveSource;
 import dev.paxoskv.node.cli.client.Answer;
@@ -21,12 +23,15 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.net.HttpURLConnection;
 import java.net.URI;
+import java.net.URLEncoder;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -37,9 +42,13 @@ import org.jspecify.annotations.Nullable;
  * given have been replaced. {@link #remindMembers} is for a third thread.
  */
 final class RestSource implements ArchiveSource, AutoCloseable {
+    static final String ARCHIVER = "/api/v1/admin/archiver";
+
     private static final String LOG = "/api/v1/admin/log";
     private static final String SNAPSHOT = "/api/v1/admin/snapshot?max_format=" + SnapshotFormat.NEWEST.number();
     private static final int MOST_ANSWER_BYTES = 64 << 20;
+    private static final int LONGEST_ERROR = 400;
+    private static final int NOTABLE_FAILURES = 10;
     private static final byte[] NO_BODY = {};
 
     /** A member that hangs must not delay the archive for long. */
@@ -51,8 +60,9 @@ final class RestSource implements ArchiveSource, AutoCloseable {
     private final EndpointOptions options;
     private final LongSupplier nanoTime;
     private final List<URI> given;
-    private final Http reading;
-    private final Http reminding;
+    private final Map<URI, Integer> failedReminders = new HashMap<>();
+    private volatile Http reading;
+    private volatile Http reminding;
     private volatile List<URI> members = List.of();
     private volatile long cluster;
     private volatile long wanted;
@@ -74,6 +84,16 @@ final class RestSource implements ArchiveSource, AutoCloseable {
         Http http = options.http();
         http.setTimeout(Collections.min(List.of(LONGEST_SILENCE, options.timeout())));
         return http;
+    }
+
+    /** Reads the TLS files again, since a failure may come from a certificate that was replaced. */
+    private Http renewed(Http old) {
+        old.close();
+        try {
+            return impatient(options);
+        } catch (IOException | CommandFailure _) {
+            return old; // the files are being replaced
+        }
     }
 
     private List<URI> endpoints() {
@@ -104,6 +124,7 @@ final class RestSource implements ArchiveSource, AutoCloseable {
         List<String> failures = new ArrayList<>();
         LogPage incomplete = null;
         LogPage foreign = null;
+        IOException rejection = null;
         for (URI endpoint : endpoints) {
             try {
                 LogPage page = page(endpoint, path);
@@ -118,10 +139,12 @@ final class RestSource implements ArchiveSource, AutoCloseable {
                 }
             } catch (IOException e) {
                 failures.add(endpoint + ": " + Causes.of(e));
+                rejection = RejectedLogins.isRejection(e) ? e : rejection;
             }
         }
         if (incomplete == null && foreign == null) {
-            throw new IOException("no endpoint delivered the log: " + String.join("; ", failures));
+            reading = renewed(reading);
+            throw new IOException("no endpoint delivered the log: " + String.join("; ", failures), rejection);
         }
         if (!(knowsMembers && failures.isEmpty()) && isPatient()) {
             throw new IOException("the endpoints that answer do not have the next part of the log, but others may: "
@@ -153,17 +176,19 @@ final class RestSource implements ArchiveSource, AutoCloseable {
     }
 
     private Answer get(Http http, URI endpoint, String path) throws IOException {
-        HttpReply reply = send(http, endpoint, path);
+        HttpReply reply = send(http, endpoint, "GET", path);
         try (InputStream body = reply.body()) {
             return new Answer(endpoint, reply.status(), reply.headers(), body.readNBytes(MOST_ANSWER_BYTES));
         }
     }
 
     /** Returns a successful response. A rejected login ends the command only at its start. */
-    private HttpReply send(Http http, URI endpoint, String path) throws IOException {
+    private HttpReply send(Http http, URI endpoint, String method, String path) throws IOException {
+        int status = 0;
         try {
-            HttpReply reply = http.send(endpoint, "GET", path, NO_BODY, Map.of());
-            if (reply.status() == HttpURLConnection.HTTP_OK) {
+            HttpReply reply = http.send(endpoint, method, path, NO_BODY, Map.of());
+            status = reply.status();
+            if (status == HttpURLConnection.HTTP_OK || status == HttpURLConnection.HTTP_NO_CONTENT) {
                 return reply;
             }
             try (InputStream body = reply.body()) {
@@ -179,7 +204,10 @@ final class RestSource implements ArchiveSource, AutoCloseable {
             if (cluster == 0 && rejected.exitCode() != ExitCode.UNAVAILABLE) {
                 throw rejected;
             }
-            throw new IOException(rejected.getMessage(), rejected);
+            String reason = String.valueOf(rejected.getMessage());
+            throw RejectedLogins.isRejection(status)
+                    ? new RejectedLogins.RejectedException(reason, rejected)
+                    : new IOException(reason, rejected);
         }
     }
 
@@ -192,7 +220,8 @@ final class RestSource implements ArchiveSource, AutoCloseable {
         Http http = options.http();
         for (URI endpoint : endpoints) {
             try {
-                return new FilterInputStream(send(http, endpoint, SNAPSHOT).body()) {
+                return new FilterInputStream(
+                        send(http, endpoint, "GET", SNAPSHOT).body()) {
                     @Override
                     public void close() {
                         http.close();
@@ -206,11 +235,16 @@ final class RestSource implements ArchiveSource, AutoCloseable {
         throw new IOException("no endpoint delivered a snapshot: " + String.join("; ", failures));
     }
 
-    /** Asks all members to keep the log that is not archived yet, so that each can take over, and learns of new members. */
-    void remindMembers() {
+    /**
+     * Asks all members to keep the log that is not archived yet, so that each can take over, and learns of new members.
+     *
+     * @param failures hears once of each endpoint that keeps failing. That is no error of the archive while others serve it
+     */
+    void remindMembers(Consumer<String> failures) {
         if (wanted == 0) {
             return;
         }
+        failedReminders.keySet().retainAll(endpoints());
         List<URI> newest = members;
         long newestEpoch = -1;
         for (URI endpoint : endpoints()) {
@@ -224,11 +258,30 @@ final class RestSource implements ArchiveSource, AutoCloseable {
                             .toList();
                     newestEpoch = Long.parseLong(info.epoch());
                 }
-            } catch (IOException | MalformedException | CommandFailure _) {
-                // the reader of the log reports it if no member is left
+                failedReminders.remove(endpoint);
+            } catch (IOException | MalformedException | CommandFailure e) {
+                if (failedReminders.merge(endpoint, 1, Integer::sum) == NOTABLE_FAILURES) {
+                    failures.accept("cannot ask " + endpoint + " to keep its log: " + e.getMessage());
+                }
             }
         }
         members = newest;
+        if (newestEpoch < 0) {
+            reminding = renewed(reminding);
+        }
+    }
+
+    /** Tells all members what fails, for their alarms. For the thread of {@link #remindMembers}. */
+    void report(String error) {
+        String text = error.length() > LONGEST_ERROR ? error.substring(0, LONGEST_ERROR) + "..." : error;
+        String path = ARCHIVER + "?error=" + URLEncoder.encode(text, UTF_8).replace("+", "%20");
+        for (URI endpoint : endpoints()) {
+            try {
+                send(reminding, endpoint, "PUT", path).body().close();
+            } catch (IOException | CommandFailure _) {
+                // a member that hears nothing raises an alarm too, and older versions have none
+            }
+        }
     }
 
     @Override

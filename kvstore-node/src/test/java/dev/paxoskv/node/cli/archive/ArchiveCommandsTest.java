@@ -11,6 +11,7 @@ import dev.paxoskv.node.cli.CommandLineRun;
 import dev.paxoskv.node.cli.FakeNode;
 import dev.paxoskv.node.cli.console.ExitCode;
 import dev.paxoskv.node.cli.location.ArchiveLocation;
+import dev.paxoskv.node.input.Times;
 import dev.paxoskv.node.statemachine.ReadView;
 import dev.paxoskv.node.statemachine.StateMachine;
 import dev.paxoskv.node.statemachine.command.KeyValue;
@@ -70,6 +71,10 @@ class ArchiveCommandsTest {
         return run("restore", Stream.concat(node, Stream.of(options)).toArray(String[]::new));
     }
 
+    private static String local(int second) {
+        return Times.local(ArchivedCluster.START + 1000L * second);
+    }
+
     private Path data() {
         return directory.resolve("data");
     }
@@ -81,14 +86,15 @@ class ArchiveCommandsTest {
 
     @Test
     void statusShowsTheWindow() {
-        assertThat(run("status").text())
-                .contains("restorable  from 2026-03-01T10:00:00Z (revision 1) to 2026-03-01T10:00:04Z");
+        assertThat(run("status").text()).contains("restorable  from " + local(0) + " (revision 1) to " + local(4));
         assertThat(run("status", "-o", "json").text()).contains("\"last_log_index\":\"5\"", "\"gaps\":0");
     }
 
     @Test
     void logSaysWhoChangedWhatAndWhen() {
-        assertThat(run("log", "--prefix", "a/", "--from", "2").text().lines())
+        assertThat(run("log", "--prefix", "a/", "--from", "2", "-o", "raw")
+                        .text()
+                        .lines())
                 .containsExactly(
                         "2026-03-01T10:00:01.000Z\t3\t-\tput\tput\ta/2",
                         "2026-03-01T10:00:02.000Z\t5\t-\tput\tput\ta/leased",
@@ -98,10 +104,10 @@ class ArchiveCommandsTest {
         assertThat(run("log", "--from", "2026-03-01T10:00:02Z", "--to", "2026-03-01T10:00:03Z", "-o", "wide")
                         .text()
                         .lines())
-                .containsExactly("2026-03-01T10:00:02.000Z\t5\t-\tput\tput\ta/leased\tx");
+                .containsExactly(local(2) + "\t5\t-\tput\tput\ta/leased\tx");
         CommandLineRun early = run("log", "--from", "-36500d");
         assertThat(early.text().lines()).hasSize(7);
-        assertThat(early.errors()).contains("warning: the archive has no changes before 2026-03-01T10:00:00Z");
+        assertThat(early.errors()).contains("warning: the archive has no changes before " + local(0));
         assertFails(run("log", "--from", "2999-01-01T00:00:00Z"), ExitCode.ERROR, "is in the future");
         assertThat(run("log", "--to", "3").text().lines()).hasSize(2);
     }
@@ -121,7 +127,9 @@ class ArchiveCommandsTest {
 
     @Test
     void restoresKeysLeasesUsersAndQuotasOnce() {
-        String[] options = {"--to=2026-03-01T10:00:02.5Z", "--cluster-id=00000000000000aa", "-o", "json"};
+        String[] options = {
+            "--to=2026-03-01T10:00:02.5Z", "--cluster-id=00000000000000aa", "--bump-revision=1000000000", "-o", "json"
+        };
         CommandLineRun first = restore(options);
 
         assertThat(first.text()).as(first.errors()).contains("\"revision\":\"1000000005\"", "\"keys\":\"4\"");
@@ -141,13 +149,16 @@ class ArchiveCommandsTest {
         assertFails(restore("--to", "yesterday"), ExitCode.USAGE, "invalid --to");
         assertFails(restore("--to", "2020-01-01T00:00:00Z"), ExitCode.ERROR, "before the oldest restorable time");
         assertFails(restore("--cluster-id", "0000000000000001"), ExitCode.USAGE, "must be a new id");
-        assertFails(restore("--from-cluster", "0000000000000002"), ExitCode.ERROR, "only of 0000000000000001");
+        assertFails(restore("--from-cluster", "0000000000000002"), ExitCode.ERROR, "0000000000000001  from");
         assertFails(restore("--work-dir", data().toString()), ExitCode.USAGE, "must be outside");
         assertFails(run("run", "--retention", "7"), ExitCode.USAGE, "--retention must be from 1m");
         assertFails(CommandLineRun.of("archive", "status", "gs://b/p"), ExitCode.USAGE, "invalid location");
         assertFails(CommandLineRun.of("archive", "status", data() + "x"), ExitCode.ERROR, "has no archive");
 
-        assertThat(restore().text()).contains("at revision 1000000007");
+        assertFails(run("run", "--sync-interval", "1m"), ExitCode.USAGE, "--sync-interval must be from 1s");
+        CommandLineRun restored = restore();
+        assertThat(restored.exitCode()).isZero();
+        assertThat(restored.errors()).contains("restoring revision 7 of cluster 0000000000000001, as of " + local(4));
     }
 
     @Test
@@ -167,6 +178,44 @@ class ArchiveCommandsTest {
     void runEndsIfTheUserMayNotReadTheLog() {
         try (FakeNode node = new FakeNode().answeringProblem(403, "{\"detail\":\"needs the role root\"}")) {
             assertFails(run("run", "--endpoints", node.url()), ExitCode.ERROR, "needs the role root");
+        }
+    }
+
+    @Test
+    void commandsSayWhereTheArchiveEnds() {
+        CommandLineRun later = run("log", "--from", local(60));
+        assertThat(later.text()).isEmpty();
+        assertThat(later.errors()).contains("searched from " + local(60), "the archive ends at " + local(4), " ago)");
+        for (String command : List.of("status", "verify")) {
+            CommandLineRun stale = run(command, "--max-age", "1h");
+            assertThat(stale.text()).contains(local(4) + " (");
+            assertFails(stale, ExitCode.ERROR, "but --max-age is 1h");
+            assertThat(run(command, "--max-age", "36500d").exitCode()).isZero();
+        }
+    }
+
+    @Test
+    void logHasTheChangesOfUsersAndQuotas() {
+        assertThat(run("log").errors()).contains("users, roles and quotas: 2; add --admin");
+        assertThat(run("log", "--admin", "--prefix", "none", "--to", "5").text().lines())
+                .containsExactly(
+                        local(2) + "\t5\t-\tquota\tadmin\tset quota of \"a/\" to 10 keys, 0 bytes",
+                        local(2) + "\t5\t-\tauth\tadmin\tadd user alice");
+        assertThat(run("log", "--admin", "--from", "5").text()).doesNotContain("admin");
+    }
+
+    @Test
+    void retireTellsEachMemberAndNamesThoseThatFail() {
+        try (FakeNode first = new FakeNode().answering(204, "text/plain", "");
+                FakeNode asked = new FakeNode();
+                FakeNode second = new FakeNode().answeringProblem(403, "{\"detail\":\"denied\"}")) {
+            asked.saysOfItsCluster(
+                    "{\"config_epoch\":\"1\",\"members\":[{\"http_address\":\"%s\"},{\"http_address\":\"%s\"}]}"
+                            .formatted(first.url(), second.url()));
+            CommandLineRun run = CommandLineRun.of("archive", "retire", "--endpoints", asked.url());
+            assertFails(run, ExitCode.ERROR, second.url() + ": denied");
+            assertThat(run.errors()).doesNotContain(first.url());
+            assertThat(first.requests()).contains("DELETE /api/v1/admin/archiver");
         }
     }
 }

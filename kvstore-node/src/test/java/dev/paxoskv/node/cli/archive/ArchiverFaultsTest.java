@@ -84,13 +84,28 @@ class ArchiverFaultsTest {
             assertThat(get(port, "/status")).contains("\"latest_time\":\"2026-03-01T10:00:00Z\"", "the bucket is full");
             assertThat(get(port, "/metrics"))
                     .contains("paxoskv_archive_latest_restorable_timestamp_seconds 1.7723592E9")
+                    .contains(
+                            "paxoskv_archive_failing 1",
+                            "paxoskv_archive_latest_snapshot_timestamp_seconds 1.7723592E9")
                     .containsPattern("paxoskv_archive_failures_total [1-9]");
+
+            ArchiverProblems problems = new ArchiverProblems(archiving.archiver(), tasks);
+            assertThat(problems.lasting(cluster.now())).isEmpty();
+            assertThat(problems.lasting(cluster.now() + 10_000))
+                    .get()
+                    .asString()
+                    .contains("the bucket is full");
 
             full.set(false);
             Await.until("it recovers", TestCluster.PATIENCE, () -> tasks.error().isEmpty());
             assertThat(get(port, "/status"))
                     .contains("\"latest_time\":\"2026-03-01T10:00:01Z\"")
                     .doesNotContain("error");
+            assertThat(problems.lasting(cluster.now() + 20_000)).isEmpty();
+            assertThat(problems.lasting(cluster.now() + 200_000))
+                    .get()
+                    .asString()
+                    .contains("the archive ends at");
         }
         assertThat(log.toString(UTF_8))
                 .containsOnlyOnce("the bucket is full; trying again")
@@ -109,6 +124,18 @@ class ArchiverFaultsTest {
             Await.until("it is called again", TestCluster.PATIENCE, () -> calls.get() > 2);
             assertThat(tasks.error()).isEqualTo("cannot tidy up: denied");
             assertThat(tasks.failures()).isOne();
+        }
+    }
+
+    @Test
+    void bucketThatDeniesAccessCountsAsARejectedLogin() {
+        try (FakeNode bucket =
+                new FakeNode().answering(403, "application/xml", "<Error><Code>InvalidAccessKeyId</Code></Error>")) {
+            BucketSettings.use(bucket.url());
+            try (ArchiveStore store = new ArchiveLocation.InBucket("b", "p/").open()) {
+                assertThatThrownBy(() -> store.read("head").close())
+                        .matches(failure -> RejectedLogins.isRejection(failure));
+            }
         }
     }
 

@@ -8,8 +8,10 @@ import dev.paxoskv.node.cli.FakeNode;
 import dev.paxoskv.node.cli.client.EndpointOptions;
 import dev.paxoskv.node.codec.LogPage;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
+import org.assertj.core.api.Assertions;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -59,7 +61,7 @@ class RestSourceTest {
                 "{\"config_epoch\":\"1\",\"members\":[{\"http_address\":\"%s\"},{\"http_address\":\"%s\"}]}"
                         .formatted(first.url(), second.url()));
         answer(first, 1, 1);
-        source.remindMembers();
+        source.remindMembers(Assertions::fail);
     }
 
     @Test
@@ -123,5 +125,42 @@ class RestSourceTest {
         try (RestSource starting = new RestSource(both, () -> 0)) {
             assertThat(starting.status().cluster()).isEqualTo(1);
         }
+    }
+
+    @Test
+    void endsAfterAMinuteOfRejectedLoginsButNotOfOtherFailures() throws IOException {
+        RejectedLogins task = new RejectedLogins(() -> source.read(5).isGone(), () -> nanos);
+        first.answeringProblem(401, "{}");
+        assertThatThrownBy(task::run).isInstanceOf(IOException.class);
+        answer(first, 1, 1);
+        assertThat(task.run()).isFalse();
+        for (int status : List.of(503, 503, 401)) {
+            first.answeringProblem(status, "{}");
+            assertThatThrownBy(task::run).isInstanceOf(IOException.class);
+            nanos += RejectedLogins.PATIENCE.toNanos();
+        }
+        first.answeringProblem(401, "{}");
+        assertThatThrownBy(task::run).isInstanceOf(ArchiveException.class).hasMessageContaining("credentials");
+    }
+
+    @Test
+    void reportsAnErrorToAllMembersEvenIfOneIsOlder() throws IOException {
+        learnMembers();
+        first.answeringProblem(404, "{}");
+        second.answering(204, "text/plain", "");
+        source.report("full & slow");
+        assertThat(second.requests()).containsExactly("PUT /api/v1/admin/archiver?error=full%20%26%20slow");
+    }
+
+    @Test
+    void namesAMemberThatKeepsFailingOnce() throws IOException {
+        learnMembers();
+        List<String> failures = new ArrayList<>();
+        for (int round = 0; round < 11; round++) {
+            answer(first, 1, 1);
+            fail(second);
+            source.remindMembers(failures::add);
+        }
+        assertThat(failures).singleElement().asString().contains(second.url());
     }
 }

@@ -1,0 +1,31 @@
+package dev.paxoskv.node.cli.archive;
+
+import dev.paxoskv.node.archive.Archive;
+import dev.paxoskv.node.cli.console.CommandFailure;
+import dev.paxoskv.node.cli.console.ExitCode;
+import dev.paxoskv.node.cli.usage.Quantities;
+import dev.paxoskv.node.input.Times;
+import java.time.Duration;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/** The option {@code --max-age}, with which a scheduled check notices an archive that has stopped. */
+final class MaxAge {
+    @Option(
+            names = "--max-age",
+            paramLabel = "DURATION",
+            converter = Quantities.Time.class,
+            description = "Exit with 1 if the newest restorable time is older than this, such as 5m.")
+    private @Nullable Duration limit;
+
+    /** Measures the age at the time of the listing, because a replay can take longer than the limit. */
+    void check(Archive archive, long listedMillis) {
+        Duration age = Duration.ofMillis(listedMillis - archive.catalog().endMillis());
+        // An end in the future comes from a wrong clock, and would hide a stop until then.
+        if (limit != null && age.abs().compareTo(limit) > 0) {
+            throw new CommandFailure(
+                    ExitCode.ERROR,
+                    ArchiveInput.end(archive) + ", but --max-age is " + Times.span(limit) + "; check the archiver");
+        }
+    }
+}

@@ -1,0 +1,69 @@
+package dev.paxoskv.node.cli.archive;
+
+import dev.paxoskv.node.archive.ArchiveException;
+import dev.paxoskv.node.cli.console.Causes;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+import software.amazon.awssdk.awscore.exception.AwsServiceException;
+
+/**
+ * Ends an archiver whose credentials the cluster or the bucket keeps rejecting. Only a new process gets new variables, such as
+ * those of a Kubernetes Secret. Members keep their log meanwhile, so the restart leaves no gap.
+ */
+final class RejectedLogins implements ArchiverTasks.Task {
+    static final Duration PATIENCE = Duration.ofMinutes(1);
+
+    private final ArchiverTasks.Task task;
+    private final LongSupplier nanoTime;
+    private @Nullable Long since;
+
+    /** A node has rejected the credentials. */
+    static final class RejectedException extends IOException {
+        RejectedException(String message, Throwable cause) {
+            super(message, cause);
+        }
+    }
+
+    RejectedLogins(ArchiverTasks.Task task, LongSupplier nanoTime) {
+        this.task = task;
+        this.nanoTime = nanoTime;
+    }
+
+    @Override
+    public boolean run() throws IOException {
+        try {
+            boolean more = task.run();
+            since = null;
+            return more;
+        } catch (IOException e) {
+            if (isRejection(e) && hasLasted()) {
+                throw new ArchiveException("the credentials have been rejected for a minute: " + Causes.of(e)
+                        + ". Start the archiver again, so that it reads the current ones");
+            }
+            throw e;
+        }
+    }
+
+    private boolean hasLasted() {
+        long now = nanoTime.getAsLong();
+        if (since == null) {
+            since = now;
+        }
+        return now - since >= PATIENCE.toNanos();
+    }
+
+    static boolean isRejection(int status) {
+        return status == 401 || status == 403;
+    }
+
+    static boolean isRejection(@Nullable Throwable failure) {
+        if (failure instanceof AwsServiceException s3) {
+            return isRejection(s3.statusCode())
+                    || (s3.awsErrorDetails() != null
+                            && "ExpiredToken".equals(s3.awsErrorDetails().errorCode()));
+        }
+        return failure instanceof RejectedException || (failure != null && isRejection(failure.getCause()));
+    }
+}
