@@ -261,3 +261,33 @@ spec:
             summary: The archiver of PaxosKV cluster {{ $labels.paxoskv_dev_cluster }} is behind
             description: The latest restorable point of {{ $labels.namespace }}/{{ $labels.paxoskv_dev_cluster }} is more than 5 minutes old, or there is none. The log of the archiver shows why.
             runbook_url: https://github.com/paxoskv/paxoskv/blob/main/src-docs/operations/monitoring.md#paxoskvarchiverbehind
+        - alert: PaxosKVArchiverFailing
+          expr: |-
+            max by (namespace, paxoskv_dev_cluster) (avg_over_time(paxoskv_archive_failing{paxoskv_dev_cluster!=""}[10m])) > 0.5
+          for: 10m
+          labels:
+            severity: warning
+          annotations:
+            summary: The archiver of PaxosKV cluster {{ $labels.paxoskv_dev_cluster }} keeps failing
+            description: The archiver of {{ $labels.namespace }}/{{ $labels.paxoskv_dev_cluster }} cannot write or delete files, or has found a damaged one. Its log and paxoskv diagnose show the error.
+            runbook_url: https://github.com/paxoskv/paxoskv/blob/main/src-docs/operations/monitoring.md#paxoskvarchiverfailing
+        - alert: PaxosKVArchiveGap
+          expr: |-
+            time() - max by (namespace, paxoskv_dev_cluster) (paxoskv_archive_latest_gap_timestamp_seconds{paxoskv_dev_cluster!=""}) < 3600
+          for: 2m
+          labels:
+            severity: warning
+          annotations:
+            summary: The archive of PaxosKV cluster {{ $labels.paxoskv_dev_cluster }} has a new gap
+            description: A recent period of {{ $labels.namespace }}/{{ $labels.paxoskv_dev_cluster }} cannot be restored. paxoskv archive status shows it.
+            runbook_url: https://github.com/paxoskv/paxoskv/blob/main/src-docs/operations/monitoring.md#paxoskvarchivegap
+        - alert: PaxosKVArchiveSnapshotOverdue
+          expr: |-
+            max by (namespace, paxoskv_dev_cluster) (paxoskv_archive_snapshot_overdue_seconds{paxoskv_dev_cluster!=""}) > 3600
+          for: 5m
+          labels:
+            severity: warning
+          annotations:
+            summary: The archive of PaxosKV cluster {{ $labels.paxoskv_dev_cluster }} gets no snapshots
+            description: A snapshot of {{ $labels.namespace }}/{{ $labels.paxoskv_dev_cluster }} has been due for {{ $value | humanizeDuration }}. The archive grows, and restores take longer.
+            runbook_url: https://github.com/paxoskv/paxoskv/blob/main/src-docs/operations/monitoring.md#paxoskvarchivesnapshotoverdue

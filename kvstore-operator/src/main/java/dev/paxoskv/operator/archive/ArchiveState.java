@@ -28,6 +28,7 @@ public record ArchiveState(
     public enum Reason {
         UpToDate,
         UpToDateWithGaps,
+UpToDateWithErrors,
         ArchiverStarting,
         Hibernating,
         ArchiveBehind,
@@ -36,7 +37,7 @@ public record ArchiveState(
 
         /** Whether recent writes can be restored. */
         public boolean isArchived() {
-            return this == UpToDate || this == UpToDateWithGaps;
+            return this == UpToDate || this == UpToDateWithGaps || this == UpToDateWithErrors;
         }
 
         /** Whether the operator waits for no change. */
@@ -79,7 +80,8 @@ public record ArchiveState(
                     status);
         }
         String text = "the archive in " + location + " is up to date";
-        return window.gaps() == 0
+        if (!error.isEmpty()) { return new ArchiveState(Reason.UpToDateWithErrors, text + ", but the archiver fails" + error, status); }
+return window.gaps() == 0
                 ? new ArchiveState(Reason.UpToDate, text, status)
                 : new ArchiveState(
                         Reason.UpToDateWithGaps,
