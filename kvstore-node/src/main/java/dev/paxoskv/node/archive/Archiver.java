@@ -227,6 +227,7 @@ public final class Archiver {
         Part.Snapshot taken = new SnapshotCopier(own, source, clock).copy();
         Catalog listed = Catalog.of(own);
         catalog = listed;
+        snapshotDue = 0;
         events.info("stored a snapshot at revision " + taken.revision());
         announceWindow(listed);
     }

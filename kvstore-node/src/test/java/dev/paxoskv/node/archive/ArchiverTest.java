@@ -97,7 +97,7 @@ class ArchiverTest {
         assertThat(archiver.copyLog()).isFalse();
         cluster.pass(MINUTE);
         assertThat(archiver.health().snapshotOverdue()).isEqualTo(MINUTE);
-        write(archiving, 1, Duration.ZERO);
+        archiver.maintain();
         assertThat(archiver.health().snapshotOverdue()).isZero();
     }
 

@@ -28,7 +28,7 @@ public record ArchiveState(
     public enum Reason {
         UpToDate,
         UpToDateWithGaps,
-UpToDateWithErrors,
+        UpToDateWithErrors,
         ArchiverStarting,
         Hibernating,
         ArchiveBehind,
@@ -80,8 +80,10 @@ UpToDateWithErrors,
                     status);
         }
         String text = "the archive in " + location + " is up to date";
-        if (!error.isEmpty()) { return new ArchiveState(Reason.UpToDateWithErrors, text + ", but the archiver fails" + error, status); }
-return window.gaps() == 0
+        if (!error.isEmpty()) {
+            return new ArchiveState(Reason.UpToDateWithErrors, text + ", but the archiver fails" + error, status);
+        }
+        return window.gaps() == 0
                 ? new ArchiveState(Reason.UpToDate, text, status)
                 : new ArchiveState(
                         Reason.UpToDateWithGaps,

@@ -27,7 +27,7 @@ class ArchiveStateTest {
     @CsvSource({
         "c1,   1, 0,              , UpToDate,         s3://safe",
         "c1, 120, 0,              , UpToDate,         up to date",
-"c1,   1, 2, access denied, UpToDateWithErrors, access denied",
+        "c1,   1, 2, access denied, UpToDateWithErrors, access denied",
         "c1,   1, 2,              , UpToDateWithGaps, archive status",
         "c1, 121, 0,              , ArchiveBehind,    more than 2 minutes",
         "c1, 121, 2, access denied, ArchiveBehind,    access denied",
