@@ -98,7 +98,7 @@ final class Differences {
                         + "; 'paxoskv archive log' lists the changes");
             }
         }
-        try (Replay state = archive.stateAt(point, clock, work)) {
+        try (Replay state = archive.keysAt(point, clock, work)) {
             revision = state.view().revision();
             compare(keys(state.view()), undone == null ? this::pass : undone.filter(this::pass));
             finish(undone == null ? state.view().times().timeOf(revision) : undone.millis());

@@ -82,6 +82,7 @@ final class Past {
             return;
         }
         try {
+            console.err().println(ArchiveInput.end(archive));
             differences.fromArchive(archive, work.path());
         } catch (ArchiveException missing) {
             if (!exact || differences.hasBegun() || !isDoneByCluster(differences)) {
