@@ -93,7 +93,6 @@ public final class Server {
                 audit);
         metrics.reportTo(services.overview().connect(node::ask));
         metrics.vitals().watchSecurity(this::security);
-        services.logPages().rememberArchiverIn(config.dataDirectory().resolve("archiver"));
         endpoint.serveReports(services.overview()::answer);
         etcd = new EtcdServer(services, new RequestMetrics(registry), etcdMetrics, tls, audit, knownHosts);
         peers = new PeerServer(
@@ -125,6 +124,9 @@ public final class Server {
             started.services.overview().chronicle().start();
             if (!config.engine().equals("memory")) {
                 started.tokenUses.start();
+                started.services
+                        .logPages()
+                        .rememberArchiverIn(config.dataDirectory().resolve("archiver"));
             }
             started.leases.start();
             started.peers.start();
