@@ -26,6 +26,7 @@ final class NodeJson {
                 json.path("ready").asBoolean(),
                 number(json, name(json, "applied_index", "applied_slot")),
                 json.path("version").asText(""),
+                json.path("feature_level").asInt(),
                 names);
     }
 

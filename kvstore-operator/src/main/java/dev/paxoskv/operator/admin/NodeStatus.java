@@ -8,6 +8,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param clusterId null if its disk is empty
  * @param ready whether the node is quorum-connected
+ * @param featureLevel that of its cluster; 0 if it has none
  * @param memberNames the names of the members in the newest configuration that it knows
  */
 public record NodeStatus(
@@ -16,6 +17,7 @@ public record NodeStatus(
         boolean ready,
         long appliedSlot,
         String version,
+        int featureLevel,
         List<String> memberNames) {
 
     public NodeStatus {

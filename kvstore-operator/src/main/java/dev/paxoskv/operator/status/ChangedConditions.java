@@ -27,7 +27,7 @@ public final class ChangedConditions {
 
     /** A rejected action already has its own event. */
     private static boolean needsEvent(Condition condition) {
-        if (condition.getReason().equals("CertificateProblem")) {
+        if (List.of("CertificateProblem", "MembersTooOld").contains(condition.getReason())) {
             return true;
         }
         if (condition.getType().equals(ArchiveState.CONDITION)) {

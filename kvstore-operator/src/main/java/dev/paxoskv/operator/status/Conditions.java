@@ -316,7 +316,11 @@ public final class Conditions {
     private Condition specAccepted() {
         Rejection rejection = found.spec().rejection();
         return rejection == null
-                ? condition("SpecAccepted", true, "Accepted", "the spec is valid")
+                ? OldMembers.warning(
+                                found.cluster().getSpec(),
+                                found.seen().statuses().values())
+                        .map(text -> condition("SpecAccepted", true, "MembersTooOld", text))
+                        .orElseGet(() -> condition("SpecAccepted", true, "Accepted", "the spec is valid"))
                 : condition("SpecAccepted", false, rejection.reason(), rejection.text());
     }
 }

@@ -69,7 +69,7 @@ class HttpNodeAdminTest {
              "applied_index":"0","members":[],"version":"0.1.0"}\
             """.formatted(A)));
         assertThat(admin.statuses(List.of(HOST)))
-                .containsEntry(HOST, new NodeStatus(A, null, false, 0, "0.1.0", List.of()));
+                .containsEntry(HOST, new NodeStatus(A, null, false, 0, "0.1.0", 0, List.of()));
     }
 
     @Test
@@ -112,10 +112,10 @@ class HttpNodeAdminTest {
     @Test
     void readsMembersOfTheFirstRelease() {
         answers.put("GET /api/v1/admin/status", new Answer(200, """
-            {"member_id":"%s","cluster_id":null,"ready":true,"applied_slot":"41","members":[],"version":"0.1.0"}\
+            {"member_id":"%s","cluster_id":null,"ready":true,"applied_slot":"41","feature_level":2,"members":[],"version":"0.1.0"}\
             """.formatted(A)));
         assertThat(admin.statuses(List.of(HOST)))
-                .containsEntry(HOST, new NodeStatus(A, null, true, 41, "0.1.0", List.of()));
+                .containsEntry(HOST, new NodeStatus(A, null, true, 41, "0.1.0", 2, List.of()));
         answers.put(
                 "GET /api/v1/cluster?confirmed=true",
                 new Answer(

@@ -252,6 +252,7 @@ final class SimulatedNodes implements NodeAdmin, NodeRuntime {
                                 isReady(address.host()),
                                 disk.durable,
                                 Objects.requireNonNullElse(versions.get(disk), ""),
+                                11,
                                 List.of()));
             }
         }

@@ -1,0 +1,72 @@
+package dev.paxoskv.operator.status;
+
+import dev.paxoskv.operator.admin.NodeStatus;
+import dev.paxoskv.operator.api.v1alpha1.ArchiveSpec;
+import dev.paxoskv.operator.api.v1alpha1.PaxosKVClusterSpec;
+import dev.paxoskv.operator.api.v1alpha1.TlsSpec;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.stream.Stream;
+
+/** Finds the settings that members ignore or reject. Three releases report the version 0.1, so their feature level tells them apart. */
+final class OldMembers {
+    private static final int SECOND_RELEASE = 9;
+    private static final int THIRD_RELEASE = 11;
+    private static final int AFTER_THIRD_RELEASE = Integer.MAX_VALUE;
+
+    private record Setting(String name, int level, boolean isUsed) {}
+
+    private OldMembers() {}
+
+    /** Returns the warning; empty if the members that answer obey the whole spec. */
+    static Optional<String> warning(PaxosKVClusterSpec spec, Collection<NodeStatus> members) {
+        // the level is that of the cluster, and a member that lags reports an older one
+        OptionalInt level = members.stream()
+                .filter(member -> member.ready() && member.version().startsWith("0.1."))
+                .mapToInt(NodeStatus::featureLevel)
+                .max();
+        List<String> ignored = settings(spec)
+                .filter(setting -> setting.isUsed() && level.isPresent() && level.getAsInt() < setting.level())
+                .map(setting -> "spec." + setting.name())
+                .toList();
+        return ignored.isEmpty()
+                ? Optional.empty()
+                : Optional.of(
+                        "members are too old to obey " + String.join(", ", ignored) + ": set spec.version to 0.2.x");
+    }
+
+    private static Stream<Setting> settings(PaxosKVClusterSpec spec) {
+        ArchiveSpec archive = spec.archive();
+        return Stream.concat(
+                Stream.ofNullable(spec.tls())
+                        .filter(tls -> tls.mode() != TlsSpec.Mode.Disabled)
+                        .flatMap(OldMembers::settings),
+                Stream.of(
+                        new Setting(
+                                "auth",
+                                SECOND_RELEASE,
+                                spec.auth() != null
+                                        && !Boolean.FALSE.equals(spec.auth().enabled())),
+                        new Setting("archive", THIRD_RELEASE, archive != null),
+                        new Setting(
+                                "archive.destination.encryptionSecret",
+                                AFTER_THIRD_RELEASE,
+                                archive != null && archive.destination().encryptionSecret() != null),
+                        new Setting(
+                                "config.grpc-on-http-port",
+                                AFTER_THIRD_RELEASE,
+                                spec.config() != null && spec.config().containsKey("grpc-on-http-port"))));
+    }
+
+    private static Stream<Setting> settings(TlsSpec tls) {
+        return Stream.of(
+                new Setting("tls.mode", SECOND_RELEASE, tls.mode() != null),
+                new Setting("tls.clientCertAuth", THIRD_RELEASE, Boolean.TRUE.equals(tls.clientCertAuth())),
+                new Setting("tls.clientCaSecret", THIRD_RELEASE, tls.clientCaSecret() != null),
+                new Setting("tls.crlSecret", THIRD_RELEASE, tls.crlSecret() != null),
+                new Setting(
+                        "tls.trustIssuerForClients", THIRD_RELEASE, Boolean.FALSE.equals(tls.trustIssuerForClients())));
+    }
+}
