@@ -6,6 +6,6 @@ metadata:
   name: demo
 spec:
   replicas: 3
-  version: 0.1.0
+  version: 0.2.0
   storage:
     size: 10Gi

@@ -26,7 +26,7 @@ spec:
     # Retain or Delete: whether the volumes outlive the cluster.
     deletionPolicy: Retain
   # The default version is the appVersion of the chart. Then an upgrade of the chart upgrades the members.
-  # version: 0.1.0
+  # version: 0.2.0
   #
   # storage: {storageClassName: fast}
   # resources:

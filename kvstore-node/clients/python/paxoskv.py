@@ -59,7 +59,7 @@ from datetime import datetime, timedelta
 from decimal import Decimal
 from typing import Any, Callable, TypeVar, Union
 
-__version__ = "0.1.0"
+__version__ = "0.2.0"
 
 __all__ = [
     "Change",

@@ -38,7 +38,7 @@ from ._model import Change, Entry, Lease, Member, Status
 from ._store import KVStore
 from ._txn import Compare, Delete, Get, OperationResult, Put, TxnResult
 
-__version__ = "0.1.0"
+__version__ = "0.2.0"
 
 __all__ = [
     "Change",

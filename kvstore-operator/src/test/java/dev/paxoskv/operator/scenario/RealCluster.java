@@ -1,5 +1,6 @@
 package dev.paxoskv.operator.scenario;
 
+import static dev.paxoskv.operator.trial.BuildVersion.VERSION;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.paxoskv.operator.api.v1alpha1.MemberStatus;
@@ -19,11 +20,13 @@ final class RealCluster implements AutoCloseable {
 
     static final String THREE = """
         replicas: 3
-        version: 0.1.0
+        version: %s
         storage: {size: 1Gi}
         jvmOptions: [-Xmx192m, -XX:TieredStopAtLevel=1]
         config: {request-timeout: 8s}
-        """;
+        """.formatted(VERSION);
+
+    private static final String NEXT_PATCH = VERSION.replaceFirst("[0-9]+$", "999");
 
     private static final int ENOUGH_WRITES = 100;
 
@@ -105,13 +108,13 @@ final class RealCluster implements AutoCloseable {
     /** Changes the version of the image. The processes stay the same program. */
     void upgrade() {
         List<String> before = world.podUids();
-        world.patch("{\"spec\":{\"version\":\"0.1.1\"}}");
+        world.patch("{\"spec\":{\"version\":\"" + NEXT_PATCH + "\"}}");
         world.until(
                 "only new pods",
                 () -> world.isStable(3) && world.podUids().stream().noneMatch(before::contains));
         assertThat(world.kubelet.pods())
                 .extracting(pod -> pod.getSpec().getContainers().getFirst().getImage())
-                .allMatch(image -> image.endsWith(":0.1.1"));
+                .allMatch(image -> image.endsWith(":" + NEXT_PATCH));
         waitForMoreWrites();
     }
 
@@ -170,7 +173,7 @@ final class RealCluster implements AutoCloseable {
         assertThat(world.nodes.crashes).isEmpty();
         assertThat(status().members())
                 .extracting(MemberStatus::version)
-                .allMatch(version -> version != null && version.startsWith("0.1.0"));
+                .allMatch(version -> version != null && version.startsWith(VERSION));
     }
 
     @Override

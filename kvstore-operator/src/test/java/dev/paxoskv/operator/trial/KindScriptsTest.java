@@ -1,5 +1,6 @@
 package dev.paxoskv.operator.trial;
 
+import static dev.paxoskv.operator.trial.BuildVersion.VERSION;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -29,8 +30,8 @@ class KindScriptsTest {
         assertThat(run.callsWith("docker build"))
                 .hasSize(2)
                 .allMatch(call -> call.contains("src/main/docker/Dockerfile"))
-                .anyMatch(call -> call.contains("-t ghcr.io/paxoskv/paxoskv:0.1.0 "))
-                .anyMatch(call -> call.contains("-t ghcr.io/paxoskv/paxoskv-operator:0.1.0 "));
+                .anyMatch(call -> call.contains("-t ghcr.io/paxoskv/paxoskv:" + VERSION + " "))
+                .anyMatch(call -> call.contains("-t ghcr.io/paxoskv/paxoskv-operator:" + VERSION + " "));
         assertThat(run.callsWith("kind load image-archive"))
                 .hasSize(2)
                 .allMatch(call -> call.endsWith("--name paxoskv"));
@@ -112,12 +113,12 @@ class KindScriptsTest {
         assertThat(run.exitCode()).as(run.output()).isZero();
         assertThat(run.calls())
                 .contains(
-                        "docker push registry.example/team/paxoskv:0.1.0",
-                        "docker push registry.example/team/paxoskv-operator:0.1.0",
+                        "docker push registry.example/team/paxoskv:" + VERSION,
+                        "docker push registry.example/team/paxoskv-operator:" + VERSION,
                         "kubectl --context mine -n paxoskv-system set env deployment/paxoskv-operator"
                                 + " PAXOSKV_OPERATOR_IMAGE=registry.example/team/paxoskv");
         assertThat(run.applied())
-                .contains("image: registry.example/team/paxoskv-operator:0.1.0", "imagePullPolicy: Always")
+                .contains("image: registry.example/team/paxoskv-operator:" + VERSION, "imagePullPolicy: Always")
                 .contains("\"pullPolicy\":\"Always\"")
                 .doesNotContain("ghcr.io");
     }

@@ -1,5 +1,6 @@
 package dev.paxoskv.operator.trial;
 
+import static dev.paxoskv.operator.trial.BuildVersion.VERSION;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -65,21 +66,22 @@ class ReleaseScriptTest {
                     .containsExactlyInAnyOrder(
                             "SHA256SUMS",
                             "install.yaml",
-                            "paxoskv-0.1.0.tar.gz",
-                            "paxoskv-0.1.0.cdx.json",
-                            "paxoskv-0.1.0-image-amd64.tar",
-                            "paxoskv-0.1.0-image-arm64.tar",
-                            "paxoskv-cluster-0.1.0.tgz",
-                            "paxoskv-operator-0.1.0.tgz",
-                            "paxoskv-operator-0.1.0.cdx.json",
-                            "paxoskv-operator-0.1.0-image-amd64.tar",
-                            "paxoskv-operator-0.1.0-image-arm64.tar");
+                            "paxoskv-" + VERSION + ".tar.gz",
+                            "paxoskv-" + VERSION + ".cdx.json",
+                            "paxoskv-" + VERSION + "-image-amd64.tar",
+                            "paxoskv-" + VERSION + "-image-arm64.tar",
+                            "paxoskv-cluster-" + VERSION + ".tgz",
+                            "paxoskv-operator-" + VERSION + ".tgz",
+                            "paxoskv-operator-" + VERSION + ".cdx.json",
+                            "paxoskv-operator-" + VERSION + "-image-amd64.tar",
+                            "paxoskv-operator-" + VERSION + "-image-arm64.tar");
         }
         assertThat(output("sha256sum", "--check", "SHA256SUMS")).hasSize(10).allMatch(line -> line.endsWith(": OK"));
         assertThat(run.callsWith(JIB))
                 .hasSize(4)
-                .allMatch(call -> call.contains(":buildTar -P") && call.endsWith(" -Dtag=0.1.0"));
-        assertThat(output("tar", "-tzf", "paxoskv-operator-0.1.0.tgz")).contains("paxoskv-operator/Chart.yaml");
+                .allMatch(call -> call.contains(":buildTar -P") && call.endsWith(" -Dtag=" + VERSION));
+        assertThat(output("tar", "-tzf", "paxoskv-operator-" + VERSION + ".tgz"))
+                .contains("paxoskv-operator/Chart.yaml");
     }
 
     @Test
@@ -100,10 +102,11 @@ class ReleaseScriptTest {
 
         assertThat(run.exitCode()).as(run.output()).isZero();
         assertThat(run.callsWith(JIB)).isEmpty();
-        assertThat(output("tar", "-tvzf", "paxoskv-0.1.0.tar.gz"))
-                .anyMatch(line -> line.startsWith("-rwxr-xr-x") && line.endsWith(" paxoskv-0.1.0/bin/paxoskv"))
-                .anyMatch(line -> line.endsWith(" paxoskv-0.1.0/quarkus-run.jar"))
-                .anyMatch(line -> line.endsWith(" paxoskv-0.1.0/systemd/paxoskv.service"));
+        assertThat(output("tar", "-tvzf", "paxoskv-" + VERSION + ".tar.gz"))
+                .anyMatch(
+                        line -> line.startsWith("-rwxr-xr-x") && line.endsWith(" paxoskv-" + VERSION + "/bin/paxoskv"))
+                .anyMatch(line -> line.endsWith(" paxoskv-" + VERSION + "/quarkus-run.jar"))
+                .anyMatch(line -> line.endsWith(" paxoskv-" + VERSION + "/systemd/paxoskv.service"));
     }
 
     /** By default, systemd stops to restart a node that fails five times within ten seconds. */
@@ -120,10 +123,10 @@ class ReleaseScriptTest {
         assertThat(run.exitCode()).as(run.output()).isZero();
         assertThat(run.callsWith(":build -P"))
                 .hasSize(2)
-                .allMatch(call -> call.endsWith(" -Dtag=0.1.0 -Drepository=registry.example/team"));
+                .allMatch(call -> call.endsWith(" -Dtag=" + VERSION + " -Drepository=registry.example/team"));
         assertThat(run.callsWith("helm push"))
                 .hasSize(2)
-                .allMatch(call -> call.endsWith("-0.1.0.tgz oci://registry.example/team/charts"));
+                .allMatch(call -> call.endsWith("-" + VERSION + ".tgz oci://registry.example/team/charts"));
     }
 
     /** The script sets these properties and profiles of the build of the images. */

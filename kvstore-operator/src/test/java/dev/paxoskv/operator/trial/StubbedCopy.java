@@ -21,6 +21,7 @@ final class StubbedCopy {
             "basename",
             "cat",
             "chmod",
+            "cmp",
             "cp",
             "date",
             "dirname",
