@@ -14,23 +14,17 @@ public record BackupDestinationSpec(
         @JsonPropertyDescription(
                 "The claim of the volume for backups, in the same namespace. It must exist. The operator never creates"
                         + " or deletes it.")
-        @Size(max = 253)
-        @Pattern(BackupDestinationSpec.CLAIM)
-        @Nullable String claimName,
+        @Size(max = 253) @Pattern(BackupDestinationSpec.CLAIM) @Nullable String claimName,
 
         @JsonPropertyDescription("The bucket for backups.") @Nullable S3Spec s3,
 
         @JsonPropertyDescription(
                 "The directory on the volume or in the bucket. It is created if it does not exist. The default is the"
                         + " top.")
-        @Size(max = 512)
-        @Pattern("^[A-Za-z0-9][A-Za-z0-9._-]*(/[A-Za-z0-9][A-Za-z0-9._-]*)*$")
-        @Nullable String directory,
+        @Size(max = 512) @Pattern("^[A-Za-z0-9][A-Za-z0-9._-]*(/[A-Za-z0-9][A-Za-z0-9._-]*)*$") @Nullable String directory,
 
         @JsonPropertyDescription(BackupDestinationSpec.ENCRYPTION)
-        @Size(max = 253)
-        @Pattern(BackupDestinationSpec.CLAIM)
-        @Nullable String encryptionSecret) {
+        @Size(max = 253) @Pattern(BackupDestinationSpec.CLAIM) @Nullable String encryptionSecret) {
 
     static final String ENCRYPTION =
             "A Secret in the same namespace whose entry keys is a key file from paxoskv snapshot"
