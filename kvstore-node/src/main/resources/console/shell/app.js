@@ -104,6 +104,9 @@ class App extends Element {
         The page shows what was last known. ${links.length ? html`You can also open the console of${links}.` : nothing}`);
     }
     if (status?.health !== 'unavailable' || page === 'cluster') return nothing;
+    if (status.alarms.some(({ code }) => code === 'removed')) {
+      return notice('critical', html`<strong>This node was removed from the cluster.</strong> Open the console of a member.`);
+    }
     if (isFull()) {
       return notice('critical', html`<strong>The cluster is full.</strong> It rejects writes that add data. Reads, deletions and
         compaction work. <a href=${link('cluster')}>See what takes the space</a>`);

@@ -20,7 +20,7 @@ function compact() {
     isDangerous: true,
     run: async () => {
       await send('POST', 'admin/compactions', { json: { revision } });
-      toast('Compacted. The members free the space in the background.');
+      toast('Compacted. The members free the space in the background, usually within a minute.');
     },
   });
 }

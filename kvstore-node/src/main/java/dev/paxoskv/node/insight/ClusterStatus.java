@@ -84,18 +84,29 @@ public record ClusterStatus(NodeStatus node, List<Reported> members) {
 
     /** What is wrong, the worst first. */
     public List<Alarm> alarms() {
+        if (node.state() == NodeStatus.State.REMOVED) {
+            // the members reject it, which would look like the loss of the quorum
+            return List.of(
+                    Alarm.critical(
+                            "removed",
+                            node.name() + " is not a member any more, and does not know the state of the cluster.",
+                            "Use one of the members, and stop this node. To add it again, start it with an empty data directory."));
+        }
         return Stream.of(
                         ofCluster().stream(),
                         members.stream().flatMap(each -> ofMember(each).stream()),
                         Dangers.ofArchive(statuses()).stream(),
-                        members.stream().flatMap(Dangers::ofTls))
+                        members.stream().flatMap(each -> Dangers.ofTls(each, true)))
                 .flatMap(alarms -> alarms)
                 .toList();
     }
 
-    /** Dangers that may be intended, and therefore do not affect the health. */
+    /** Dangers that may be intended, such as short-lived certificates, and therefore do not affect the health. */
     public List<Alarm> notices() {
-        return Dangers.ofAccess(members);
+        return Stream.concat(
+                        Dangers.ofAccess(members).stream(),
+                        members.stream().flatMap(each -> Dangers.ofTls(each, false)))
+                .toList();
     }
 
     Optional<Reported> find(Member member) {

@@ -19,17 +19,18 @@ final class Dangers {
 
     private Dangers() {}
 
-    static Stream<Alarm> ofTls(ClusterStatus.Reported reported) {
+    /** The TLS files that have expired, or else those that will soon. */
+    static Stream<Alarm> ofTls(ClusterStatus.Reported reported, boolean expired) {
         MemberStatus.Security security = securityOf(reported);
         return Stream.concat(
-                expiry(security.certificateMillisLeft(), CERTIFICATE_NOTICE)
+                expiry(security.certificateMillisLeft(), CERTIFICATE_NOTICE, expired)
                         .map(
                                 when -> Alarm.of(
                                         reported.member(),
                                         "certificate_expires",
                                         "has a certificate that " + when,
                                         "Replace its files, which needs no restart. Members and clients reject an expired certificate.")),
-                expiry(security.crlMillisLeft(), CRL_NOTICE)
+                expiry(security.crlMillisLeft(), CRL_NOTICE, expired)
                         .map(when -> Alarm.of(
                                 reported.member(),
                                 "crl_expires",
@@ -43,9 +44,9 @@ final class Dangers {
                 .orElse(MemberStatus.Security.UNKNOWN);
     }
 
-    private static Stream<String> expiry(@Nullable Long millisLeft, Duration notice) {
+    private static Stream<String> expiry(@Nullable Long millisLeft, Duration notice, boolean expired) {
         return Stream.ofNullable(millisLeft)
-                .filter(left -> left < notice.toMillis())
+                .filter(left -> expired ? left <= 0 : left > 0 && left < notice.toMillis())
                 .map(left -> left > 0 ? "expires in " + span(left) + "." : "expired " + span(-left) + " ago.");
     }
 

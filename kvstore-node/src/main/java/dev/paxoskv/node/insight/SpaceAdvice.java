@@ -23,7 +23,7 @@ final class SpaceAdvice {
         }
         return parts
                 + (shares.historyBytes() > shares.dataBytes()
-                        ? "Compact the history with paxoskv compact before you delete any keys. paxoskv top shows who writes the most."
+                        ? "Compact the history with paxoskv compact REVISION, and wait a minute, before you delete any keys. paxoskv top --sort bytes shows who writes the most."
                         : "Add space, or delete keys and then compact. paxoskv top shows the largest prefixes.");
     }
 

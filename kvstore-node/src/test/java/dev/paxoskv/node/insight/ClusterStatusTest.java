@@ -28,11 +28,15 @@ class ClusterStatusTest {
     }
 
     private static NodeStatus node(int id, int leader, long index, SpaceStatus space) {
+        return node(id, leader, index, space, NodeStatus.State.SERVING);
+    }
+
+    private static NodeStatus node(int id, int leader, long index, SpaceStatus space, NodeStatus.State state) {
         Ballot ballot = leader == 0 ? Ballot.ZERO : new Ballot(1, new MemberId(leader));
         Genesis genesis =
                 new Genesis(new ClusterId(1), 1, new Configuration(1, List.of(member(1), member(2), member(3))));
         return new NodeStatus(
-                NodeStatus.State.SERVING,
+                state,
                 "",
                 new MemberId(id),
                 "n" + id,
@@ -87,6 +91,15 @@ class ClusterStatusTest {
     }
 
     @Test
+    void aRemovedNodeDoesNotReportALostQuorum() {
+        NodeStatus removed = node(1, 0, 1, SpaceStatus.UNLIMITED, NodeStatus.State.REMOVED);
+
+        assertThat(new ClusterStatus(removed, List.of(down(2), down(3))).alarms())
+                .extracting(Alarm::code)
+                .containsExactly("removed");
+    }
+
+    @Test
     void aLeaderWithAnOlderVersionIsNoAlarm() {
         assertThat(verdict(up(1, 2), new Reported(member(2), true, null, "older"), up(3, 2)))
                 .isEqualTo("ok []");
@@ -110,16 +123,19 @@ class ClusterStatusTest {
     }
 
     @Test
-    void tlsFilesThatExpireAreAlarmsAndOpenAccessIsOnlyANotice() {
+    void openAccessAndTlsFilesAreOnlyNoticesUntilTheyHaveExpired() {
+        assertThat(verdict(secured(false, 1, 1))).isEqualTo("ok []");
+        assertThat(verdict(secured(false, 0, 0))).isEqualTo("degraded [certificate_expires, crl_expires]");
         assertThat(verdict(secured(true, 169, 25))).isEqualTo("ok []");
         assertThat(status(secured(true, 169, 25)).notices())
                 .extracting(Alarm::code)
                 .containsExactly("open_access");
         assertThat(status(secured(false, 72, -3)).alarms())
                 .extracting(Alarm::problem)
-                .containsExactly(
-                        "n1 has a certificate that expires in 3d0h.",
-                        "n1 has a revocation list that expired 3h0m ago.");
+                .containsExactly("n1 has a revocation list that expired 3h0m ago.");
+        assertThat(status(secured(false, 72, -3)).notices())
+                .extracting(Alarm::problem)
+                .containsExactly("n1 has a certificate that expires in 3d0h.");
     }
 
     private static Reported archived(int id, long secondsAgo, @Nullable String error) {
