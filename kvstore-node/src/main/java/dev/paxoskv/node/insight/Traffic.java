@@ -56,6 +56,13 @@ public final class Traffic {
     /** The samples are complete since this time. */
     private long since;
 
+    enum Kind {
+        READ,
+        WRITE,
+        /** Events for a watcher. They are no request, so only their bytes count. */
+        EVENTS
+    }
+
     /**
      * An operation that stands for {@code weight} of them.
      *
@@ -64,7 +71,7 @@ public final class Traffic {
     record Sample(
             long time,
             long weight,
-            boolean write,
+            Kind kind,
             long bytes,
             @Nullable Place place,
             Client client) {}
@@ -117,9 +124,16 @@ public final class Traffic {
             Operation one = all.get(from + dice.applyAsInt(size));
             long bytes = write ? bytes(one) : readBytes / all.size();
             add(
-                    new Sample(now, (long) weight * size, write, bytes, placeOf(one), client),
+                    new Sample(now, (long) weight * size, write ? Kind.WRITE : Kind.READ, bytes, placeOf(one), client),
                     Math.min(stride, weight * cost(readBytes)));
         }
+    }
+
+    /** Adds events that were sent to a watcher. */
+    public void addEvents(Usage.Watched watcher, long bytes, int weight, long now) {
+        add(
+                new Sample(now, weight, Kind.EVENTS, bytes, watcher.place(), watcher.client()),
+                Math.min(stride, weight * cost(bytes)));
     }
 
     private synchronized void add(Sample sample, long requests) {

@@ -164,9 +164,11 @@ public record Usage(
     }
 
     private static Rates rates(Traffic.Sample sample, double rate) {
-        return sample.write()
-                ? new Rates(0, rate, rate * sample.bytes(), 0)
-                : new Rates(rate, 0, 0, rate * sample.bytes());
+        return switch (sample.kind()) {
+            case WRITE -> new Rates(0, rate, rate * sample.bytes(), 0);
+            case READ -> new Rates(rate, 0, 0, rate * sample.bytes());
+            case EVENTS -> new Rates(0, 0, 0, rate * sample.bytes());
+        };
     }
 
     /** Adds the answers of members. */

@@ -102,8 +102,11 @@ public final class Listings {
         access.counts(request, Range.of(key));
         return access.readLong(request, consistency, view -> {
             try (ReadView.Hold _ = view.hold()) {
-                return encoder.apply(
-                        new History(view.revision(), view.compactRevision(), view.times(), view.history(key, from)));
+                return encoder.apply(new History(
+                        view.revision(),
+                        view.compactRevision(),
+                        view.times(),
+                        Meter.sent(request, view.history(key, from))));
             }
         });
     }

@@ -9,9 +9,16 @@ import dev.paxoskv.node.service.metrics.RequestMetrics.Recorder;
 import dev.paxoskv.node.statemachine.command.KeyValue;
 import dev.paxoskv.node.statemachine.command.Operation;
 import dev.paxoskv.node.statemachine.command.Reply;
+import dev.paxoskv.node.statemachine.store.Version;
+import dev.paxoskv.node.statemachine.store.VersionCursor;
+import dev.paxoskv.node.statemachine.store.VersionInfo;
+import dev.paxoskv.node.watch.Change;
+import dev.paxoskv.node.watch.WatchRequest;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.stream.Stream;
 
 /** Counts the requests that read or write the store, over all protocols, and knows the streams of watchers. Thread-safe. */
 final class Meter {
@@ -20,12 +27,20 @@ final class Meter {
 
     private final KeyValueService node;
     private final Vitals vitals = new Vitals(System::nanoTime);
-    private final Traffic traffic =
-            new Traffic(System.nanoTime(), bound -> ThreadLocalRandom.current().nextInt(bound));
+    private final Traffic traffic = newTraffic();
+
+    /** Apart from the requests, which many watchers would crowd out of the sample. */
+    private final Traffic events = newTraffic();
+
     private final Set<Subscription<?>> streams = ConcurrentHashMap.newKeySet();
 
     Meter(KeyValueService node) {
         this.node = node;
+    }
+
+    private static Traffic newTraffic() {
+        return new Traffic(
+                System.nanoTime(), bound -> ThreadLocalRandom.current().nextInt(bound));
     }
 
     Vitals vitals() {
@@ -84,11 +99,55 @@ final class Meter {
         return entry;
     }
 
+    /** Counts the values that are taken from a cursor. */
+    static VersionCursor sent(RequestContext request, VersionCursor versions) {
+        return new VersionCursor() {
+            @Override
+            public boolean next() {
+                return versions.next();
+            }
+
+            @Override
+            public byte[] key() {
+                return versions.key();
+            }
+
+            @Override
+            public VersionInfo info() {
+                return versions.info();
+            }
+
+            @Override
+            public Version version() {
+                Version version = versions.version();
+                request.sent(version.value().length);
+                return version;
+            }
+        };
+    }
+
+    /** Counts the keys and values of events as read by the client of a stream. The usual case takes no lock. */
+    void delivered(RequestContext stream, WatchRequest watch, List<Change> changes) {
+        long bytes = 0;
+        for (Change change : changes) {
+            KeyValue previous = watch.previous() ? change.previous() : null;
+            bytes += change.key().length
+                    + change.version().value().length
+                    + (previous == null ? 0 : previous.value().length);
+        }
+        long now = System.nanoTime();
+        int weight = events.weigh(now, bytes);
+        if (weight > 0) {
+            events.addEvents(Usage.Watched.of(watch.from(), watch.to(), stream.client("watch")), bytes, weight, now);
+        }
+    }
+
     Usage usage(Usage.Question question) {
-        return Usage.of(
-                traffic,
-                System.nanoTime(),
-                streams.stream().flatMap(Subscription::watched).limit(MAX_WATCHERS),
-                question);
+        long now = System.nanoTime();
+        Stream<Usage.Watched> watchers =
+                streams.stream().flatMap(Subscription::watched).limit(MAX_WATCHERS);
+        return Usage.merge(
+                List.of(Usage.of(traffic, now, Stream.empty(), question), Usage.of(events, now, watchers, question)),
+                question.limit());
     }
 }

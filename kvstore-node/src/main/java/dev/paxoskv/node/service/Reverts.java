@@ -18,8 +18,10 @@ import dev.paxoskv.node.statemachine.command.Reply.RangeReply;
 import dev.paxoskv.node.statemachine.command.Reply.TxnReply;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -76,7 +78,14 @@ public final class Reverts {
     public <T> CompletableFuture<T> diff(
             RequestContext request, Comparison comparison, int limit, Function<Comparison.Page, T> encoder) {
         countAsRead(request, comparison);
-        return access.readLong(request, Consistency.LINEARIZABLE, view -> encoder.apply(page(view, comparison, limit)));
+        return access.readLong(request, Consistency.LINEARIZABLE, view -> {
+            Comparison.Page page = page(view, comparison, limit);
+            page.differences().stream()
+                    .flatMap(each -> Stream.of(each.before(), each.after()))
+                    .filter(Objects::nonNull)
+                    .forEach(entry -> Meter.sent(request, entry));
+            return encoder.apply(page);
+        });
     }
 
     /** Executes the next part of a revert. It is safe to repeat a part. */

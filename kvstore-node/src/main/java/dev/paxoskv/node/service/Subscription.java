@@ -139,7 +139,10 @@ public final class Subscription<M> implements AutoCloseable {
                     return;
                 }
                 case Item.Message<M>(M message) -> client.message(message);
-                case Item.Events<M> events -> client.events(events.watcher(), events.changes(), events.revision());
+                case Item.Events<M> events -> {
+                    meter.delivered(context, events.watcher().request(), events.changes());
+                    client.events(events.watcher(), events.changes(), events.revision());
+                }
                 case Item.Large<M>(LargeRevision revision) -> large = revision;
                 case Item.Progress<M>(ProgressRequest request, long revision) ->
                     client.progress(request.id(), revision);
@@ -162,6 +165,7 @@ public final class Subscription<M> implements AutoCloseable {
         if (!closed) {
             boolean last = of.isFinished();
             large = last ? null : of;
+            meter.delivered(context, of.watcher().request(), changes);
             client.part(of.watcher(), changes, of.revision(), last);
             send();
         }

@@ -10,11 +10,15 @@ import io.quarkus.test.junit.QuarkusTest;
 import io.quarkus.test.junit.TestProfile;
 import io.restassured.path.json.JsonPath;
 import io.restassured.specification.RequestSpecification;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.URI;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The routes and commands that show what is in the store and who uses it. */
@@ -259,6 +263,42 @@ class InsightTest extends HttpTestBase {
             JsonPath usage = get("/usage?prefix=sized/");
             assertThat(usage.getDouble(row + ".read_bytes") / usage.getDouble(row + ".reads"))
                     .isBetween(950.0, 1050.0);
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "past/, /history?key_base64=cGFzdC9h, 1000",
+        "diff/, /diff?from=1&prefix=diff/, 1006",
+        "find/, /search?q=x&in=values&prefix=find/, 47",
+        "tree/, /kv?delimiter=/&prefix=tree/, 6"
+    })
+    void browsingCountsWithItsBytes(String prefix, String read, double bytes) {
+        put(prefix + "a", "x".repeat(1000));
+
+        Await.until("the read is sampled", Duration.ofMinutes(5), () -> {
+            get(read);
+            return get("/usage?prefix=" + prefix).getDouble("total.reads") > 0;
+        });
+
+        JsonPath usage = get("/usage?prefix=" + prefix);
+        assertThat(usage.getDouble("total.read_bytes") / usage.getDouble("total.reads"))
+                .isBetween(0.95 * bytes, 1.05 * bytes);
+    }
+
+    @Test
+    void aWatcherCountsWithItsBytesButNotAsRequests() throws IOException {
+        try (InputStream _ =
+                URI.create(serverUrl() + V1 + "/watch?prefix=followed/").toURL().openStream()) {
+            String row = "clients.find { it.api == 'watch' }";
+            Await.until("an event is sampled", Duration.ofMinutes(5), () -> {
+                put("followed/a", "x".repeat(6000));
+                return get("/usage?prefix=followed/").get(row) != null;
+            });
+
+            JsonPath usage = get("/usage?prefix=followed/");
+            assertThat(usage.getDouble(row + ".read_bytes")).isGreaterThan(6000.0 / 60);
+            assertThat(usage.getDouble("total.reads")).isZero();
         }
     }
 }
