@@ -54,6 +54,11 @@ export class Poll {
     this.#attempt.abort();
   }
 
+  /** A slow node is asked less often. @param {number} took milliseconds */
+  pauseAfter(took) {
+    return Math.max(this.#millis, Math.min(took, 5 * this.#millis));
+  }
+
   async refresh() {
     this.#stop();
     const { signal } = (this.#attempt = new AbortController());
@@ -68,8 +73,7 @@ export class Poll {
       this.error = error;
     }
     this.#host.requestUpdate();
-    // A slow node is asked less often.
-    const pause = Math.max(this.#millis, Math.min(performance.now() - start, 5 * this.#millis));
+    const pause = this.pauseAfter(performance.now() - start);
     this.#timer = setTimeout(() => (this.#runsHidden || !document.hidden) && this.refresh(), pause);
   }
 }

@@ -2,10 +2,9 @@ import { html, nothing } from 'lit';
 import { get, send } from '../core/api.js';
 import { fromTyped, typed } from '../core/escapes.js';
 import { plural } from '../core/format.js';
-import { Poll } from '../core/poll.js';
 import { link } from '../core/route.js';
 import { may, ofPrefix } from '../core/session.js';
-import { sizeTable, sizeTiles } from '../usage/sizes.js';
+import { SizesPoll, sizeTable, sizeTiles } from '../usage/sizes.js';
 import { ask } from '../widgets/dialog.js';
 import { Element } from '../widgets/element.js';
 import { keyName } from '../widgets/names.js';
@@ -17,7 +16,7 @@ import { toast } from '../widgets/toast.js';
 class Folder extends Element {
   static properties = { path: {} };
 
-  #poll = new Poll(this, (signal) => get('usage/sizes', { prefix: this.path, limit: 10 }, signal), 10_000);
+  #poll = new SizesPoll(this, () => this.path);
 
   constructor() {
     super();
@@ -49,8 +48,8 @@ class Folder extends Element {
       await ask({
         title: `Delete ${plural(count, 'key')}?`,
         body: () => html`<p>This deletes every key that starts with ${keyName(prefix)}. </p>
-          ${notice('warning', html`You can undo this only until the history is compacted, by default after five minutes, and later only from
-            an archive. <strong>An undo does not bring back keys with a lease</strong>: ${leased} of ${items.length < count ? 'the first ' : ''}${plural(items.length, 'key')} here.`)}
+          ${notice('warning', html`You can undo this only until the history is compacted, by default after five minutes or a million revisions,
+            and later only from an archive. <strong>An undo does not bring back keys with a lease</strong>: ${leased} of ${items.length < count ? 'the first ' : ''}${plural(items.length, 'key')} here.`)}
           <label><span>Type <code>${typed(prefix)}</code> to confirm</span><input name="prefix" class="key" autocomplete="off" spellcheck="false"></label>`,
         action: () => `Delete ${plural(count, 'key')}`,
         isDangerous: true,

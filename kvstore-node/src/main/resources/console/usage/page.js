@@ -9,13 +9,12 @@ import { breadcrumbs } from '../widgets/names.js';
 import { loaded, notice } from '../widgets/states.js';
 import { card, tile } from '../widgets/table.js';
 import { ORDERS, ROWS, clientOf, rateTable, slowTable, watcherTable } from './load.js';
-import { placeOf, quotaTable, sizeTable, sizeTiles } from './sizes.js';
+import { SizesPoll, placeOf, quotaTable, sizeTable, sizeTiles } from './sizes.js';
 import { spaceCard } from './space.js';
 
 /** Parameters: `prefix`, and the `order`, which is `writes`, `reads` or `bytes`. */
 class UsagePage extends Page {
-  /** @type {Poll<import('./sizes.js').Sizes>} */
-  #sizes = new Poll(this, (signal) => get('usage/sizes', { prefix: this.params.prefix, limit: ROWS }, signal), 10_000);
+  #sizes = new SizesPoll(this, () => this.params.prefix);
   /** @type {Poll<import('./load.js').Load>} */
   #load = new Poll(this, (signal) => get('usage', { prefix: this.params.prefix, limit: ROWS }, signal), 2000);
 

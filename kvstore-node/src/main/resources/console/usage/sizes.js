@@ -1,7 +1,9 @@
 // What fills the store: sizes by prefix, and quotas.
 import { html } from 'lit';
+import { get } from '../core/api.js';
 import { field } from '../core/bytes.js';
 import { count, size } from '../core/format.js';
+import { Poll } from '../core/poll.js';
 import { link } from '../core/route.js';
 import { keyLink, keyName } from '../widgets/names.js';
 import { empty } from '../widgets/states.js';
@@ -12,6 +14,19 @@ import { bar, table, tile } from '../widgets/table.js';
  * @typedef {{ keys: string, bytes: string, max_keys: string, max_bytes: string, in_force: boolean }} Quota
  * @typedef {Amount & { prefixes: Amount[], quotas: Quota[] }} Sizes
  */
+
+/** @extends {Poll<Sizes>} */
+export class SizesPoll extends Poll {
+  /** @param {import('lit').ReactiveControllerHost} host @param {() => string | undefined} prefix */
+  constructor(host, prefix) {
+    super(host, (signal) => get('usage/sizes', { prefix: prefix(), limit: 10 }, signal), 10_000);
+  }
+
+  /** A node visits each key for the sizes, and should spend at most 2 % of a core on that. @param {number} took */
+  pauseAfter(took) {
+    return Math.max(super.pauseAfter(took), this.error ? 0 : Math.min(50 * took, 300_000));
+  }
+}
 
 /** @param {Amount} amount */
 const bytesOf = ({ bytes }) => size(bytes);

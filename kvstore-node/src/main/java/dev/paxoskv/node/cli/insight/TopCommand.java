@@ -37,9 +37,6 @@ public final class TopCommand extends ClientCommand {
     private static final int MAX_LIMIT = 100;
     private static final Duration LEAST_INTERVAL = Duration.ofMillis(500);
 
-    /** Sizes cost a node more than the rest, and change slowly. */
-    private static final long SIZES_NANOS = Duration.ofSeconds(10).toNanos();
-
     private static final String CSI = "\u001b[";
 
     enum Order {
@@ -182,10 +179,16 @@ public final class TopCommand extends ClientCommand {
         ObjectNode report = Json.object();
         report.set("status", Json.objectOf(client.read(DiagnoseCommand.STATUS)));
         report.set("usage", Json.objectOf(client.read("/api/v1/usage" + query)));
-        if (System.nanoTime() - sizesDue >= 0) {
+        long start = System.nanoTime();
+        if (start - sizesDue >= 0) {
             sizes = Json.objectOf(client.read("/api/v1/usage/sizes" + query));
-            sizesDue = System.nanoTime() + SIZES_NANOS;
+            sizesDue = System.nanoTime() + pauseAfterSizes(System.nanoTime() - start);
         }
         return report.set("sizes", sizes);
+    }
+
+    /** A node visits each key for the sizes, and should spend at most 2 % of a core on that. */
+    static long pauseAfterSizes(long tookNanos) {
+        return Math.clamp(50 * tookNanos, TimeUnit.SECONDS.toNanos(10), TimeUnit.MINUTES.toNanos(5));
     }
 }

@@ -29,4 +29,10 @@ class TopViewTest {
                 .contains("keys4", "SLOW REQUEST", "watchers0", "--once")
                 .doesNotContain("keys0");
     }
+
+    @Test
+    void sizesThatTakeLongAreReadLessOften() {
+        assertThat(TopCommand.pauseAfterSizes(1_000_000)).isEqualTo(10_000_000_000L);
+        assertThat(TopCommand.pauseAfterSizes(2_000_000_000)).isEqualTo(100_000_000_000L);
+    }
 }
