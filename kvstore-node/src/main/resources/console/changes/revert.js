@@ -70,6 +70,13 @@ class Revert extends Element {
     return { prefix: this.path, undo: this.undo, only_deleted: this.onlyDeleted || undefined };
   }
 
+  /** The same revert from an archive. People paste it into a shell, so it names only what needs no quotes. */
+  get #command() {
+    const prefix = /^([\w/][\w/.:-]*)?$/.test(this.path) ? this.path || "''" : 'PREFIX';
+    const what = this.undo ? `--undo ${Number(this.undo)}` : `--to ${/^[\w.:+-]+$/.test(this.point) ? this.point : 'POINT'}`;
+    return `paxoskv revert --prefix ${prefix} ${what}${this.onlyDeleted ? ' --only-deleted' : ''} --archive LOCATION`;
+  }
+
   async #compare() {
     let page = await get('diff', { ...this.#scope, from: this.undo ? undefined : this.point }, this.#left.signal);
     const plan = { to: page.from_revision, plan_revision: page.revision };
@@ -138,9 +145,8 @@ class Revert extends Element {
   }
 
   render() {
-    if (this.undo && hasCode(this.#error, 'compacted')) {
-      return notice('warning', html`The history before revision ${this.undo} is compacted. If you have an archive, run
-        <code>paxoskv revert --undo ${Number(this.undo)} --archive LOCATION</code>.`);
+    if (hasCode(this.#error, 'compacted')) {
+      return notice('warning', html`The history of that time is compacted. If you have an archive, run <code>${this.#command}</code>.`);
     }
     if (this.#error) return failure(this.#error);
     if (this.#result?.isDone) return this.#outcome(this.#result);
@@ -175,10 +181,10 @@ class Revert extends Element {
   /** @param {{ reverted: number, leftCount: number, left: Bytes[] }} result */
   #outcome({ reverted, leftCount, left }) {
     return html`
-      ${leftCount ? notice('warning', html`<strong>${plural(leftCount, 'key')} stayed as they were.</strong> They were written again later,
-        or are too large. <ul>${left.map((key) => html`<li>${keyLink(key)}</li>`)}</ul>`) : nothing}
+      ${leftCount ? notice('warning', html`<strong>Not reverted: ${plural(leftCount, 'key')},</strong> written again later
+        or too large. <ul>${left.map((key) => html`<li>${keyLink(key)}</li>`)}</ul>`) : nothing}
       ${empty(`Reverted ${plural(reverted, 'key')}`, html`<a href=${link('keys', { prefix: this.path })}>See the keys</a>, or
-        <a href=${link('changes', { view: 'revert', prefix: this.path, to: this.#plan?.plan_revision })}>undo this revert</a>.`)}`;
+        <a href=${link('changes', { view: 'revert', prefix: this.path, to: this.#plan?.plan_revision })}>go back to the state before this revert</a>.`)}`;
   }
 }
 

@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Many keys that were deleted at once.
+ * Keys that one request or a series of requests has deleted.
  *
  * @param firstRevision lower than the revision if several requests have deleted them
  * @param prefix all of them have it; null if the reader may not know it
@@ -26,10 +26,10 @@ public record Deletion(
         @Nullable String user) {
     static final int LEAST_KEYS = 10;
 
-    /** Returns null unless a command has deleted many keys. It is fast enough for each command of the log. */
+    /** Returns null unless a command has deleted keys. It is fast enough for each command of the log. */
     public static @Nullable Deletion of(Operation command, Reply reply) {
         long keys = count(reply);
-        if (keys < LEAST_KEYS) {
+        if (keys == 0) {
             return null;
         }
         byte[] prefix = prefixes(command, reply).reduce(Deletion::common).orElse(new byte[0]);
@@ -42,6 +42,21 @@ public record Deletion(
                 keys,
                 Traffic.place(prefix, true).bytes(),
                 user);
+    }
+
+    /** Whether it is worth an event. */
+    public boolean isLarge() {
+        return keys >= LEAST_KEYS;
+    }
+
+    /** Adds a later deletion of the same user. */
+    Deletion then(Deletion later) {
+        return new Deletion(
+                firstRevision, later.revision, keys + later.keys, common(knownPrefix(), later.knownPrefix()), user);
+    }
+
+    byte[] knownPrefix() {
+        return prefix == null ? new byte[0] : prefix;
     }
 
     private static long count(Reply reply) {

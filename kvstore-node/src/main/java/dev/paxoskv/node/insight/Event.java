@@ -23,8 +23,8 @@ public record Event(
     static Event of(long millis, Deletion deletion) {
         String text = deletion.firstRevision() == deletion.revision()
                 ? "Revision %d deleted %d keys.".formatted(deletion.revision(), deletion.keys())
-                : "The number of keys fell by %d in the revisions %d to %d."
-                        .formatted(deletion.keys(), deletion.firstRevision(), deletion.revision());
+                : "Revisions %d to %d deleted at least %d keys."
+                        .formatted(deletion.firstRevision(), deletion.revision(), deletion.keys());
         return new Event(millis, "deletion", "warning", text, deletion);
     }
 

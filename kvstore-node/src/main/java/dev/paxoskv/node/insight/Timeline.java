@@ -54,9 +54,18 @@ public final class Timeline {
         }
     }
 
-    /** Adds a deletion, unless it is known. */
+    /** Adds a deletion, unless it is known. A series that has grown replaces its earlier event, and keeps that time. */
     public void deleted(long millis, Deletion deletion) {
-        add(Event.of(millis, deletion));
+        long start = millis;
+        for (Event known : List.copyOf(
+                deletions.subMap(deletion.firstRevision(), deletion.revision()).values())) {
+            Deletion earlier = known.deletion();
+            if (earlier != null && earlier.firstRevision() == deletion.firstRevision()) {
+                deletions.remove(earlier.revision());
+                start = known.millis();
+            }
+        }
+        add(Event.of(start, deletion));
     }
 
     /** Notices if many keys have disappeared since the last call, beyond the known deletions. */
@@ -68,20 +77,30 @@ public final class Timeline {
                 .sum();
         long lost = countedKeys - keys;
         if (lost - known >= Math.max(LEAST_LOSS, countedKeys / 10)) {
-            deleted(millis, new Deletion(countedRevision + 1, revision, lost, new byte[0], null));
+            add(Event.of(millis, new Deletion(countedRevision + 1, revision, lost, new byte[0], null)));
         }
         countedRevision = revision;
         countedKeys = keys;
     }
 
-    /** Takes from another member what has happened before the first observation. */
+    /** Takes from another member what has happened before the first observation. It can be repeated. */
     public void adopt(Past other) {
         other.points().stream()
                 .filter(point -> point.millis() < firstMillis)
                 .forEach(point -> figures.put(point.millis(), point.figures()));
         other.events().reversed().stream()
                 .filter(event -> event.millis() < firstMillis)
-                .forEach(this::add);
+                .forEach(this::adopt);
+    }
+
+    private void adopt(Event event) {
+        Deletion deletion = event.deletion();
+        if (deletion != null && deletion.knownPrefix().length > 0) {
+            deletions.remove(deletion.revision()); // this node may have seen only the end of a series
+            deleted(event.millis(), deletion);
+        } else if (!events.contains(event)) {
+            add(event);
+        }
     }
 
     private void add(Event event) {

@@ -2,6 +2,7 @@ package dev.paxoskv.node.service;
 
 import dev.paxoskv.node.insight.ClusterStatus;
 import dev.paxoskv.node.insight.Deletion;
+import dev.paxoskv.node.insight.DeletionSeries;
 import dev.paxoskv.node.insight.Timeline;
 import dev.paxoskv.node.replica.KeyValueService;
 import dev.paxoskv.node.replica.KeyValueService.Consistency;
@@ -9,6 +10,7 @@ import dev.paxoskv.node.statemachine.ReadView;
 import dev.paxoskv.node.statemachine.command.Operation;
 import dev.paxoskv.node.statemachine.command.Reply;
 import java.util.Comparator;
+import java.util.List;
 import java.util.OptionalLong;
 import java.util.Queue;
 import java.util.concurrent.ArrayBlockingQueue;
@@ -33,6 +35,7 @@ public final class Chronicle {
     private final AtomicBoolean isDue = new AtomicBoolean();
     private final Queue<Applied> undated = new ArrayBlockingQueue<>(Timeline.MAX_EVENTS);
     private final Timeline timeline = new Timeline();
+    private final DeletionSeries series = new DeletionSeries();
     private volatile boolean hasBegun;
 
     /** A deletion, with the time at which this node applied it, unless it was catching up. */
@@ -50,11 +53,13 @@ public final class Chronicle {
 
     private void tick() {
         var _ = overview.sharedStatus();
-        var _ = node.read(Consistency.STALE).thenAcceptAsync(this::count, timer);
+        var _ = node.read(Consistency.STALE).thenAcceptAsync(view -> count(view, series.check(view)), timer);
     }
 
-    private synchronized void count(ReadView view) {
+    private synchronized void count(ReadView view, List<Deletion> grown) {
         date(view);
+        grown.forEach(each ->
+                timeline.deleted(view.times().timeOf(each.firstRevision()).orElseGet(System::currentTimeMillis), each));
         if (node.status().isReady()) {
             timeline.count(System.currentTimeMillis(), view.revision(), view.size());
         }
@@ -76,13 +81,19 @@ public final class Chronicle {
     /** A command was applied. Does not block. */
     public void executed(Operation command, Reply reply) {
         Deletion deletion = Deletion.of(command, reply);
-        if (deletion != null) {
+        if (deletion == null) {
+            return;
+        }
+        if (deletion.isLarge()) {
             Applied applied = new Applied(
                     deletion,
                     node.status().isReady() ? OptionalLong.of(System.currentTimeMillis()) : OptionalLong.empty());
             while (!undated.offer(applied)) {
                 undated.poll();
             }
+        } else if (hasBegun || node.status().isReady()) {
+            // a replay of the log would join deletions that were far apart
+            series.add(deletion);
         }
     }
 
@@ -110,7 +121,12 @@ public final class Chronicle {
                             && !each.member().id().equals(status.node().member()))
                     .max(Comparator.comparingLong(
                             each -> each.status() == null ? 0 : each.status().uptimeMillis()))
-                    .ifPresent(oldest -> overview.askForPast(oldest.member(), this::adopt));
+                    .ifPresent(oldest -> {
+                        Runnable ask = () -> overview.askForPast(oldest.member(), this::adopt);
+                        ask.run();
+                        // it notices a series of deletions only at its next collection
+                        var _ = timer.schedule(ask, INTERVAL_SECONDS + 1, TimeUnit.SECONDS);
+                    });
         }
     }
 

@@ -51,6 +51,7 @@ class TimelineTest {
         Timeline later = new Timeline();
         later.observe(millis, status(up(1, 1, vitals), up(3, 1)));
         later.adopt(timeline.since(0));
+        later.adopt(timeline.since(0));
         assertThat(events(later)).containsExactlyInAnyOrderElementsOf(events(timeline));
         assertThat(later.since(0).points()).hasSize(3);
     }
@@ -90,7 +91,7 @@ class TimelineTest {
         assertThat(events(timeline))
                 .containsExactly(
                         "1 deletion Revision 11 deleted 300 keys.",
-                        "3 deletion The number of keys fell by 200 in the revisions 21 to 220.");
+                        "3 deletion Revisions 21 to 220 deleted at least 200 keys.");
     }
 
     @Test
@@ -103,9 +104,23 @@ class TimelineTest {
                 .<Reply>map(keys -> new Reply.DeleteReply(7, keys, List.of()))
                 .toList();
 
-        assertThat(Deletion.of(deletes.getFirst(), replies.getFirst())).isNull();
+        assertThat(Deletion.of(deletes.getFirst(), replies.getFirst())).returns(false, Deletion::isLarge);
         assertThat(Deletion.of(new Txn(List.of(), List.of(), deletes), new Reply.TxnReply(7, false, replies)))
                 .usingRecursiveComparison()
                 .isEqualTo(new Deletion(7, 7, 10, "app/".getBytes(UTF_8), null));
+    }
+
+    @Test
+    void aMemberThatStartsDuringASeriesLearnsItsBeginning() {
+        byte[] prefix = "shop/".getBytes(UTF_8);
+        Timeline later = new Timeline();
+        timeline.deleted(1, new Deletion(11, 20, 10, prefix, null));
+        later.adopt(timeline.since(0));
+        timeline.deleted(1, new Deletion(11, 40, 30, prefix, null));
+        later.deleted(2, new Deletion(31, 40, 10, prefix, null));
+
+        later.adopt(timeline.since(0));
+
+        assertThat(events(later)).containsExactly("1 deletion Revisions 11 to 40 deleted at least 30 keys.");
     }
 }

@@ -11,7 +11,9 @@ import dev.paxoskv.node.cli.console.ExitCode;
 import dev.paxoskv.node.cli.console.Output;
 import dev.paxoskv.node.cli.console.TextTable;
 import dev.paxoskv.node.input.Times;
+import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
@@ -32,6 +34,7 @@ public final class DiagnoseCommand extends ClientCommand {
     static final String STATUS = RestPaths.CLUSTER + "/status";
 
     private static final int EVENTS = 10;
+    private static final int DELETIONS = 5;
 
     @Mixin
     private Output output = new Output();
@@ -69,12 +72,36 @@ public final class DiagnoseCommand extends ClientCommand {
         if (!events.isEmpty()) {
             console.out().println("\nRecent events:");
         }
-        events.valueStream().limit(EVENTS).map(DiagnoseCommand::event).forEach(console.out()::println);
-        if (events.valueStream().limit(EVENTS).anyMatch(event -> event.has("deletion"))) {
-            console.out()
-                    .println(
-                            "To undo a deletion: paxoskv revert --undo REVISION. After a compaction, add --archive LOCATION.");
+        lines(events).forEach(console.out()::println);
+    }
+
+    /** Deletions have their own limit, because the events of one rolling restart would hide them. */
+    static List<String> lines(JsonNode events) {
+        List<String> lines = new ArrayList<>();
+        int deletions = 0;
+        int others = 0;
+        for (JsonNode event : events) {
+            if (event.has("deletion") && deletions++ < DELETIONS) {
+                lines.add(event(event));
+                lines.add("    To undo: paxoskv revert " + undo(event.path("deletion")));
+            } else if (!event.has("deletion") && others++ < EVENTS) {
+                lines.add(event(event));
+            }
         }
+        if (deletions > 0) {
+            lines.add("After a compaction, revert also needs --archive LOCATION.");
+        }
+        return lines;
+    }
+
+    /** People paste this into a shell, so it names only a prefix that needs no quotes. */
+    private static String undo(JsonNode deletion) {
+        long first = deletion.path("first_revision").asLong();
+        String prefix = deletion.path("prefix").asText();
+        boolean isPlain = prefix.matches("[\\w/][\\w/.:-]*");
+        return first == deletion.path("revision").asLong()
+                ? (isPlain ? "--prefix " + prefix + " " : "") + "--undo " + first
+                : "--prefix " + (isPlain ? prefix : "PREFIX") + " --to " + (first - 1) + " --only-deleted";
     }
 
     private static String event(JsonNode event) {

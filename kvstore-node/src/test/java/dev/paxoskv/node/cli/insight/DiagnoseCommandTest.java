@@ -1,0 +1,33 @@
+package dev.paxoskv.node.cli.insight;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import dev.paxoskv.node.cli.client.Json;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The events that {@code diagnose} prints. */
+class DiagnoseCommandTest {
+    @ParameterizedTest
+    @CsvSource({
+        "9, shop/, --prefix shop/ --undo 9",
+        "9, '', --undo 9",
+        "5, shop/, --prefix shop/ --to 4 --only-deleted",
+        "5, a; b/, --prefix PREFIX --to 4 --only-deleted"
+    })
+    void aDeletionHasItsUndoAlsoAfterManyOtherEvents(String first, String prefix, String arguments) {
+        ArrayNode events = Json.object().putArray("events");
+        for (int i = 0; i < 20; i++) {
+            events.addObject().put("time", "2026-03-01T10:43:00Z");
+        }
+        events.addObject()
+                .put("time", "2026-03-01T10:42:00Z")
+                .putObject("deletion")
+                .put("first_revision", first)
+                .put("revision", "9")
+                .put("prefix", prefix);
+
+        assertThat(DiagnoseCommand.lines(events)).hasSize(13).contains("    To undo: paxoskv revert " + arguments);
+    }
+}
