@@ -47,10 +47,10 @@ export function time(instant) {
  */
 export function pointOf(text) {
   if (/^\d{1,3}(,\d{3})+$/.test(text)) return text.replaceAll(',', '');
-  const [, day, hours, minutes, seconds = '00'] = /^(?:(\d{4}-\d\d-\d\d)[ T])?(\d\d?):(\d\d)(?::(\d\d))?$/.exec(text) ?? [];
+  const [, day, hours, minutes, seconds = '00', fraction = ''] = /^(?:(\d{4}-\d\d-\d\d)[ T])?(\d\d?):(\d\d)(?::(\d\d)(\.\d{3})?)?(?: \d[\w ]* ago)?$/.exec(text) ?? [];
   if (!hours) return text;
   const local = `${day ?? DAY.format(new Date()).slice(0, 10)} ${hours.padStart(2, '0')}:${minutes}:${seconds}`;
-  const date = new Date(local.replace(' ', 'T'));
+  const date = new Date(local.replace(' ', 'T') + fraction);
   if (Number.isNaN(date.getTime()) || DAY.format(date) !== local) return text;
   // The clock of the browser may be a little behind that of the cluster.
   if (!day && date.getTime() > Date.now() + 600_000) date.setDate(date.getDate() - 1);

@@ -2,12 +2,17 @@ package dev.paxoskv.node.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.paxoskv.node.cluster.TestCluster;
+import dev.paxoskv.node.tls.TestCertificates;
 import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.openqa.selenium.Keys;
 
 /** The console of a cluster that requires a login. Alice may write app/, and read shared/. */
@@ -22,6 +27,10 @@ class ConsoleLoginIT extends ConsoleTestBase {
             api.fill(prefix, prefix.length() + 10);
             api.send("DELETE", "kv?prefix=" + prefix, "");
         }
+        enableUsers(api);
+    }
+
+    private static void enableUsers(Api api) {
         api.send("POST", "auth/users", "{\"name\":\"root\",\"password\":\"secret\"}");
         api.send("PUT", "auth/users/root/roles/root", "");
         api.send("POST", "auth/users", "{\"name\":\"alice\",\"password\":\"wonder\"}");
@@ -140,5 +149,39 @@ class ConsoleLoginIT extends ConsoleTestBase {
         browser.click("button", "Review and save");
         confirm("Create");
         browser.awaitText("kv-value", "not lost");
+    }
+
+    /** A proxy presents the certificate, because a browser without a window cannot choose one. */
+    @Test
+    void aUserWithACertificateSwitchesToAnotherUserAndBack(@TempDir Path directory) throws IOException {
+        String directives =
+                "proxy_set_header Host $http_host; proxy_ssl_protocols TLSv1.3; proxy_ssl_certificate %s; proxy_ssl_certificate_key %s;"
+                        .formatted(TestCertificates.USER.certificate(), TestCertificates.USER.key());
+        open("cluster"); // the cleanup needs a page, also if nginx is missing
+        try (TestCluster secure = new TestCluster(1, directory);
+                Nginx proxy = new Nginx(directory, "https", secure.member(0), directives)) {
+            secure.member(0)
+                    .process()
+                    .with("PAXOSKV_TLS_MODE", "optional")
+                    .with(
+                            "PAXOSKV_TLS_CERT_FILE",
+                            TestCertificates.NODE.certificate().toString())
+                    .with("PAXOSKV_TLS_KEY_FILE", TestCertificates.NODE.key().toString())
+                    .with(
+                            "PAXOSKV_TLS_CA_FILE",
+                            TestCertificates.NODE.authority().toString());
+            enableUsers(new Api(secure.start().member(0)));
+            browser.open(proxy.url("keys"));
+            browser.click("aside a", "Switch user");
+            browser.click("a", "Continue as alice");
+
+            browser.click("aside a", "Switch user");
+            logIn("root", "secret");
+            browser.awaitText("#user", "root");
+
+            browser.click("aside button", "Log out");
+            browser.awaitText("#user", "alice");
+            open("cluster");
+        }
     }
 }

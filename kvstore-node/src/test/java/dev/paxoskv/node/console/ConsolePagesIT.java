@@ -309,6 +309,42 @@ class ConsolePagesIT extends ConsoleTestBase {
     }
 
     @Test
+    void bringsBackOnlyTheKeysOfAFolderThatWereDeletedOneByOne() {
+        api.fill("singly/", 13);
+        api.put("unwanted/key", "");
+        for (int i = 0; i < 12; i++) {
+            api.send("DELETE", "kv/singly/%06d".formatted(i), "");
+        }
+        api.send("DELETE", "kv/unwanted/key", "");
+        api.put("singly/000012", "good");
+
+        open("cluster");
+        browser.click("#events a[href*=singly]", "Undo");
+        browser.awaitText("kv-revert", "restores 12 deleted keys.");
+        for (String plan : List.of("changes 1 value back", "restores 12 deleted keys.")) {
+            browser.click("label", "Only deleted keys");
+            browser.click("button", "Preview");
+            browser.awaitText("kv-revert", plan);
+        }
+        browser.click("kv-revert button", "Revert");
+        confirm("Revert");
+
+        assertThat(api.send("GET", "kv?prefix=singly/&count_only", "")).contains("\"count\":13");
+        assertThat(api.send("GET", "kv?prefix=unwanted/&count_only", "")).contains("\"count\":0");
+        assertThat(api.bytes("singly/000012")).asString().isEqualTo("good");
+    }
+
+    @Test
+    void readsSizesThatTakeLongLessOften() {
+        open("usage");
+
+        assertThat(
+                        browser.evaluate(
+                                "return import('./usage/sizes.js').then(m => [1, 2000].map(took => new m.SizesPoll({addController() {}}).pauseAfter(took)))"))
+                .isEqualTo("[10000, 100000]");
+    }
+
+    @Test
     void readsTheTimesThatItShows() {
         open("cluster");
         Instant now = Instant.now().truncatedTo(ChronoUnit.SECONDS);
@@ -318,6 +354,10 @@ class ConsolePagesIT extends ConsoleTestBase {
                     "return import('./core/format.js').then(f => f.pointOf(f.time(arguments[0])))", shown.toString());
             assertThat(Instant.parse(read)).isEqualTo(shown);
         }
+        assertThat(
+                        browser.evaluate(
+                                "return import('./core/format.js').then(f => f.pointOf('2026-03-01 10:45:07.350 3 min 2 s ago'))"))
+                .isEqualTo("2026-03-01T05:00:07.350Z");
     }
 
     @Test
@@ -352,6 +392,8 @@ class ConsolePagesIT extends ConsoleTestBase {
 
         open("changes?view=revert&undo=2");
         browser.awaitText("kv-revert", "--undo 2 --archive");
+        open("changes?view=revert&prefix=space/&to=1&only_deleted=true");
+        browser.awaitText("kv-revert", "--prefix space/ --to 1 --only-deleted --archive");
         open("cluster");
         browser.awaitText(".tile:last-child strong", ":");
         String oldest = browser.text(".tile:last-child strong");

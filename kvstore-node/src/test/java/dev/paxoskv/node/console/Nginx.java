@@ -16,6 +16,10 @@ final class Nginx implements AutoCloseable {
     private final Process process;
 
     Nginx(Path directory, Member node, String directives) throws IOException {
+        this(directory, "http", node, directives);
+    }
+
+    Nginx(Path directory, String schemeOfNode, Member node, String directives) throws IOException {
         assumeTrue(Browser.program("nginx").isPresent(), "skipped: nginx is not installed");
         Files.writeString(directory.resolve("nginx.conf"), """
     daemon off; master_process off; pid nginx.pid;
@@ -23,10 +27,14 @@ final class Nginx implements AutoCloseable {
     http {
       access_log off;
       client_body_temp_path t; proxy_temp_path t; fastcgi_temp_path t; uwsgi_temp_path t; scgi_temp_path t;
-      server { listen 127.0.0.1:%d; %s location / { proxy_pass http://%s:%d; } }
+      server { listen 127.0.0.1:%d; %s location / { proxy_pass %s://%s:%d; } }
     }
     """.formatted(
-                        port, directives, node.ports().host(), node.ports().http()));
+                        port,
+                        directives,
+                        schemeOfNode,
+                        node.ports().host(),
+                        node.ports().http()));
         process = new ProcessBuilder("nginx", "-p", directory.toString(), "-c", "nginx.conf", "-e", "stderr")
                 .redirectError(ProcessBuilder.Redirect.INHERIT)
                 .start();
