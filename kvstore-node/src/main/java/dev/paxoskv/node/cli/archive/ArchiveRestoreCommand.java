@@ -9,7 +9,6 @@ import dev.paxoskv.node.cli.offline.RestoreOptions;
 import dev.paxoskv.node.cli.snapshot.SnapshotProgress;
 import dev.paxoskv.node.input.PointInTime;
 import dev.paxoskv.node.input.Times;
-import dev.paxoskv.node.snapshot.SnapshotSink;
 import java.io.IOException;
 import java.time.Clock;
 import java.util.Optional;
@@ -65,11 +64,11 @@ final class ArchiveRestoreCommand implements Callable<Integer> {
                 .startsWith(restore.directory().toAbsolutePath().normalize())) {
             throw new CommandFailure(ExitCode.USAGE, "--work-dir must be outside of --data-dir");
         }
-        restore.run(console, sink -> input.use(console, archive -> copy(archive, point, sink)));
+        restore.run(console, reader -> input.use(console, archive -> replay(archive, point, reader)));
         return ExitCode.OK;
     }
 
-    private void copy(Archive archive, Optional<PointInTime> point, SnapshotSink sink) throws IOException {
+    private void replay(Archive archive, Optional<PointInTime> point, RestoreOptions.Reader reader) throws IOException {
         if (restore.wantedCluster().equals(Optional.of(archive.cluster()))) {
             throw new CommandFailure(ExitCode.USAGE, "--cluster-id must be a new id, not that of the archived cluster");
         }
@@ -84,7 +83,7 @@ final class ArchiveRestoreCommand implements Callable<Integer> {
                     .orElse(Times.withAge(archive.catalog().endMillis()));
             console.err()
                     .println("restoring revision " + revision + " of cluster " + archive.cluster() + ", as of " + time);
-            state.copyTo(new SnapshotProgress(console, sink));
+            reader.read(sink -> state.copyTo(new SnapshotProgress(console, sink)));
         }
     }
 }

@@ -32,6 +32,7 @@ import java.util.regex.Pattern;
  */
 public final class Age {
     private static final String MAGIC = "age-encryption.org/v1\n";
+    private static final String ARMOR = "-----BEGIN AGE ENCRYPTED FILE-----";
     private static final String LABEL = "paxoskv-key";
     private static final Pattern LABEL_LINE = Pattern.compile("\n-> " + LABEL + " ([0-9a-f]{16})\n");
     private static final int PEEKED_BYTES = 256;
@@ -70,6 +71,11 @@ public final class Age {
                 Optional<String> id =
                         LABEL_LINE.matcher(start).results().findFirst().map(line -> line.group(1));
                 return new Decrypted(open(keys, in, id, damage), damage);
+            }
+            if (start.startsWith(ARMOR)) {
+                throw new KeyMismatchException(
+                        Kind.FOREIGN,
+                        "it is encrypted in the text form of age (--armor); decrypt it with 'age -d' first");
             }
             if (!keys.isEmpty()) {
                 throw unencrypted();

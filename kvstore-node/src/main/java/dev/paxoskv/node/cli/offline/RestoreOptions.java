@@ -9,13 +9,17 @@ import dev.paxoskv.node.paxos.model.ClusterId;
 import dev.paxoskv.node.recovery.FirstMember;
 import dev.paxoskv.node.recovery.Restore;
 import dev.paxoskv.node.recovery.RestoreResult;
-import dev.paxoskv.node.recovery.SnapshotOrigin;
+import dev.paxoskv.node.recovery.RevisionBump;
+import dev.paxoskv.node.snapshot.SnapshotSink;
 import dev.paxoskv.node.storage.StorageException;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Optional;
-import java.util.function.Function;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -54,28 +58,62 @@ public final class RestoreOptions {
         return FoundingOptions.clusterId(option, text);
     }
 
-    /** Restores a state of PaxosKV. The source is not read if an earlier run has done everything. */
-    public void run(Console console, SnapshotOrigin<RuntimeException> source) {
-        report(
-                console,
-                only -> Restore.run(
-                        source, founding.engine(), directory, only, founding.cluster(), founding.bump(console)));
+    /** A state of PaxosKV to restore. */
+    public interface Source {
+        /** Opens the state, which finds a missing file or key, and keeps it open while {@code reader} runs. */
+        void open(Reader reader);
+    }
+
+    /** Takes an open state, which writes itself to a sink. */
+    public interface Reader {
+        void read(Consumer<SnapshotSink> state);
+    }
+
+    /**
+     * Restores a state. A source that cannot be opened leaves an unused directory untouched. Any other directory is examined
+     * first, because an earlier run may have done everything, and because its error must not wait for a long replay.
+     */
+    public void run(Console console, Source source) {
+        ClusterId cluster = founding.cluster();
+        RevisionBump bump = founding.bump(console);
+        FirstMember only = founding.founder(Optional.empty());
+        Reader restore = state ->
+                report(console, () -> Restore.run(state::accept, founding.engine(), directory, only, cluster, bump));
+        if (isUnusedAndWritable()) {
+            source.open(restore);
+        } else {
+            restore.read(sink -> source.open(state -> state.accept(sink)));
+        }
+    }
+
+    private boolean isUnusedAndWritable() {
+        try (Stream<Path> files = Files.list(directory)) {
+            return Files.isWritable(directory) && files.allMatch(file -> file.endsWith("lost+found"));
+        } catch (NoSuchFileException _) {
+            Path above = directory.toAbsolutePath();
+            while (above != null && !Files.exists(above)) {
+                above = above.getParent();
+            }
+            return above != null && Files.isWritable(above);
+        } catch (IOException _) {
+            return false;
+        }
     }
 
     /** Restores a snapshot of etcd. */
     void runFromEtcd(Console console, Path file) {
+        FirstMember only = founding.founder(Optional.empty());
         report(
                 console,
-                only -> SnapshotInput.use(
+                () -> SnapshotInput.use(
                         file,
                         path -> Restore.fromEtcd(
                                 path, founding.engine(), directory, only, founding.cluster(), founding.bumpOfEtcd())));
     }
 
-    private void report(Console console, Function<FirstMember, RestoreResult> restore) {
-        FirstMember only = founding.founder(Optional.empty());
+    private void report(Console console, Supplier<RestoreResult> restore) {
         try {
-            RestoreResult restored = restore.apply(only);
+            RestoreResult restored = restore.get();
             FoundedReport.print(console, founding.output(), restored);
             writeResult(console, restored);
         } catch (StorageException rejected) {

@@ -8,6 +8,7 @@ import dev.paxoskv.node.cli.encryption.KeyMismatchException;
 import dev.paxoskv.node.cli.encryption.Keys;
 import dev.paxoskv.node.cli.location.SnapshotLocation;
 import dev.paxoskv.node.cli.snapshot.SnapshotProgress;
+import dev.paxoskv.node.input.Times;
 import dev.paxoskv.node.snapshot.SnapshotException;
 import dev.paxoskv.node.snapshot.SnapshotFile;
 import dev.paxoskv.node.snapshot.SnapshotHeader;
@@ -47,6 +48,23 @@ final class SnapshotInput {
         return use(file.toString(), () -> {
             try (InputStream in = new BufferedInputStream(file.read(keys), BUFFER_BYTES)) {
                 return SnapshotFile.read(in, new SnapshotProgress(console, sink));
+            }
+        });
+    }
+
+    /** Opens the snapshot for a restore, and says how old it is. */
+    static void restore(SnapshotLocation file, Keys keys, RestoreOptions.Reader reader, Console console) {
+        use(file.toString(), () -> {
+            try (InputStream in = new BufferedInputStream(file.read(keys), BUFFER_BYTES)) {
+                reader.read(sink -> {
+                    SnapshotHeader header = use(
+                                    file.toString(), () -> SnapshotFile.read(in, new SnapshotProgress(console, sink)))
+                            .header();
+                    console.err()
+                            .println("the snapshot has revision " + header.revision() + ", and was taken at "
+                                    + Times.withAge(header.takenMillis()));
+                });
+                return file;
             }
         });
     }

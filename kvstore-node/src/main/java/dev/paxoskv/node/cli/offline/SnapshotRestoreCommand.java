@@ -52,7 +52,7 @@ public final class SnapshotRestoreCommand implements Callable<Integer> {
                 .ifPresentOrElse(
                         etcd -> restore.runFromEtcd(console, etcd),
                         () -> restore.run(
-                                console, sink -> SnapshotInput.read(source, encryption.keys(), sink, console)));
+                                console, reader -> SnapshotInput.restore(source, encryption.keys(), reader, console)));
         return ExitCode.OK;
     }
 }

@@ -6,6 +6,7 @@ import dev.paxoskv.node.cli.client.Json;
 import dev.paxoskv.node.cli.console.Console;
 import dev.paxoskv.node.cli.console.Output;
 import dev.paxoskv.node.cli.console.TextTable;
+import dev.paxoskv.node.input.Times;
 import dev.paxoskv.node.paxos.model.Member;
 import dev.paxoskv.node.snapshot.SnapshotFile;
 import dev.paxoskv.node.snapshot.SnapshotHeader;
@@ -22,10 +23,11 @@ public record SnapshotReport(SnapshotFile.Verified snapshot) {
 
     /** Prints a table of one row, or a JSON object. */
     public void print(Console console, Output output) {
-        output.print(console, table(), this::json);
+        output.print(console, table(output.isRaw()), this::json);
     }
 
-    private TextTable table() {
+    /** The raw format is for scripts, so it has UTC like JSON. */
+    private TextTable table(boolean raw) {
         SnapshotHeader header = snapshot.header();
         TextTable table = new TextTable(
                 "CLUSTER", "LOG INDEX", "REVISION", "COMPACTED", "KEYS", "OLD VERSIONS", "SIZE", "TAKEN", "SHA-256");
@@ -37,7 +39,7 @@ public record SnapshotReport(SnapshotFile.Verified snapshot) {
                 Long.toString(header.liveEntries()),
                 Long.toString(header.historyEntries()),
                 size(snapshot.bytes()),
-                Instant.ofEpochMilli(header.takenMillis()).toString(),
+                raw ? Instant.ofEpochMilli(header.takenMillis()).toString() : Times.local(header.takenMillis()),
                 snapshot.sha256().substring(0, 16) + "...");
         return table;
     }

@@ -99,6 +99,28 @@ class EncryptedCommandsTest {
     }
 
     @Test
+    void aKeyThatOnlyTheLastSegmentNeedsLeavesAnEmptyVolumeUntouched() throws IOException {
+        Archiving archiving = archive(keys("right"));
+        Files.copy(directory.resolve("right"), directory.resolve("old"));
+        succeeds("snapshot keygen @right --rotate");
+        archiving.write(put("c", SECRET));
+        Files.createDirectories(directory.resolve("data/lost+found"));
+        String restore = "archive restore @archive --cluster-id 00000000000000ab" + NODE;
+
+        fails(restore + " --encryption-key-file @old", keys("right").lastId());
+        assertThat(directory.resolve("data").toFile().list()).containsExactly("lost+found");
+
+        succeeds(restore + KEY);
+        succeeds(restore); // all is done, so the archive is not read
+    }
+
+    @Test
+    void theTextFormOfAgeIsNotCalledUnencrypted() throws IOException {
+        Files.writeString(directory.resolve("text"), "-----BEGIN AGE ENCRYPTED FILE-----\nYWdl\n");
+        fails("snapshot status @text" + KEY, "decrypt it with 'age -d'");
+    }
+
+    @Test
     void anArchiverWithoutTheKeyChangesNothing() throws IOException {
         archive(keys("right"));
         cluster.pass(Duration.ofDays(30));
@@ -166,10 +188,8 @@ class EncryptedCommandsTest {
         var before = files("").keySet();
         fails(command, "encrypted with key " + id + "; name its key file");
         fails(command + WRONG, "encrypted with key " + id + "; add that key");
-        // A restore locks its directory first, to find out whether an earlier run has completed it.
-        assertThat(files("").keySet())
-                .filteredOn(file -> !file.endsWith("data/LOCK"))
-                .containsExactlyElementsOf(before);
+        assertThat(files("").keySet()).isEqualTo(before);
+        assertThat(directory.resolve("data")).doesNotExist();
         succeeds(command + KEY);
     }
 

@@ -207,7 +207,9 @@ class SnapshotCommandsTest {
         Path result = directory.resolve("result");
         CommandLineRun run = restore(file, data, "-o", "json", "--result-file", result.toString());
         assertThat(result).content().isEqualToIgnoringWhitespace(run.text());
-        assertThat(run.errors()).as("progress without a terminal").isEmpty();
+        assertThat(run.errors())
+                .as("progress without a terminal")
+                .matches("the snapshot has revision 2001, and was taken at \\S+ \\(\\w+ ago\\)\n");
         JsonNode json = json(run);
         assertThat(json.path("from_cluster_id").asText()).isEqualTo(CLUSTER);
         assertThat(json.path("cluster_id").asText()).isNotEqualTo(CLUSTER).matches("[0-9a-f]{16}");
