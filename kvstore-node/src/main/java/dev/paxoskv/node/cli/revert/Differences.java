@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.paxoskv.node.archive.Archive;
 import dev.paxoskv.node.archive.ArchiveException;
+import dev.paxoskv.node.archive.DamagedFileException;
 import dev.paxoskv.node.archive.Replay;
 import dev.paxoskv.node.cli.client.Points;
 import dev.paxoskv.node.cli.console.Console;
@@ -91,12 +92,7 @@ final class Differences {
         Clock clock = Clock.systemUTC();
         ArchivedRevision undone = null;
         if (selection.oneRevision() && point instanceof PointInTime.Revision(long before)) {
-            undone = new ArchivedRevision(before + 1, this::warn);
-            archive.changes(selection.prefix(), Optional.of(point), Optional.empty(), clock, work, undone);
-            if (undone.isEmpty()) {
-                throw new ArchiveException("the archive has no change of " + selected() + " at revision " + (before + 1)
-                        + "; 'paxoskv archive log' lists the changes");
-            }
+            undone = changesOf(before + 1, archive, clock, work);
         }
         try (Replay state = archive.keysAt(point, clock, work)) {
             revision = state.view().revision();
@@ -105,10 +101,29 @@ final class Differences {
         }
     }
 
+    /** Damage after the revision hides only later changes, like a gap. */
+    private ArchivedRevision changesOf(long undone, Archive archive, Clock clock, Path work) throws IOException {
+        ArchivedRevision changes = new ArchivedRevision(undone, this::warn);
+        try {
+            archive.changes(selection.prefix(), Optional.of(point), Optional.empty(), clock, work, changes);
+        } catch (DamagedFileException damage) {
+            if (changes.isEmpty()) {
+                throw damage;
+            }
+            warn(damage.getMessage() + "; a key that was written and deleted again from there on is restored");
+        }
+        if (changes.isEmpty()) {
+            throw new ArchiveException("the archive has no change of " + selected() + " at revision " + undone
+                    + "; 'paxoskv archive log' lists the changes");
+        }
+        return changes;
+    }
+
     private void compare(Iterator<KeyValue> older, Consumer<Difference> next) {
         Iterator<KeyValue> current = client.keys(selection, null);
         if (!older.hasNext() && !current.hasNext()) {
-            warn("neither that state nor the current one has " + selected() + "; check the spelling and the point");
+            warn("neither that state nor the current one has " + selected() + "; check the spelling and the point"
+                    + (selection.oneKey() ? ", or use --prefix" : ""));
         }
         Difference.between(older, current, next);
     }

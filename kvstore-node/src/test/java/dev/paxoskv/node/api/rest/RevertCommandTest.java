@@ -287,6 +287,30 @@ class RevertCommandTest extends HttpTestBase {
     }
 
     @Test
+    void undoesADeletionBeforeADamagedSegment() throws IOException {
+        Path location = directory.resolve("archive");
+        try (ArchiveStore files = new ArchiveLocation.InDirectory(location).open()) {
+            Archiving archiving = new Archiving(ArchivedCluster.withId(LocalKeyValueService.CLUSTER.value()), files);
+            archiving.step();
+            for (Operation operation : List.of(
+                    ArchivedCluster.put("a", "1"),
+                    Operation.DeleteRange.of(new byte[] {'a'}),
+                    ArchivedCluster.put("b", "later"))) {
+                archiving.write(operation);
+                store.write(operation).join();
+            }
+            String last = Archiving.open(files).catalog().segments().getLast().name();
+            files.put(LocalKeyValueService.CLUSTER + "/" + last, new byte[1]);
+        }
+        done("compact 4");
+        String options = " --yes --archive " + location + " --work-dir " + directory;
+
+        assertThat(paxoskv("revert --undo 4" + options).errors()).contains("paxoskv: cannot use");
+        assertThat(paxoskv("revert --undo 3" + options).errors()).contains("warning: cannot use");
+        assertThat(done("diff --from 4 -o wide")).isEqualTo("created\ta\t-\t1\n");
+    }
+
+    @Test
     void saysWhichTimeItHasChosenAndThatNoKeyMatches() {
         long written = Instant.parse("2026-03-01T10:40:00Z").toEpochMilli();
         store.dateWrites(written);
@@ -296,6 +320,7 @@ class RevertCommandTest extends HttpTestBase {
                 .containsSubsequence("revision 3, written at " + Times.local(written), " ago)", "[y/N]");
         assertThat(paxoskv("revert --prefix /app/ --to 3").errors())
                 .contains("neither that state nor the current one has a key with the prefix \"/app/\"");
+        assertThat(paxoskv("revert app/ --to 3").errors()).contains("or use --prefix");
     }
 
     @Test
