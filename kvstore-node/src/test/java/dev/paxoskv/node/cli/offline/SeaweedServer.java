@@ -108,7 +108,7 @@ public final class SeaweedServer implements AutoCloseable {
     public void close() {
         BucketSettings.clear();
         client.close();
-        process.destroy();
+        process.destroyForcibly(); // its data is discarded, so a graceful shutdown would only take time
         try {
             int _ = process.waitFor();
         } catch (InterruptedException e) {
