@@ -104,14 +104,18 @@ final class ArchiveRunCommand implements Callable<Integer> {
             throw new CommandFailure(ExitCode.USAGE, "--sync-interval must be from 1s to 30s");
         }
         Optional<Address> address = metricsAddress();
-        try (ArchiveStore store =
-                        Objects.requireNonNull(location, "picocli sets it").openToWrite(encryption.keys());
+        try (ArchiveStore store = Objects.requireNonNull(location, "picocli sets it")
+                        .openToWrite(encryption.keysToWrite(console));
                 RestSource source = new RestSource(endpoints, System::nanoTime);
                 ArchiverTasks tasks = new ArchiverTasks(console.err())) {
             Archiver archiver = new Archiver(store, source, options, Clock.systemUTC(), tasks);
             try (var _ = address.isPresent() ? new ArchiverEndpoint(address.get(), archiver, tasks) : null) {
                 start(tasks, archiver, source);
                 tasks.await();
+            } catch (ArchiveException | CommandFailure fatal) {
+                tasks.stop();
+                source.reportExit(String.valueOf(fatal.getMessage()));
+                throw fatal;
             }
             return ExitCode.OK;
         } catch (ArchiveException rejected) {

@@ -134,6 +134,11 @@ final class ArchiverTasks implements Archiver.Events, AutoCloseable {
 
     @Override
     public void close() {
+        stop();
+    }
+
+    /** Ends all tasks, and waits a while for them. */
+    void stop() {
         ended.complete(null);
         threads.forEach(Thread::interrupt);
         try {

@@ -284,6 +284,16 @@ final class RestSource implements ArchiveSource, AutoCloseable {
         }
     }
 
+    /**
+     * Reports why the archiver ends, if the members have heard from it. Otherwise one that a service restarts again and again would
+     * look alive. Call it after the other threads have ended.
+     */
+    void reportExit(String reason) {
+        if (wanted != 0) {
+            report("it has exited: " + reason);
+        }
+    }
+
     @Override
     public void close() {
         reading.close();

@@ -2,14 +2,20 @@ package dev.paxoskv.node.cli.encryption;
 
 import dev.paxoskv.node.cli.console.Causes;
 import dev.paxoskv.node.cli.console.CommandFailure;
+import dev.paxoskv.node.cli.console.Console;
 import dev.paxoskv.node.cli.console.ExitCode;
+import dev.paxoskv.node.input.Spelling;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /** The option of all commands that write or read snapshots and archives. */
 public final class EncryptionOption {
+    private static final String VARIABLE = "PAXOSKV_ENCRYPTION_KEY_FILE";
+
     @Option(
             names = "--encryption-key-file",
             paramLabel = "FILE",
@@ -24,9 +30,7 @@ public final class EncryptionOption {
         if (keys == null) {
             String name = file != null
                     ? file
-                    : System.getenv()
-                            .getOrDefault("PAXOSKV_ENCRYPTION_KEY_FILE", "")
-                            .strip();
+                    : System.getenv().getOrDefault(VARIABLE, "").strip();
             try {
                 keys = file == null && name.isEmpty() ? Keys.NONE : Keys.read(Path.of(name));
             } catch (IOException e) {
@@ -34,5 +38,24 @@ public final class EncryptionOption {
             }
         }
         return keys;
+    }
+
+    /** The same for a command that writes. It warns if a variable was probably meant to turn encryption on. */
+    public Keys keysToWrite(Console console) {
+        if (keys().isEmpty()) {
+            similarVariables(System.getenv().keySet())
+                    .forEach(name -> console.err()
+                            .println("warning: writing without encryption: unknown variable " + name + "; did you mean "
+                                    + VARIABLE + "?"));
+        }
+        return keys();
+    }
+
+    static List<String> similarVariables(Set<String> names) {
+        return names.stream()
+                .filter(name -> !name.equals(VARIABLE))
+                .filter(name -> name.startsWith("PAXOSKV_ENCRYPT")
+                        || Spelling.closest(name, List.of(VARIABLE)).isPresent())
+                .toList();
     }
 }

@@ -99,7 +99,7 @@ public final class SnapshotSaveCommand extends ClientCommand {
     }
 
     private SnapshotFile.Verified save(SnapshotLocation target) throws IOException {
-        try (SnapshotOutput out = target.write(parents, encryption.keys())) {
+        try (SnapshotOutput out = target.write(parents, encryption.keysToWrite(console))) {
             SnapshotFile.Verified saved = new SnapshotDownload(endpoints, out, console).run();
             requireFree(target);
             out.complete(verify ? written -> requireSame(target, written, saved) : null);

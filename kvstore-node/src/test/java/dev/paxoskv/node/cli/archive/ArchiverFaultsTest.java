@@ -23,11 +23,13 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintStream;
 import java.net.URI;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** What users and their monitoring see of a bucket that fails. */
 class ArchiverFaultsTest {
@@ -136,6 +138,28 @@ class ArchiverFaultsTest {
                 assertThatThrownBy(() -> store.read("head").close())
                         .matches(failure -> RejectedLogins.isRejection(failure));
             }
+        }
+    }
+
+    @Test
+    void anArchiverThatCannotContinueTellsTheMembersWhy(@TempDir Path directory) throws IOException {
+        try (ArchiveStore store = new ArchiveLocation.InDirectory(directory).open();
+                FakeNode node = new FakeNode()) {
+            Archiving archiving = new Archiving(ArchivedCluster.withId(1), store);
+            archiving.step();
+            archiving.write(put("k", "v"));
+            for (int request = 0; request < 20; request++) {
+                node.answering(
+                        200,
+                        "application/octet-stream",
+                        ArchivedCluster.withId(1).status().encode());
+            }
+
+            CommandLineRun run = CommandLineRun.of("archive", "run", directory.toString(), "--endpoints", node.url());
+
+            assertThat(run.exitCode()).isEqualTo(ExitCode.ERROR);
+            assertThat(node.requests())
+                    .anyMatch(request -> request.matches("PUT " + RestSource.ARCHIVER + ".*exited.*same.*id.*"));
         }
     }
 
