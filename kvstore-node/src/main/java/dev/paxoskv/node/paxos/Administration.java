@@ -224,8 +224,8 @@ final class Administration {
     }
 
     /** Whether the last slot in flight was chosen just now, so that the target can lead. */
-    boolean isDrained(int slotsInFlight) {
-        return transfer != null && transfer.drainsNow(slotsInFlight);
+    boolean isDrained(int slotsInFlight, long now) {
+        return transfer != null && transfer.drainsNow(slotsInFlight, now);
     }
 
     /** Tells the target to start an election when it has all entries. */

@@ -100,10 +100,21 @@ final class DiskLatency {
         return Math.min(3 * ticks, (long) MOST_PATIENT_TIMEOUTS * tuning.electionTicks());
     }
 
-    /** Whether the oldest write has been pending for much longer than usual. */
+    /** Whether the oldest write has been pending for much longer than usual, or than a fast disk ever needs. */
     boolean isLate(Tuning tuning) {
-        double late = tuning.electionTicks() + LATE_FACTOR * usualTicks;
-        return pendingTicks() > Math.min(late, MOST_TIMEOUTS * tuning.electionTicks());
+        return isUnusual(tuning) || pendingTicks() > (long) MOST_TIMEOUTS * tuning.electionTicks();
+    }
+
+    /** Whether the oldest write is slow even for this disk. */
+    boolean isUnusual(Tuning tuning) {
+        return pendingTicks() > usualLimit(tuning);
+    }
+
+    /** How long a write may take at the disk's usual speed. Unlike {@link #patience}, this soon forgets a hang. */
+    long usualLimit(Tuning tuning) {
+        return Math.min(
+                tuning.electionTicks() + (long) (LATE_FACTOR * usualTicks),
+                (long) MOST_PATIENT_TIMEOUTS * tuning.electionTicks());
     }
 
     /** Whether the oldest write is late, and recent slow writes do not explain that. */

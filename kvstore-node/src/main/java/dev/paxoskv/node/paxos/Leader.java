@@ -276,7 +276,7 @@ final class Leader {
     }
 
     private void continueTransfer(long now) {
-        if (administration.isDrained(replicator.slotsInFlight())) {
+        if (administration.isDrained(replicator.slotsInFlight(), now)) {
             heartbeat(); // the target reports its progress immediately
         }
         administration.tellSuccessor(now);

@@ -6,8 +6,8 @@ import dev.paxoskv.node.paxos.model.MemberId;
 
 /**
  * An attempt of the leader to transfer its leadership. It proposes nothing new, waits until the target has all proposed
- * entries, and tells it to run Phase 1 immediately (Ongaro's dissertation, section 3.10). The attempt ends after an election
- * timeout, so an unresponsive target costs no more than a failed leader.
+ * entries, and tells it to run Phase 1 immediately (Ongaro's dissertation, section 3.10). The entries get the time that the
+ * disk usually needs. The target then gets an election timeout, so an unresponsive one costs no more than a failed leader.
  */
 final class LeadershipTransfer {
     private final Tuning tuning;
@@ -16,6 +16,7 @@ final class LeadershipTransfer {
     private final MemberId target;
     private final long since;
     private boolean drained;
+    private long drainedAt;
     private boolean told;
     private long toldAt;
 
@@ -36,10 +37,13 @@ final class LeadershipTransfer {
     }
 
     /** Whether the last slot was chosen in this step, so that the target should report its progress immediately. */
-    boolean drainsNow(int slotsInFlight) {
-        boolean now = !drained && slotsInFlight == 0;
-        drained |= now;
-        return now;
+    boolean drainsNow(int slotsInFlight, long now) {
+        if (drained || slotsInFlight > 0) {
+            return false;
+        }
+        drained = true;
+        drainedAt = now;
+        return true;
     }
 
     /** Tells the target to start an election when it has all entries; repeats this if there is no response. */
@@ -53,6 +57,8 @@ final class LeadershipTransfer {
     }
 
     boolean isOver(long now) {
-        return now - since > tuning.electionTicks();
+        return drained
+                ? now - drainedAt > tuning.electionTicks()
+                : now - since > outbox.disk().usualLimit(tuning);
     }
 }

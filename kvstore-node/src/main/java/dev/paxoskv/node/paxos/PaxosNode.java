@@ -242,7 +242,7 @@ public final class PaxosNode {
         boolean isValid = from.equals(offered.member())
                 && !offered.isBelow(acceptor.promised())
                 && proposer.ballot().isBelow(offered);
-        if (isValid && governing().isVoter(self) && !outbox.disk().isLate(tuning)) {
+        if (isValid && governing().isVoter(self) && !outbox.disk().isUnusual(tuning)) {
             election.follow(offered);
             proposer.start(election.nextBallot(acceptor.promised()), now);
             history.explain(Reason.TRANSFER);
@@ -343,6 +343,11 @@ public final class PaxosNode {
 
     /** A member with a slow disk gives way to faster ones. After a failed ballot, there may be none, so it waits for its disk. */
     private boolean isDiskTooSlow() {
+        if (history.failedBallots() == 0
+                && proposer.role() == Effect.Role.CANDIDATE
+                && history.cause().reason() == Reason.TRANSFER) {
+            return outbox.disk().isUnusual(tuning); // it was asked to lead, so it gives way only if its disk gets worse
+        }
         return history.failedBallots() == 0
                 ? outbox.disk().isLate(tuning)
                 : outbox.disk().isStuck(tuning);

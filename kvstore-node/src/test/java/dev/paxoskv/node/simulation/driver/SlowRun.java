@@ -4,6 +4,7 @@ import static dev.paxoskv.node.simulation.Violation.require;
 import static dev.paxoskv.node.simulation.driver.Timeline.SECOND;
 
 import dev.paxoskv.node.paxos.model.Ballot;
+import dev.paxoskv.node.paxos.model.MemberId;
 import dev.paxoskv.node.replica.KeyValueService.Consistency;
 import dev.paxoskv.node.replica.NodeStatus;
 import dev.paxoskv.node.replica.Replica;
@@ -81,6 +82,9 @@ public final class SlowRun implements BiFunction<Long, Boolean, Outcome> {
                 timeline.advance(MINUTE, () -> false);
                 keepsLeaderWhileLeasesExpire(leases);
             }
+            if (hardware == Hardware.SLOW_DISKS || hardware == Hardware.SLOWEST_DISKS) {
+                transfersWithOneBallot();
+            }
             timeline.advance(dice.between(SECOND, 2 * SECOND), () -> false);
             cluster.host(ballot().member()).kill();
             if (hardware == Hardware.STARVED_AT_FAILOVER) {
@@ -114,6 +118,23 @@ public final class SlowRun implements BiFunction<Long, Boolean, Outcome> {
             leases.abandonSome();
             measure("expiry", hardware.leaseLifeNanos(LeaseHolders.TTL_SECONDS), leases::abandonedHaveExpired);
             require(ballot().equals(before), "stable leadership", () -> ballot() + " has replaced " + before);
+        }
+
+        private void transfersWithOneBallot() {
+            Ballot before = ballot();
+            Host leader = cluster.host(before.member());
+            MemberId target = statuses()
+                    .map(NodeStatus::member)
+                    .filter(member -> !member.equals(before.member()))
+                    .findFirst()
+                    .orElseThrow();
+            leader.run(() -> {
+                var _ = replica(leader).transfer(target);
+            });
+            requireProgress("transfer", hardware.recoveryNanos(), before);
+            requireAcknowledgedWrites();
+            Ballot wanted = new Ballot(before.round() + 1, target);
+            require(ballot().equals(wanted), "stable leadership", () -> ballot() + " has replaced " + wanted);
         }
 
         /** Requires that all running nodes are ready, and apply a write under a ballot above this one. */
