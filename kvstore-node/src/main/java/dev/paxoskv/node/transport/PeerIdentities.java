@@ -131,6 +131,15 @@ final class PeerIdentities {
         }
     }
 
+    /** Explains a peer's rejection in a few words, for the status of that peer; empty if it concerns no copy. */
+    Optional<String> summarize(Reason rejection) {
+        if (rejection == Reason.REASON_OTHER_ADDRESS) {
+            return Optional.of("it knows " + self.name() + " by another address, and rejects this node as a copy");
+        }
+        String directory = rollbacks.isRolledBack() ? "the data directory of " + self.name() : "its data directory";
+        return rejection == Reason.REASON_ROLLED_BACK ? Optional.of(directory + " was rolled back") : Optional.empty();
+    }
+
     synchronized void disconnected(MemberId peer) {
         locations.disconnected(peer);
     }

@@ -56,6 +56,9 @@ final class PeerLink implements OutboundStream.Owner {
     private @Nullable String lastReason;
     private long failures;
 
+    /** Why the peer and this node stay apart, if one of them is a copy. */
+    private volatile @Nullable String separation;
+
     /** The IP address of the latest attempt; null if it used the configured address. */
     private @Nullable InetAddress detour;
 
@@ -145,6 +148,12 @@ final class PeerLink implements OutboundStream.Owner {
 
     /** Asks the peer for a report. */
     CompletableFuture<PeerReports.Answer> ask(byte[] question) {
+        if (!isConnected()) {
+            String reason = separation;
+            return reason == null
+                    ? PeerReports.NONE.ask(peer.member(), question)
+                    : CompletableFuture.completedFuture(new PeerReports.Unreachable(reason));
+        }
         return CompletableFuture.supplyAsync(() -> stream, channels.loop())
                 .thenCompose(to -> to == null
                         ? PeerReports.NONE.ask(peer.member(), question)
@@ -256,6 +265,7 @@ final class PeerLink implements OutboundStream.Owner {
             return;
         }
         if (version == 0) {
+            separation = null;
             version = ready.version();
             route.connected();
             LOG.infof(
@@ -301,6 +311,9 @@ final class PeerLink implements OutboundStream.Owner {
     @Override
     public void rejected(ConnectReply.Rejected rejected) {
         home.identities().rejectedBy(peer, detour, rejected);
+        if (detour == null) {
+            separation = home.identities().summarize(rejected.getReason()).orElse(null);
+        }
         if (rejected.getReason() == ConnectReply.Reason.REASON_REMOVED_MEMBER) {
             home.removed(peer.member(), rejected.getConfigEpoch());
         }
@@ -309,6 +322,7 @@ final class PeerLink implements OutboundStream.Owner {
     @Override
     public void connectionRefused(OutboundStream refused) {
         if (refused == stream && detour == null) { // behind NAT, the peer's origin is not where it listens
+            separation = null;
             home.connectionRefused(peer.member());
         }
     }

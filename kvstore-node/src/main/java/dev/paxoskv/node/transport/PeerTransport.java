@@ -155,7 +155,7 @@ public final class PeerTransport implements PeerNetwork, RenewalBackup, PeerRepo
     @Override
     public CompletableFuture<Answer> ask(MemberId member, byte[] question) {
         PeerLink link = links.get(member);
-        return link == null || !link.isConnected() ? PeerReports.NONE.ask(member, question) : link.ask(question);
+        return link == null ? PeerReports.NONE.ask(member, question) : link.ask(question);
     }
 
     /** Asks connected voters that form a quorum with this member. After a failure, the next call asks other ones. */

@@ -47,6 +47,7 @@ class CopiesTest {
         copy.start(peer.peer());
         assertThat(awaitExclusion(copy, Cause.OTHER_ADDRESS)).contains(member.address(), copy.address());
         assertThat(peer.events.rejections).containsOnly(Cause.OTHER_ADDRESS);
+        awaitReport(copy, peer, "rejects this node as a copy");
         member.start(peer.peer());
         exchange(peer, member);
         assertThat(copy.batches).isEmpty();
@@ -86,6 +87,7 @@ class CopiesTest {
         (peerKnows ? peer : moved).transport().members(after, after);
         awaitExclusion(member, Cause.OTHER_ADDRESS);
         exchange(peer, moved);
+        assertThat(report(moved, peer)).doesNotContain("copy");
     }
 
     @Test
@@ -101,6 +103,8 @@ class CopiesTest {
         assertThat(awaitExclusion(member, Cause.ROLLED_BACK)).contains("member remove");
         Await.until("the peer knows", TestNode.PATIENCE, () -> peer.events.rejections.contains(Cause.ROLLED_BACK));
         assertThat(peer.transport().exclusion()).isEmpty();
+        awaitReport(peer, member, "its data directory was rolled back");
+        awaitReport(member, peer, "the data directory of " + member.self.name() + " was rolled back");
         peer.stop();
         member.stop();
         member.start();
@@ -156,6 +160,14 @@ class CopiesTest {
         });
         assertThat(a.transport().exclusion()).isEmpty();
         assertThat(b.transport().exclusion()).isEmpty();
+    }
+
+    private static void awaitReport(TestNode asking, TestNode asked, String reason) {
+        Await.until(reason, TestNode.PATIENCE, () -> report(asking, asked).contains(reason));
+    }
+
+    private static String report(TestNode asking, TestNode asked) {
+        return asking.transport().ask(asked.self.member(), new byte[0]).join().toString();
     }
 
     private static String awaitExclusion(TestNode node, Cause cause) {

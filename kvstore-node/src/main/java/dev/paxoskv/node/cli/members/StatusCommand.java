@@ -59,9 +59,17 @@ public final class StatusCommand extends ClientCommand {
         List<EndpointStatus> shown = all;
         output.print(console, table(shown), () -> array(shown));
         if (output.isText()) {
+            shown.forEach(this::explainIfNotReady);
             warnOfOpenAccess(shown);
         }
         return all.stream().allMatch(EndpointStatus::isReady) ? ExitCode.OK : ExitCode.UNAVAILABLE;
+    }
+
+    private void explainIfNotReady(EndpointStatus status) {
+        String detail = status.cluster().path("detail").asText();
+        if (!status.isReady() && !detail.isEmpty()) {
+            console.err().println(status.endpoint() + " is not ready: " + detail);
+        }
     }
 
     private void warnOfOpenAccess(List<EndpointStatus> all) {

@@ -116,6 +116,16 @@ class StatusCommandTest {
     }
 
     @Test
+    void saysWhyAnEndpointIsNotReady() {
+        follower.saysOfItsCluster("{\"ready\": false, \"detail\": \"it was rolled back\"}");
+
+        CommandLineRun run = CommandLineRun.of("status", "--endpoints", follower.url());
+
+        assertThat(run.exitCode()).isEqualTo(ExitCode.UNAVAILABLE);
+        assertThat(run.errors()).contains(follower.url() + " is not ready: it was rolled back");
+    }
+
+    @Test
     void reportsEndpointThatIsDown() {
         bothNodesAreReady();
         follower.close();
