@@ -51,7 +51,7 @@ final class Announcer {
         return member.name() + " (" + member.id() + ") " + member.role().name().toLowerCase(Locale.ROOT);
     }
 
-    private String describe(ElectionCause cause, Configuration members) {
+    String describe(ElectionCause cause, Configuration members) {
         String former = nameOf(cause.former(), members);
         String time = tick.multipliedBy(cause.ticks()).toMillis() + " ms";
         return switch (cause.reason()) {
@@ -61,8 +61,8 @@ final class Announcer {
             case STEPPED_DOWN -> former + " stepped down or lost its quorum";
             case TRANSFER -> former + " transferred the leadership";
             case UNSEEN ->
-                "this node saw no fault of " + former + "; see the log of "
-                        + nameOf(cause.ballot().member(), members);
+                (former.equals(name) ? "a higher ballot preempted this node" : "this node saw no fault of " + former)
+                        + "; see the log of " + nameOf(cause.ballot().member(), members);
             case OWN_PAUSE -> "this node did not run for " + time;
             case OWN_QUORUM_LOST -> "this node had no quorum for " + time;
             case OWN_DISK -> "the disk of this node was too slow";
