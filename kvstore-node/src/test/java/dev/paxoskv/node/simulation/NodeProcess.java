@@ -24,6 +24,7 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -45,6 +46,7 @@ public final class NodeProcess {
     private final Map<Long, Requester> requesters = new TreeMap<>();
     private final Map<Long, Consumer<ChangeOutcome>> administrators = new TreeMap<>();
     private final Deque<SessionInput<Reply>> inbox = new ArrayDeque<>();
+    private final SortedMap<Long, Long> writesIssuedAt = new TreeMap<>();
     private final WallClock wallClock;
     private Stamp time = new Stamp(0, 0);
     private boolean alive = true;
@@ -55,6 +57,8 @@ public final class NodeProcess {
     private int leadershipChanges;
     private int leaderships;
     private int quietTicks;
+    private long ticks;
+    private long slowestWrite;
 
     /** A caller that waits for the result of a request. */
     public interface Requester {
@@ -209,7 +213,25 @@ public final class NodeProcess {
             applier.coreInstalled(installed.slot());
         } else if (input instanceof SessionInput.Protocol<Reply>(Input.InstallFailed _)) {
             fetching = false;
+        } else if (input instanceof SessionInput.Tick) {
+            ticks++;
+        } else if (input instanceof SessionInput.Protocol<Reply>(Input.Persisted persisted)) {
+            Map<Long, Long> completed = writesIssuedAt.headMap(persisted.id() + 1);
+            completed.values().forEach(issuedAt -> slowestWrite = Math.max(slowestWrite, ticks - issuedAt));
+            completed.clear();
         }
+    }
+
+    /** The age of the oldest pending write, in ticks of this process; 0 if there is none. */
+    long pendingWrite() {
+        return writesIssuedAt.isEmpty()
+                ? 0
+                : ticks - writesIssuedAt.firstEntry().getValue();
+    }
+
+    /** The duration of the slowest completed write, in ticks of this process. */
+    long slowestWrite() {
+        return slowestWrite;
     }
 
     private List<SessionEffect<Reply>> stepCore(SessionInput<Reply> input) {
@@ -267,7 +289,10 @@ public final class NodeProcess {
     private void execute(Effect effect) {
         switch (effect) {
             case Effect.Send(Envelope envelope) -> send(envelope);
-            case Effect.Persist persist -> node.disk().submit(persist);
+            case Effect.Persist persist -> {
+                writesIssuedAt.put(persist.id(), ticks);
+                node.disk().submit(persist);
+            }
             case Effect.Chosen(long slot, Entry entry) -> {
                 world.trace()
                         .event(

@@ -29,7 +29,7 @@ public final class Simulation {
     /** After that, the leader must not change for this many ticks. */
     static final int STABLE_TICKS = 100;
 
-    /** A leader whose disk has been slow before may need this number of election timeouts to conclude that it hangs. */
+    /** A leader with a hung disk gets at most this number of extra election timeouts. */
     private static final int HUNG_LEADER_TIMEOUTS = 64;
 
     private static final int CHECK_EVERY = 5;
@@ -210,7 +210,7 @@ public final class Simulation {
 
     /** Checks that the leader does not change, and that it is a node without faults. */
     private void staysStable(Survivors survivors) {
-        int patience = HUNG_LEADER_TIMEOUTS * plan.tuning().electionTicks();
+        long patience = patienceWithLeader();
         for (int i = 0; i < patience && survivors.nodes().stream().noneMatch(Node::leads); i++) {
             world.runTicks(1);
         }
@@ -226,6 +226,22 @@ public final class Simulation {
                 survivors.nodes().stream().anyMatch(Node::leads),
                 "stable leadership",
                 () -> "a member with a hung disk leads, although others can write");
+    }
+
+    /**
+     * The extra ticks that a leader may need to conclude that its disk hangs. Its pending write may take three times as long as
+     * its slowest earlier one, or as the survivors have needed to serve clients without it.
+     */
+    private long patienceWithLeader() {
+        long patience = 0;
+        for (Node node : world.nodes()) {
+            NodeProcess process = node.process();
+            if (process != null && node.leads()) {
+                long pending = process.pendingWrite();
+                patience = Math.max(patience, 3 * Math.max(process.slowestWrite(), pending) - pending);
+            }
+        }
+        return Math.min(patience, (long) HUNG_LEADER_TIMEOUTS * plan.tuning().electionTicks());
     }
 
     /** Picks the nodes that continue without faults, and excludes all others. */
