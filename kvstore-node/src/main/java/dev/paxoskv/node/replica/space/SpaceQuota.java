@@ -230,7 +230,7 @@ public final class SpaceQuota implements SpaceExchange {
     }
 
     private static String advice(SpaceStatus space) {
-        return text(space) + ". Delete keys and compact, or enlarge the volume";
+        return text(space) + ". 'paxoskv diagnose' says whether to compact, delete keys, or enlarge the volume";
     }
 
     private static String text(SpaceStatus space) {

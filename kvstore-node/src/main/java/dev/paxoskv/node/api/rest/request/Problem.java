@@ -160,7 +160,7 @@ public record Problem(int status, String code, String detail, Effect effect) {
                 none(
                         507,
                         name,
-                        "the cluster has no space for more data. Delete keys and compact old revisions, or enlarge the"
+                        "the cluster has no space for more data. 'paxoskv diagnose' says whether to compact, delete keys, or enlarge the"
                                 + " volumes. Reads, deletes and compaction work; writes resume when there is space");
             case QUOTA_EXCEEDED -> none(507, name, code.message());
             case INVALID_QUOTA -> none(400, name, "give max_keys, max_bytes or both, each of 1 or more");
