@@ -2,6 +2,7 @@ package dev.paxoskv.node.network;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
+import java.io.BufferedOutputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
@@ -19,6 +20,7 @@ public final class RawHttp2 implements AutoCloseable {
     private static final int SETTINGS = 4;
     private static final int END_HEADERS = 4;
     private static final int END_STREAM = 1;
+    private static final int WINDOW_UPDATE = 8;
     private static final int CONTINUATION = 9;
     private static final int INITIAL_WINDOW = 4;
     private static final int CANCEL = 8;
@@ -32,7 +34,7 @@ public final class RawHttp2 implements AutoCloseable {
     public RawHttp2(int port, int window) throws IOException {
         socket = new Socket(InetAddress.getLoopbackAddress(), port);
         socket.setSoTimeout(60_000);
-        out = new DataOutputStream(socket.getOutputStream());
+        out = new DataOutputStream(new BufferedOutputStream(socket.getOutputStream()));
         out.write("PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n".getBytes(US_ASCII));
         ByteArrayOutputStream settings = new ByteArrayOutputStream();
         DataOutputStream setting = new DataOutputStream(settings);
@@ -134,14 +136,25 @@ public final class RawHttp2 implements AutoCloseable {
         frame(RST_STREAM, 0, stream, new byte[] {0, 0, 0, CANCEL});
     }
 
+    /** Opens all windows and cancels a call in one packet, so that the server is in the middle of writing. */
+    public void widenAndReset(int stream) throws IOException {
+        queue(WINDOW_UPDATE, 0, 0, new byte[] {1, 0, 0, 0});
+        queue(SETTINGS, 0, 0, new byte[] {0, INITIAL_WINDOW, 1, 0, 0, 0});
+        reset(stream);
+    }
+
     private void frame(int type, int flags, int stream, byte[] payload) throws IOException {
+        queue(type, flags, stream, payload);
+        out.flush();
+    }
+
+    private void queue(int type, int flags, int stream, byte[] payload) throws IOException {
         out.writeByte(payload.length >> 16);
         out.writeShort(payload.length);
         out.writeByte(type);
         out.writeByte(flags);
         out.writeInt(stream);
         out.write(payload);
-        out.flush();
     }
 
     /** Waits until the server answers a call. */

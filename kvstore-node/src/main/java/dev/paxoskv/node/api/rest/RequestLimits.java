@@ -67,15 +67,16 @@ public final class RequestLimits {
         var _ = budgets.admit(ClientConnection.of(connection)); // Quarkus closes those above the limit
         connection
                 .pipeline()
-                .addFirst(
-                        new CanceledWrites(),
-                        new HeadLimit(
-                                budgets.memory().requests(), budgets.memory().arrival()));
+                .addFirst(new HeadLimit(
+                        budgets.memory().requests(), budgets.memory().arrival()));
     }
 
     private void begin(RoutingContext routing) {
         Channel connection = HttpChannels.of(routing.request().connection());
         UnreadBytes.count(connection, budgets.memory().answers());
+        if (routing.request().version() == HttpVersion.HTTP_2) {
+            CanceledWrites.ignore(connection);
+        }
         headIsComplete(routing, connection);
         if (GrpcRequests.isCall(routing.request())) {
             routing.next();

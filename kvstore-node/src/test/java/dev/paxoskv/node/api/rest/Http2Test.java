@@ -124,6 +124,21 @@ class Http2Test extends HttpTestBase {
         }
     }
 
+    @Test
+    void cancelingAnAnswerThatIsBeingWrittenKeepsTheConnection() throws Exception {
+        put("a", "x".repeat(1_000_000));
+        try (RawHttp2 reader = new RawHttp2(port(), 1000)) {
+            int stream = reader.begin("etcdserverpb.KV/Range");
+            reader.sendRequest(stream, new byte[] {10, 1, 'a'});
+            reader.awaitAnswer();
+            reader.widenAndReset(stream);
+            for (int i = 0; i < 3; i++) {
+                reader.get("/api/v1/kv/missing");
+                assertThatCode(reader::awaitAnswer).doesNotThrowAnyException();
+            }
+        }
+    }
+
     /** Empty frames never reach the limit on the size of headers. */
     @ParameterizedTest
     @ValueSource(ints = {0, 1, 16_000})
