@@ -33,11 +33,15 @@ public final class MemoryPlan {
     private static final int CLIENT_PORTS = 2;
     private static final int HEAP_OF_CALL = 32 << 10;
 
+    /** What a stream uses on the HTTP port. On the gRPC port, it uses half as much. */
+    private static final int LASTING_CALL_BYTES = 8 << 10;
+
     private static final MemoryPlan OF_PROCESS =
             new MemoryPlan(Runtime.getRuntime().maxMemory());
 
     private final long heap;
     private volatile Store store = new Store(0, () -> 0);
+    private volatile LongSupplier openLastingCalls = () -> 0;
 
     private record Store(long cacheBytes, LongSupplier dataBytes) {}
 
@@ -59,6 +63,19 @@ public final class MemoryPlan {
      */
     public void follow(long cacheBytes, LongSupplier dataBytes) {
         store = new Store(cacheBytes, dataBytes);
+    }
+
+    /** Makes the shared limits follow the number of streams and waiting calls. */
+    public void followLastingCalls(LongSupplier open) {
+        openLastingCalls = open;
+    }
+
+    /**
+     * The current limit for the streams and waiting calls of all client ports. They take from the shared part, and beyond the
+     * plan an eighth of the heap, since the queues and the response are rarely all full.
+     */
+    public long lastingCalls() {
+        return Math.clamp(restBytes() - LEAST_SHARED_BYTES + heap / 8, 0, heap / 4) / LASTING_CALL_BYTES;
     }
 
     /** The limit for the index of all keys and the leases together. */
@@ -102,7 +119,11 @@ public final class MemoryPlan {
     }
 
     private long sixteenthOfShared() {
-        return Math.max(LEAST_SHARED_BYTES, heap - fixedBytes() - store.dataBytes.getAsLong()) / 16;
+        return Math.max(LEAST_SHARED_BYTES, restBytes() - LASTING_CALL_BYTES * openLastingCalls.getAsLong()) / 16;
+    }
+
+    private long restBytes() {
+        return heap - fixedBytes() - store.dataBytes.getAsLong();
     }
 
     private long fixedBytes() {

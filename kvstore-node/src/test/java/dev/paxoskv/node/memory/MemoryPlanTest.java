@@ -51,6 +51,18 @@ class MemoryPlanTest {
         assertThat(plan.plannedBytes()).isEqualTo(512 * MIB);
     }
 
+    @Test
+    void streamsShareTheHeapWithTheDataAndTheRequests() {
+        MemoryPlan plan = plan(512 * MIB, DEFAULT_CACHE);
+        plan.followLastingCalls(plan::lastingCalls);
+        assertThat(plan.lastingCalls()).isEqualTo(16_384);
+        assertThat(sharedLimits(plan)).containsExactly(9 * MIB, 36 * MIB, 18 * MIB);
+        data.set(256 * MIB);
+        assertThat(plan.lastingCalls()).isEqualTo(8192);
+        data.set(450 * MIB);
+        assertThat(plan.lastingCalls()).isZero();
+    }
+
     private static List<Long> sharedLimits(MemoryPlan plan) {
         return List.of(plan.unsavedBytes(), plan.requestBytes(), plan.eventBytes());
     }

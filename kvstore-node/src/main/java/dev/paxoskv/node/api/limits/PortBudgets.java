@@ -1,5 +1,6 @@
 package dev.paxoskv.node.api.limits;
 
+import dev.paxoskv.node.memory.MemoryPlan;
 import dev.paxoskv.node.scope.Budget;
 import dev.paxoskv.node.scope.Scope;
 import dev.paxoskv.node.service.metrics.RequestMetrics;
@@ -16,6 +17,16 @@ public final class PortBudgets {
     /** A connection can have this multiple of the lasting calls that are left. */
     private static final int LASTING_SHARE = 3;
 
+    /** Each kind gets this fraction of its limit even if the node has no lasting calls left, so that none is crowded out. */
+    private static final int ASSURED_FRACTION = 16;
+
+    private static final Budget LASTING_OF_PROCESS = new Budget(MemoryPlan.ofProcess()::lastingCalls);
+
+    static {
+        MemoryPlan.ofProcess().followLastingCalls(LASTING_OF_PROCESS::used);
+    }
+
+    private final Budget lastingOfNode;
     private final Budget connections;
     private final Budget watchConnections;
     private final Map<CallKind, Budget> calls = new EnumMap<>(CallKind.class);
@@ -24,6 +35,11 @@ public final class PortBudgets {
 
     /** Creates the budgets. Both limits for calls apply to each {@link CallKind} separately. */
     public PortBudgets(int connections, int calls, int lastingCallsOfConnection, MemoryLimits memory) {
+        this(connections, calls, lastingCallsOfConnection, memory, LASTING_OF_PROCESS);
+    }
+
+    PortBudgets(int connections, int calls, int lastingCallsOfConnection, MemoryLimits memory, Budget lastingOfNode) {
+        this.lastingOfNode = lastingOfNode;
         this.connections = new Budget(connections);
         this.lastingCallsOfConnection = lastingCallsOfConnection;
         this.memory = memory;
@@ -51,7 +67,7 @@ public final class PortBudgets {
     public boolean admit(ClientConnection connection, Scope call, CallKind kind) {
         Budget all = Objects.requireNonNull(calls.get(kind));
         Budget own = connection.calls(kind);
-        long left = all.left() - 1;
+        long left = (kind == CallKind.SHORT ? all.left() : lastingLeft(all)) - 1;
         long share = kind == CallKind.SHORT ? left : Math.min(lastingCallsOfConnection, LASTING_SHARE * left);
         boolean fillsConnection = kind == CallKind.WATCH && !connection.isMultiplexed();
         boolean admitted = own.used() < share
@@ -59,9 +75,15 @@ public final class PortBudgets {
                 && call.take(all, 1)
                 && call.take(own, 1);
         if (admitted && kind != CallKind.SHORT) {
+            var _ = call.take(lastingOfNode, 1); // an assured call can exceed it
             connection.keepRoomForShortCalls();
         }
         return admitted;
+    }
+
+    private long lastingLeft(Budget ofKind) {
+        long assured = ofKind.limit() / ASSURED_FRACTION - ofKind.used();
+        return Math.min(ofKind.left(), Math.max(assured, lastingOfNode.left()));
     }
 
     /** Registers the gauges of all budgets. */
@@ -70,6 +92,7 @@ public final class PortBudgets {
         gauges.accept("connections", connections);
         gauges.accept("watch_connections", watchConnections);
         calls.forEach((kind, budget) -> gauges.accept(kind.budget(), budget));
+        gauges.accept("lasting_calls", lastingOfNode);
         gauges.accept("request_bytes", memory.requests());
         metrics.budget(port, "unread_bytes", memory.answers()::bytes, memory.answers()::limit);
     }
