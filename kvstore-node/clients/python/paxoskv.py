@@ -58,6 +58,7 @@ from dataclasses import dataclass, field, replace
 from datetime import datetime, timedelta
 from decimal import Decimal
 from typing import Any, Callable, TypeVar, Union
+from weakref import WeakKeyDictionary
 
 __version__ = "0.2.0"
 
@@ -93,6 +94,9 @@ DEFAULT_URL = DEFAULT_ENDPOINT  # deprecated
 
 _WRONG_PORT = "use the HTTP port of a PaxosKV node (4000 by default), not its gRPC or peer port"
 
+# Returns the successor of a context, if it has one. A context that other threads use must not be changed.
+_RENEWALS: WeakKeyDictionary[ssl.SSLContext, Callable[[], ssl.SSLContext | None]] = WeakKeyDictionary()
+
 
 class _Endpoint:
     """The address of one node. `url` has no user name or password: they are in `login`."""
@@ -127,6 +131,8 @@ class _Endpoint:
         """Opens a connection. Raises OSError if that fails."""
         connection: http.client.HTTPConnection
         if self._secure:
+            if context is not None and context in _RENEWALS:
+                context = _RENEWALS[context]() or context
             connection = http.client.HTTPSConnection(self._host, self._port, timeout=timeout, context=context)
         else:
             connection = http.client.HTTPConnection(self._host, self._port, timeout=timeout)
@@ -757,7 +763,7 @@ def _arguments_of(environment: Mapping[str, str]) -> dict[str, Any]:
     if "TIMEOUT" in given:
         arguments["timeout"] = _seconds("PAXOSKV_TIMEOUT", given["TIMEOUT"])
     if given.keys() & {"CACERT", "CERT", "KEY"}:
-        arguments["ssl_context"] = _context_of(given.get("CACERT"), given.get("CERT"), given.get("KEY"))
+        arguments["ssl_context"] = _renewed_context(given.get("CACERT"), given.get("CERT"), given.get("KEY"))
     return arguments
 
 
@@ -769,6 +775,28 @@ def _reject_misspelling(variable: str) -> None:
     swapped = [known for known in _VARIABLES if sorted(known) == sorted(name)]
     for known in swapped or difflib.get_close_matches(name, _VARIABLES, n=1, cutoff=0.85):
         raise ValueError(f"unknown variable {variable}; did you mean {_PREFIX}{known}?")
+
+
+def _renewed_context(*files: str | None) -> ssl.SSLContext:
+    """Returns a context that new connections replace after its files have changed."""
+
+    def versions() -> list[tuple[int, int]]:
+        found = [os.stat(file) for file in files if file and os.path.isfile(file)]
+        return [(each.st_ino, each.st_mtime_ns) for each in found]
+
+    latest: tuple[list[tuple[int, int]], ssl.SSLContext | None] = versions(), None
+
+    def renewed() -> ssl.SSLContext | None:
+        nonlocal latest
+        with suppress(OSError, ValueError):  # a file is being replaced
+            if (current := versions()) != latest[0]:
+                latest = current, _context_of(*files)
+        return latest[1]
+
+    context = _context_of(*files)
+    if all(os.path.isfile(file) for file in files if file):  # a pipe can be read only once
+        _RENEWALS[context] = renewed
+    return context
 
 
 def _context_of(authorities: str | None, certificate: str | None, key: str | None) -> ssl.SSLContext:
@@ -1041,7 +1069,9 @@ class _Transport:
             return self._send_to(endpoint, replace(request, headers=headers))
 
         answer = attempt()
-        return attempt() if answer.status == 401 and self.forget_token() else answer
+        # The token of a function can expire while a request waits.
+        again = answer.status == 401 and (self.forget_token() or self._login.current_token is not None)
+        return attempt() if again else answer
 
     def _send_to(self, endpoint: _Endpoint, request: _Request) -> _Answer:
         answer = self._exchange(endpoint, request)
@@ -1283,6 +1313,7 @@ class Lock:
 def _acquire(transport: _Transport, name: Text, lease: int, deadline: float) -> int:
     """Waits for a lock, and returns its revision."""
     first = True
+    interrupted = False
     while True:
         wait = math.ceil(min(LOCK_WAIT, max(0.0, deadline - _now())))
         timeout = None if transport.timeout is None else transport.timeout + wait
@@ -1293,7 +1324,14 @@ def _acquire(transport: _Transport, name: Text, lease: int, deadline: float) -> 
             if _now() >= deadline:
                 raise
             time.sleep(RETRY_PAUSE)  # a retry is safe: the lease has one place in the queue
+        except Unavailable:
+            # A wait ends when the certificate of its connection expires. A new connection may have a renewed one.
+            if interrupted or _now() >= deadline:
+                raise
+            interrupted = True
+            transport.close()
         except KVError as error:
+            interrupted = False
             if error.code != "locked":
                 raise
             if _now() >= deadline:

@@ -5,6 +5,7 @@ from __future__ import annotations
 import json
 import os
 import ssl
+import tempfile
 from datetime import timedelta
 from unittest import mock
 
@@ -131,6 +132,21 @@ class LoginTest(WithAnswers):
             self.assertEqual(["http://localhost:4000"], Client().endpoints)
             return Client.from_env(**(arguments or {}))
 
+    def test_new_connections_use_a_replaced_certificate(self) -> None:
+        old, new = mock.Mock(), mock.Mock()
+        with (
+            tempfile.NamedTemporaryFile() as file,
+            mock.patch("ssl.create_default_context", side_effect=[old, ssl.SSLError("half written"), new]),
+            mock.patch("http.client.HTTPSConnection", side_effect=ConnectionRefusedError) as connect,
+        ):
+            os.utime(file.name, (1, 1))
+            client = self.from_env(ENDPOINTS="https://localhost:1", CERT=file.name)
+            for changed in 1, 2, 2, 2:
+                os.utime(file.name, (changed, changed))
+                self.assertRaises(Unavailable, client.count)
+
+        self.assertEqual([old, old, new, new], [call.kwargs["context"] for call in connect.call_args_list])
+
     def test_variables(self) -> None:
         self.answer_with(*[COUNT] * 4)
         url = self.node.url + "\r\n"
@@ -195,6 +211,16 @@ class AdviceTest(WithAnswers):
             self.answer_with(LEASE, problem(409, "locked"), queue, ok({}))
             with self.assertRaisesRegex(LockTimeout, message), self.client.lock("backup", ttl="1h", timeout="0s"):
                 self.fail("the lock is not free")
+
+    def test_a_wait_for_a_lock_continues_once_with_renewed_credentials(self) -> None:
+        client = Client(self.node.url, token=lambda: "T")
+        for lapse in problem(401, "invalid_token"), (503, {}, b'{"code": "not_serving", "outcome": "none"}'):
+            self.answer_with(LEASE, lapse, ok({"revision": "9"}), ok({}))
+            with client.lock("backup", ttl="1h") as lock:
+                self.assertEqual(9, lock.revision)
+            self.answer_with(LEASE, lapse, lapse, ok({}))
+            with self.assertRaises(KVError), client.lock("backup", ttl="1h"):
+                self.fail("the credentials were not renewed")
 
     def test_an_endless_wait_behind_a_key_without_a_lease_is_logged(self) -> None:
         self.answer_with(LEASE, problem(409, "locked"), self.queue(), ok({"revision": "9"}), ok({}))

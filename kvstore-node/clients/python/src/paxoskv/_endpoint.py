@@ -8,11 +8,16 @@ import socket
 import ssl
 import urllib.parse
 from collections.abc import Iterable
+from typing import Callable
+from weakref import WeakKeyDictionary
 
 DEFAULT_ENDPOINT = "http://localhost:4000"
 DEFAULT_URL = DEFAULT_ENDPOINT  # deprecated
 
 _WRONG_PORT = "use the HTTP port of a PaxosKV node (4000 by default), not its gRPC or peer port"
+
+# Returns the successor of a context, if it has one. A context that other threads use must not be changed.
+_RENEWALS: WeakKeyDictionary[ssl.SSLContext, Callable[[], ssl.SSLContext | None]] = WeakKeyDictionary()
 
 
 class _Endpoint:
@@ -48,6 +53,8 @@ class _Endpoint:
         """Opens a connection. Raises OSError if that fails."""
         connection: http.client.HTTPConnection
         if self._secure:
+            if context is not None and context in _RENEWALS:
+                context = _RENEWALS[context]() or context
             connection = http.client.HTTPSConnection(self._host, self._port, timeout=timeout, context=context)
         else:
             connection = http.client.HTTPConnection(self._host, self._port, timeout=timeout)

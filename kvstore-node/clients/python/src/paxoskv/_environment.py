@@ -3,11 +3,14 @@
 from __future__ import annotations
 
 import difflib
+import os
 import ssl
 from collections.abc import Mapping
+from contextlib import suppress
 from typing import Any
 
 from ._arguments import _seconds
+from ._endpoint import _RENEWALS
 
 _PREFIX = "PAXOSKV_"
 _VARIABLES = ("ENDPOINTS", "TIMEOUT", "CACERT", "CERT", "KEY", "USER", "PASSWORD", "TOKEN")
@@ -33,7 +36,7 @@ def _arguments_of(environment: Mapping[str, str]) -> dict[str, Any]:
     if "TIMEOUT" in given:
         arguments["timeout"] = _seconds("PAXOSKV_TIMEOUT", given["TIMEOUT"])
     if given.keys() & {"CACERT", "CERT", "KEY"}:
-        arguments["ssl_context"] = _context_of(given.get("CACERT"), given.get("CERT"), given.get("KEY"))
+        arguments["ssl_context"] = _renewed_context(given.get("CACERT"), given.get("CERT"), given.get("KEY"))
     return arguments
 
 
@@ -45,6 +48,28 @@ def _reject_misspelling(variable: str) -> None:
     swapped = [known for known in _VARIABLES if sorted(known) == sorted(name)]
     for known in swapped or difflib.get_close_matches(name, _VARIABLES, n=1, cutoff=0.85):
         raise ValueError(f"unknown variable {variable}; did you mean {_PREFIX}{known}?")
+
+
+def _renewed_context(*files: str | None) -> ssl.SSLContext:
+    """Returns a context that new connections replace after its files have changed."""
+
+    def versions() -> list[tuple[int, int]]:
+        found = [os.stat(file) for file in files if file and os.path.isfile(file)]
+        return [(each.st_ino, each.st_mtime_ns) for each in found]
+
+    latest: tuple[list[tuple[int, int]], ssl.SSLContext | None] = versions(), None
+
+    def renewed() -> ssl.SSLContext | None:
+        nonlocal latest
+        with suppress(OSError, ValueError):  # a file is being replaced
+            if (current := versions()) != latest[0]:
+                latest = current, _context_of(*files)
+        return latest[1]
+
+    context = _context_of(*files)
+    if all(os.path.isfile(file) for file in files if file):  # a pipe can be read only once
+        _RENEWALS[context] = renewed
+    return context
 
 
 def _context_of(authorities: str | None, certificate: str | None, key: str | None) -> ssl.SSLContext:

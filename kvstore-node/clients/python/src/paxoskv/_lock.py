@@ -61,6 +61,7 @@ class Lock:
 def _acquire(transport: _Transport, name: Text, lease: int, deadline: float) -> int:
     """Waits for a lock, and returns its revision."""
     first = True
+    interrupted = False
     while True:
         wait = math.ceil(min(LOCK_WAIT, max(0.0, deadline - _now())))
         timeout = None if transport.timeout is None else transport.timeout + wait
@@ -71,7 +72,14 @@ def _acquire(transport: _Transport, name: Text, lease: int, deadline: float) -> 
             if _now() >= deadline:
                 raise
             time.sleep(RETRY_PAUSE)  # a retry is safe: the lease has one place in the queue
+        except Unavailable:
+            # A wait ends when the certificate of its connection expires. A new connection may have a renewed one.
+            if interrupted or _now() >= deadline:
+                raise
+            interrupted = True
+            transport.close()
         except KVError as error:
+            interrupted = False
             if error.code != "locked":
                 raise
             if _now() >= deadline:

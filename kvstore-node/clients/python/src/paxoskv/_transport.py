@@ -128,7 +128,9 @@ class _Transport:
             return self._send_to(endpoint, replace(request, headers=headers))
 
         answer = attempt()
-        return attempt() if answer.status == 401 and self.forget_token() else answer
+        # The token of a function can expire while a request waits.
+        again = answer.status == 401 and (self.forget_token() or self._login.current_token is not None)
+        return attempt() if again else answer
 
     def _send_to(self, endpoint: _Endpoint, request: _Request) -> _Answer:
         answer = self._exchange(endpoint, request)

@@ -3,6 +3,7 @@ package dev.paxoskv.node.cluster;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.paxoskv.node.cli.CommandLineRun;
 import dev.paxoskv.node.service.auth.TestIssuer;
 import dev.paxoskv.node.tls.ClientTls;
 import dev.paxoskv.node.tls.RenewableKeys;
@@ -132,6 +133,48 @@ class CredentialLapseIT {
         Await.until(
                 resumed::toString, TestCluster.PATIENCE, () -> resumed.stream().allMatch(written::equals));
         assertThat(Files.readString(directory.resolve("log"))).doesNotContain("\tat ");
+    }
+
+    @Test
+    void aCommandWaitsForALockBeyondItsFirstCredentials() throws Exception {
+        TestAuthority.Issued first =
+                authority.issue("root", Instant.now().plusSeconds(LIFE_SECONDS), TestAuthority.Extension.ONLY_CLIENT);
+        Path certificate = Files.copy(first.certificate(), directory.resolve("command.pem"));
+        Path key = Files.copy(first.key(), directory.resolve("command-key.pem"));
+        Path token = Files.writeString(directory.resolve("token"), token(LIFE_SECONDS));
+        CompletableFuture<String> lapsed =
+                send(root, token(LIFE_SECONDS + 2), "GET", url(ports.http()) + "/api/v1/watch?key=a", "");
+        var commands = List.of(lock("--cert=" + certificate, "--key=" + key), lock("--token-file=" + token));
+        Await.until(
+                "both commands wait",
+                TestCluster.PATIENCE,
+                () -> new JsonObject(asRoot("GET", "kv?prefix=lock/", ""))
+                                .getJsonArray("items")
+                                .size()
+                        == 3);
+        TestAuthority.Issued renewed = authority.user("root");
+        Files.write(certificate, Files.readAllBytes(renewed.certificate()));
+        Files.write(key, Files.readAllBytes(renewed.key()));
+        Files.writeString(token, token(3600));
+
+        assertThat(lapsed.join()).contains("has expired");
+        asRoot("DELETE", "leases/" + new JsonObject(asRoot("GET", "locks/lock", "")).getString("lease"), "");
+        assertThat(commands)
+                .map(CompletableFuture::join)
+                .allSatisfy(run -> assertThat(run.exitCode()).as(run.errors()).isZero());
+    }
+
+    private CompletableFuture<CommandLineRun> lock(String... login) {
+        List<String> words = new ArrayList<>(List.of(
+                "lock",
+                "lock",
+                "--timeout=2m",
+                "--endpoints=" + url(ports.http()),
+                "--cacert=" + authority.certificate()));
+        words.addAll(List.of(login));
+        words.addAll(List.of("--", "true"));
+        return CompletableFuture.supplyAsync(
+                () -> CommandLineRun.of(words.toArray(String[]::new)), Thread::startVirtualThread);
     }
 
     private void write(List<String> written) {

@@ -19,6 +19,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import javax.net.ssl.SSLSocketFactory;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Mixin;
@@ -120,7 +121,16 @@ public final class EndpointOptions {
     private Http http(Duration silence) {
         Http http = new Http(isSecure() ? tls.read(settings()).context().getSocketFactory() : null, silence);
         http.setLogin(login.login(settings()));
+        http.setTlsRenewal(this::renewed);
         return http;
+    }
+
+    private SSLSocketFactory renewed(SSLSocketFactory previous) {
+        try {
+            return tls.canReadAgain(settings()) ? tls.read(settings()).context().getSocketFactory() : previous;
+        } catch (CommandFailure unreadable) {
+            return previous; // a file is being replaced
+        }
     }
 
     /** Returns the user and the password, or fails if there is no user. */

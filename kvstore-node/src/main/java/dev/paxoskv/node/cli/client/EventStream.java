@@ -30,10 +30,9 @@ public final class EventStream implements AutoCloseable {
     private static final byte[] NO_BODY = {};
     private static final int LONGEST_PROBLEM = 64 << 10;
 
-    private final EndpointOptions options;
     private final List<URI> endpoints;
     private final Waiting waiting;
-    private Http http;
+    private final Http http;
     private String lastId = "";
 
     /**
@@ -43,7 +42,6 @@ public final class EventStream implements AutoCloseable {
      * @param waiting tells the user when no endpoint serves
      */
     public EventStream(EndpointOptions options, Waiting waiting) {
-        this.options = options;
         this.http = options.http();
         this.endpoints = options.addresses();
         this.waiting = waiting;
@@ -60,10 +58,9 @@ public final class EventStream implements AutoCloseable {
                     }
                     rejections.clear();
                 } catch (IOException e) {
-                    http.close(); // the connection may have failed within a response
                     rejections.add(endpoint + ": " + Causes.of(e));
                 }
-                readCertificatesAgain();
+                http.close(); // the connection may have failed within a response, or its certificate has expired
             }
             if (!rejections.isEmpty()) {
                 String text = "no endpoint serves the watch\n  " + String.join("\n  ", rejections);
@@ -72,17 +69,6 @@ public final class EventStream implements AutoCloseable {
                 }
                 waiting.pause(text + "\nretrying");
             }
-        }
-    }
-
-    /** A node ends the stream when the certificate of the client expires, and the file may have a new one by then. */
-    private void readCertificatesAgain() {
-        try {
-            Http renewed = options.http();
-            http.close();
-            http = renewed;
-        } catch (CommandFailure unreadable) {
-            // a pipe, or a file that is being replaced: the previous certificate stays in use
         }
     }
 

@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;
 import java.util.Map;
+import java.util.function.UnaryOperator;
 import javax.net.ssl.SSLSocketFactory;
 import org.jspecify.annotations.Nullable;
 
@@ -15,7 +16,9 @@ import org.jspecify.annotations.Nullable;
  * <p>The JDK's HTTP client is not used, because it takes longer to start than most commands take to run.
  */
 public final class Http implements Closeable {
-    private final @Nullable SSLSocketFactory tls;
+    private @Nullable SSLSocketFactory tls;
+    private UnaryOperator<SSLSocketFactory> renewal = UnaryOperator.identity();
+    private boolean first = true;
     private Duration timeout;
     private Login login = Login.NONE;
     private @Nullable HttpConnection connection;
@@ -49,10 +52,17 @@ public final class Http implements Closeable {
         HttpConnection used = connection;
         if (used == null || !used.isReusableFor(request.endpoint())) {
             close();
+            tls = first || tls == null ? tls : renewal.apply(tls);
+            first = false;
             used = HttpConnection.open(request.endpoint(), tls, timeout);
             connection = used;
         }
         return used.exchange(request.method(), request.path(), request.body(), request.headers(), timeout);
+    }
+
+    /** Lets a function replace the TLS settings before each connection but the first, since a command can outlive a certificate. */
+    public void setTlsRenewal(UnaryOperator<SSLSocketFactory> renewal) {
+        this.renewal = renewal;
     }
 
     /** Sends each request with this login. */

@@ -30,6 +30,7 @@ final class LockClient implements AutoCloseable {
         String target = RestPaths.ofLock(name)
                 + new RestPaths.Query().with("wait", waitSeconds).toString();
         byte[] body = Json.bytes(Json.object().put("lease", lease.id()).put("value", value));
+        boolean tokenRejected = false;
         while (true) {
             lease.requireHeld();
             switch (client.repeat("POST", target, body, RestClient.JSON)) {
@@ -39,7 +40,10 @@ final class LockClient implements AutoCloseable {
                 }
                 case Attempt.Answered(Answer answer) -> {
                     Problem problem = Problem.of(answer);
-                    if (problem.isPassing()) {
+                    // a wait ends with its token, and the file may have a new one
+                    boolean rejectedBefore = tokenRejected;
+                    tokenRejected = problem.code().equals("invalid_token");
+                    if (problem.isPassing() || (tokenRejected && !rejectedBefore)) {
                         TimeUnit.MILLISECONDS.sleep(PAUSE_MILLIS);
                     } else if (!problem.code().equals("locked")) {
                         throw problem.asFailure();
