@@ -37,6 +37,9 @@ public final class Subscription<M> implements AutoCloseable {
     /** A revision that is being sent in parts. Nothing else is sent meanwhile. */
     private @Nullable LargeRevision large;
 
+    /** The item that the client is getting at this moment. */
+    private @Nullable Item<M> sending;
+
     private boolean reading;
     private boolean closed;
 
@@ -122,6 +125,17 @@ public final class Subscription<M> implements AutoCloseable {
         watches.report(new ProgressRequest(some, id));
     }
 
+    /**
+     * Sends the progress of quiet watchers, before the node interrupts the stream. A client resumes after the last revision
+     * that it has seen, and would fail if that is compacted.
+     */
+    public void sendResumePoints() {
+        if (!closed && large == null) {
+            watches.resumePoints(watchers, outbox, sending)
+                    .forEach((watcher, revision) -> client.progress(watcher.id(), revision));
+        }
+    }
+
     /** Queues a message behind the events so far. */
     public void add(M message) {
         outbox.add(message);
@@ -134,7 +148,8 @@ public final class Subscription<M> implements AutoCloseable {
                 readPart(large);
                 return;
             }
-            switch (outbox.take()) {
+            sending = outbox.take();
+            switch (sending) {
                 case null -> {
                     return;
                 }
@@ -152,6 +167,10 @@ public final class Subscription<M> implements AutoCloseable {
                 }
                 case Item.End<M> _ -> stop();
             }
+            if (sending instanceof Item.Events<M> events) {
+                events.watcher().sent(events.changes());
+            }
+            sending = null;
         }
     }
 

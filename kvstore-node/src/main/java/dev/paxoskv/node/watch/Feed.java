@@ -23,6 +23,7 @@ final class Feed extends Loop {
     private final List<ProgressRequest> progress = new ArrayList<>();
     private volatile boolean listening;
     private volatile int size;
+    private volatile long passedOn;
 
     /**
      * Creates a feed that is not running.
@@ -47,6 +48,11 @@ final class Feed extends Loop {
     /** The number of watchers that are up to date. */
     int size() {
         return size;
+    }
+
+    /** The outboxes of its watchers got all events up to this revision. Thread-safe. */
+    long passedOn() {
+        return passedOn;
     }
 
     /** There is a new view. Thread-safe. */
@@ -92,7 +98,9 @@ final class Feed extends Loop {
         if (!scan.isStarted()) {
             scan.startAtEnd();
         }
-        if (scan.advance(false)) {
+        boolean more = scan.advance(false);
+        passedOn = scan.next() - 1;
+        if (more) {
             return true;
         }
         joinAll();

@@ -180,6 +180,13 @@ public final class Outbox<M> {
         bytes = 0;
     }
 
+    /** The items that wait, in order; only an end if it has dropped some. */
+    synchronized List<Item<M>> waiting() {
+        return closed
+                ? List.of(new Item.End<>())
+                : entries.stream().map(Entry::item).toList();
+    }
+
     /** Whether events are waiting. */
     synchronized boolean hasEvents() {
         return bytes > 0;

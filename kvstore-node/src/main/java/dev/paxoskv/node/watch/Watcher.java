@@ -30,11 +30,14 @@ public final class Watcher {
     /** The first revision that it has not received. Not updated while it gets each revision. */
     long next;
 
-    /** Its outbox got all its events up to this revision. Only for assertions. */
-    private long complete;
+    /** Its outbox got all its events up to this revision. */
+    private volatile long complete;
+
+    /** Its client would resume after this revision, or a later one. Only for the thread of its stream. */
+    private long sent;
 
     /** Whether the feed has it. */
-    boolean inFeed;
+    volatile boolean inFeed;
 
     private List<Change> collected = new ArrayList<>();
 
@@ -60,6 +63,7 @@ public final class Watcher {
         this.outbox = outbox;
         this.id = id;
         next = request.revision();
+        sent = next - 1;
     }
 
     /** The request that describes the watch. */
@@ -137,6 +141,20 @@ public final class Watcher {
     /** Its client is told that no event up to this revision follows. */
     void progressed(long reached) {
         complete = Math.max(complete, reached);
+    }
+
+    /** Its stream has sent these changes. */
+    public void sent(List<Change> changes) {
+        sent = changes.getLast().version().modRevision();
+    }
+
+    long lastSent() {
+        return sent;
+    }
+
+    /** Whether its outbox got all its events up to a revision that the feed has passed on, and nothing as new as that. */
+    boolean isQuietAt(long reached) {
+        return inFeed && !isClosed() && complete < reached;
     }
 
     /** Adds a change of the current revisions. Returns whether it is the first one. */

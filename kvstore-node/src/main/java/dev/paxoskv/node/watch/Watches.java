@@ -4,12 +4,20 @@ import dev.paxoskv.node.memory.MemoryPlan;
 import dev.paxoskv.node.statemachine.ReadView;
 import dev.paxoskv.node.statemachine.RevisionTimes;
 import dev.paxoskv.node.statemachine.command.Principal;
+import dev.paxoskv.node.statemachine.store.DamagedStateException;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jboss.logging.Logger;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The watchers of a node. Each client has an {@link Outbox}, and any number of watchers that fill it.
@@ -140,6 +148,44 @@ public final class Watches implements AutoCloseable {
      */
     public void report(ProgressRequest request) {
         feed.report(request);
+    }
+
+    /**
+     * Finds the watchers of a stream whose last event is compacted, and for each a later revision up to which it has missed
+     * nothing. Unlike {@link #report}, this does not wait for the outbox. On the thread of the stream.
+     *
+     * @param taken an item that has left the outbox, but was not sent
+     */
+    public <M> Map<Watcher, Long> resumePoints(Collection<Watcher> all, Outbox<M> outbox, @Nullable Item<M> taken) {
+        // in this order, because the feed fills outboxes and drops watchers before it advances
+        long reached = feed.passedOn();
+        Map<Watcher, Long> points = new HashMap<>();
+        all.stream().filter(watcher -> watcher.isQuietAt(reached)).forEach(watcher -> points.put(watcher, reached));
+        List<Item<M>> unsent = Stream.concat(Stream.ofNullable(taken), outbox.waiting().stream())
+                .toList();
+        for (Item<M> item : unsent.reversed()) {
+            switch (item) {
+                case Item.Events<M> events ->
+                    points.put(
+                            events.watcher(),
+                            events.changes().getFirst().version().modRevision() - 1);
+                case Item.Large<M>(LargeRevision large) -> points.put(large.watcher(), large.revision() - 1);
+                case Item.Progress<M> _, Item.Canceled<M> _ -> {}
+                case Item.Message<M> _, Item.End<M> _ -> {
+                    return Map.of(); // the client may not know a watcher yet, or events were dropped
+                }
+            }
+        }
+        long compacted;
+        try {
+            compacted = newest.get().compactRevision();
+        } catch (DamagedStateException | CompletionException unreadable) {
+            return Map.of();
+        }
+        points.entrySet()
+                .removeIf(point -> point.getKey().isClosed()
+                        || point.getKey().lastSent() >= Math.min(compacted, point.getValue()));
+        return points;
     }
 
     /** The number of watchers. */

@@ -13,6 +13,7 @@ import dev.paxoskv.node.storage.versions.HeapStateFile;
 import dev.paxoskv.node.storage.versions.VersionStore;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
@@ -53,6 +54,34 @@ class FeedTest {
             }
         }
         assertThat(previous).isEqualTo(LongStream.rangeClosed(2, writes).boxed().toList());
+    }
+
+    @Test
+    void aResumePointNeverPassesAnEventThatWasNotSent() {
+        apply(0, new Operation.OpenSession(1, 1));
+        Outbox<String> outbox = watches.open(() -> {});
+        Watcher quiet = watches.watch(WatchRequest.ofKey(new byte[] {'q'}, 2), outbox, 1);
+        Watcher woken = watches.watch(WatchRequest.ofKey(new byte[] {'w'}, 2), outbox, 2);
+        Watcher future = watches.watch(WatchRequest.ofKey(new byte[] {'q'}, 99), outbox, 3);
+        long slot = 1;
+        for (byte key : "aawwa".getBytes(UTF_8)) { // the revisions 2 to 6
+            apply(slot++, Operation.Put.of(new byte[] {key}, new byte[0]));
+            watches.round();
+        }
+        Watcher lagging = watches.watch(WatchRequest.ofKey(new byte[] {'a'}, 2), outbox, 4);
+        List<Watcher> all = List.of(quiet, woken, future, lagging);
+        assertThat(watches.resumePoints(all, outbox, null))
+                .as("nothing is compacted")
+                .isEmpty();
+
+        apply(slot, new Operation.Compact(3));
+        assertThat(watches.resumePoints(all, outbox, null)).isEqualTo(Map.of(quiet, 6L, woken, 3L));
+        var taken = (Item.Events<String>) Objects.requireNonNull(outbox.take());
+        assertThat(watches.resumePoints(all, outbox, taken)).isEqualTo(Map.of(quiet, 6L, woken, 3L));
+        woken.sent(taken.changes());
+        assertThat(watches.resumePoints(all, outbox, null)).isEqualTo(Map.of(quiet, 6L));
+        outbox.overflow();
+        assertThat(watches.resumePoints(all, outbox, null)).isEmpty();
     }
 
     /** Adds the revision of the previous version of each event; 0 if there is none. */

@@ -4,6 +4,7 @@ import dev.paxoskv.etcd.WatchGrpc;
 import dev.paxoskv.etcd.WatchRequest;
 import dev.paxoskv.etcd.WatchResponse;
 import dev.paxoskv.node.api.etcd.http.CallAttributes;
+import dev.paxoskv.node.api.etcd.limits.CallLimits;
 import dev.paxoskv.node.api.limits.ClientConnection;
 import dev.paxoskv.node.paxos.model.Ballot;
 import dev.paxoskv.node.scope.Scope;
@@ -96,6 +97,7 @@ final class WatchService extends WatchGrpc.WatchImplBase implements ServerInterc
         WatchStream stream =
                 new WatchStream(observer, calls, scope, CONNECTION.get().watchers(), mostWatchers);
         streams.add(stream);
+        CallLimits.beforeInterruption(stream::sendResumePoints);
         if (NEEDS_LEADER.get()) {
             needLeader.add(stream);
             if (!hasLeader()) {

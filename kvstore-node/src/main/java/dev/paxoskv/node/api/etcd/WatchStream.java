@@ -55,6 +55,7 @@ final class WatchStream implements StreamObserver<WatchRequest>, Subscription.Cl
     private long nextId;
     private int unanswered;
     private boolean halfClosed;
+    private boolean sendsFragments;
     private boolean clientHasCanceled;
 
     /**
@@ -206,6 +207,13 @@ final class WatchStream implements StreamObserver<WatchRequest>, Subscription.Cl
         loop.execute(this::reportToQuiet);
     }
 
+    /** Sends nothing after a fragment, because the client would take the next response for the rest of the revision. */
+    void sendResumePoints() {
+        if (!sendsFragments) {
+            subscription.sendResumePoints();
+        }
+    }
+
     private void reportToQuiet() {
         quiet.replaceAll((watcher, wasQuiet) -> {
             if (wasQuiet) {
@@ -244,6 +252,7 @@ final class WatchStream implements StreamObserver<WatchRequest>, Subscription.Cl
             Event event = WatchMessages.event(change, watcher.request().previous());
             if (watcher.request().fragments() && bytes > 0 && bytes + event.getSerializedSize() > FRAGMENT_BYTES) {
                 observer.onNext(response.clone().setFragment(true).build());
+                sendsFragments = true;
                 response.clearEvents();
                 bytes = 0;
             }
@@ -251,6 +260,7 @@ final class WatchStream implements StreamObserver<WatchRequest>, Subscription.Cl
             bytes += event.getSerializedSize();
         }
         observer.onNext(response.build());
+        sendsFragments = false;
     }
 
     @Override
@@ -259,7 +269,9 @@ final class WatchStream implements StreamObserver<WatchRequest>, Subscription.Cl
         for (Change change : changes) {
             response.addEvents(WatchMessages.event(change, watcher.request().previous()));
         }
+        sendsFragments = true;
         observer.onNext(response.setFragment(!last).build());
+        sendsFragments = !last;
     }
 
     @Override

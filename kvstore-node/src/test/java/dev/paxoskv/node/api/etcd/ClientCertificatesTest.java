@@ -12,6 +12,7 @@ import dev.paxoskv.node.tls.RenewableKeys;
 import dev.paxoskv.node.tls.TestAuthority;
 import dev.paxoskv.node.tls.TestAuthority.Issued;
 import dev.paxoskv.node.tls.TlsIdentity;
+import io.etcd.jetcd.api.CompactionRequest;
 import io.etcd.jetcd.api.KVGrpc;
 import io.etcd.jetcd.api.PutRequest;
 import io.etcd.jetcd.api.WatchCreateRequest;
@@ -125,10 +126,24 @@ class ClientCertificatesTest {
                         .build();
                 watch.write(create);
                 assertThat(watch.read().getCreated()).isTrue();
+                watch.write(WatchRequest.newBuilder()
+                        .setCreateRequest(WatchCreateRequest.newBuilder().setKey(ByteString.copyFromUtf8("quiet")))
+                        .build());
+                long quiet = watch.read().getWatchId();
+                for (int revision = 2; revision <= 4; revision++) {
+                    assertThat(put(open)).isEqualTo(Status.Code.OK);
+                    assertThat(watch.read().getEventsCount()).isOne();
+                }
+                KVGrpc.newBlockingStub(open)
+                        .compact(CompactionRequest.newBuilder().setRevision(3).build());
                 keys.renew(cluster.user("alice"));
                 Files.writeString(lists, cluster.revoking(alice.serial()));
                 identity.reload();
                 assertThat(put(etcd, cluster.user("bob").client(cluster))).isEqualTo(Status.Code.OK);
+                var resumePoint = watch.read();
+                assertThat(resumePoint.getWatchId()).isEqualTo(quiet);
+                assertThat(resumePoint.getEventsList()).isEmpty();
+                assertThat(resumePoint.getHeader().getRevision()).isBetween(3L, 5L);
                 assertThatThrownBy(watch::read).hasMessageContainingAll("UNAVAILABLE", "is revoked");
                 Await.until(
                         "the client presents its new certificate",

@@ -63,6 +63,17 @@ public final class CallLimits extends ServerStreamTracer.Factory implements Serv
         }
     }
 
+    /**
+     * Lets the stream that is starting send small last messages, if the node ends it for the client to resume. They must contain
+     * no data, because the credentials may have lapsed. Only for a stream that sends on its event loop.
+     */
+    public static void beforeInterruption(Runnable lastMessages) {
+        LimitedCall<?, ?> call = LASTING.get();
+        if (call != null) {
+            call.beforeInterruption(lastMessages);
+        }
+    }
+
     @Override
     public ServerStreamTracer newServerStreamTracer(String method, Metadata headers) {
         return new IncomingRequest(budgets.memory());

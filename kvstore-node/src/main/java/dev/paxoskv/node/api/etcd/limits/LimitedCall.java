@@ -38,6 +38,8 @@ final class LimitedCall<Q, A> extends SimpleForwardingServerCall<Q, A> {
 
     private Listener<Q> service = new Listener<>() {};
     private CredentialCheck.@Nullable Pass pass;
+    private @Nullable Runnable lastMessages;
+    private boolean interrupting;
     private boolean completed;
     private volatile boolean closed;
     private volatile boolean rejected;
@@ -60,7 +62,22 @@ final class LimitedCall<Q, A> extends SimpleForwardingServerCall<Q, A> {
         request.within(work);
         pass = connection
                 .credentials()
-                .guard(work, request.tokenExpired(), reason -> reject(Status.UNAVAILABLE.withDescription(reason)));
+                .guard(work, request.tokenExpired(), reason -> interrupt(Status.UNAVAILABLE.withDescription(reason)));
+    }
+
+    void beforeInterruption(Runnable sendLast) {
+        lastMessages = sendLast;
+    }
+
+    private void interrupt(Status status) {
+        try {
+            if (lastMessages != null && !closed) {
+                interrupting = true;
+                lastMessages.run();
+            }
+        } finally {
+            reject(status);
+        }
     }
 
     /** Ends the call with an error, unless it is closed. Any thread. */
@@ -82,7 +99,7 @@ final class LimitedCall<Q, A> extends SimpleForwardingServerCall<Q, A> {
     @Override
     public void sendMessage(A message) {
         // a client that has won a lock must learn that
-        if (closed || !(oneAnswer || hasAccess())) {
+        if (closed || !(oneAnswer || interrupting || hasAccess())) {
             return;
         }
         int size = ((MessageLite) message).getSerializedSize();
@@ -94,7 +111,7 @@ final class LimitedCall<Q, A> extends SimpleForwardingServerCall<Q, A> {
                 release();
             }
         } else {
-            reject(oneAnswer ? TOO_MANY : INTERRUPTED);
+            interrupt(oneAnswer ? TOO_MANY : INTERRUPTED);
         }
     }
 

@@ -45,6 +45,7 @@ final class WatchSending implements Subscription.Client<Void> {
 
     /** Clients give up after a problem event. After a plain end, they resume with their current credentials. */
     private void interrupt(String reason) {
+        subscription.sendResumePoints();
         subscription.close();
         response.end(large == null ? ": " + reason + "\n\n" : "");
     }
