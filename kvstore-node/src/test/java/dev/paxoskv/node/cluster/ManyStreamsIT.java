@@ -19,10 +19,16 @@ import io.grpc.ManagedChannel;
 import io.grpc.netty.NettyChannelBuilder;
 import io.grpc.stub.BlockingClientCall;
 import io.grpc.stub.ClientCalls;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.DoublePredicate;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -55,8 +61,55 @@ class ManyStreamsIT {
                     channel.shutdownNow();
                 }
             }
+            eventsThatAreNotReadCount(ports);
             assertThat(node.output()).doesNotContain("\tat ");
         }
+    }
+
+    private static void eventsThatAreNotReadCount(NodePorts ports) throws Exception {
+        ManagedChannel channel = NettyChannelBuilder.forAddress(ports.host(), ports.http())
+                .usePlaintext()
+                .flowControlWindow(1000)
+                .build();
+        try (HttpClient http = HttpClient.newHttpClient()) {
+            for (int i = 0; i < 200; i++) {
+                ClientCalls.blockingBidiStreamingCall(channel, WatchGrpc.getWatchMethod(), CallOptions.DEFAULT)
+                        .write(WatchRequest.newBuilder()
+                                .setCreateRequest(
+                                        WatchCreateRequest.newBuilder().setKey(KEY))
+                                .build());
+            }
+            awaitGauge(http, ports, "paxoskv_watchers ", value -> value == 200);
+            http.send(
+                    request(ports, "/api/v1/kv/a")
+                            .PUT(BodyPublishers.ofByteArray(new byte[20_000]))
+                            .build(),
+                    BodyHandlers.discarding());
+            awaitGauge(
+                    http,
+                    ports,
+                    "paxoskv_budget_used{budget=\"unread_bytes\",port=\"grpc\"",
+                    value -> value > 100 * 20_000);
+        } finally {
+            channel.shutdownNow();
+        }
+    }
+
+    private static HttpRequest.Builder request(NodePorts ports, String path) {
+        return HttpRequest.newBuilder(URI.create("http://" + ports.host() + ":" + ports.http() + path))
+                .version(HttpClient.Version.HTTP_1_1);
+    }
+
+    private static void awaitGauge(HttpClient http, NodePorts ports, String name, DoublePredicate expected) {
+        Await.until(
+                name,
+                TestCluster.PATIENCE,
+                () -> http.sendAsync(request(ports, "/q/metrics").build(), BodyHandlers.ofString())
+                        .join()
+                        .body()
+                        .lines()
+                        .anyMatch(line -> line.startsWith(name)
+                                && expected.test(Double.parseDouble(line.substring(line.lastIndexOf(' '))))));
     }
 
     private static void watchAndCancel(ManagedChannel channel) throws Exception {

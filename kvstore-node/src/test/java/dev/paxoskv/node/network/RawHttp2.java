@@ -29,6 +29,7 @@ public final class RawHttp2 implements AutoCloseable {
     private final Socket socket;
     private final DataOutputStream out;
     private int nextStream = 1;
+    private int resets;
 
     /** @param window bytes of an answer that the server may send */
     public RawHttp2(int port, int window) throws IOException {
@@ -167,12 +168,18 @@ public final class RawHttp2 implements AutoCloseable {
         await(RST_STREAM);
     }
 
+    /** The number of resets that it has read. */
+    public int resets() {
+        return resets;
+    }
+
     private void await(int expected) throws IOException {
         DataInputStream in = new DataInputStream(socket.getInputStream());
         int type;
         do {
             int length = in.readUnsignedByte() << 16 | in.readUnsignedShort();
             type = in.readUnsignedByte();
+            resets += type == RST_STREAM ? 1 : 0;
             in.skipNBytes(1 + 4 + length);
         } while (type != expected);
     }

@@ -136,6 +136,7 @@ class Http2Test extends HttpTestBase {
                 reader.get("/api/v1/kv/missing");
                 assertThatCode(reader::awaitAnswer).doesNotThrowAnyException();
             }
+            assertThat(reader.resets()).as("resets of a stream that is closed").isZero();
         }
     }
 

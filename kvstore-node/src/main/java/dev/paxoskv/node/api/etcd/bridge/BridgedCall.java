@@ -49,6 +49,7 @@ final class BridgedCall<Q, A> extends ServerCall<Q, A> {
     private long counted;
     private boolean closed;
     private boolean gone;
+    private volatile int readyBytes = ENOUGH_BYTES;
     private volatile boolean writable = true;
     private volatile boolean canceled;
 
@@ -166,7 +167,12 @@ final class BridgedCall<Q, A> extends ServerCall<Q, A> {
 
     @Override
     public boolean isReady() {
-        return writable && !canceled && unwritten.get() < ENOUGH_BYTES;
+        return writable && !canceled && unwritten.get() < readyBytes;
+    }
+
+    @Override
+    public void setOnReadyThreshold(int bytes) {
+        readyBytes = bytes;
     }
 
     @Override

@@ -2,6 +2,7 @@ package dev.paxoskv.node.api.etcd.bridge;
 
 import dev.paxoskv.node.api.etcd.EventLoops;
 import dev.paxoskv.node.api.etcd.http.CallAttributes;
+import dev.paxoskv.node.api.etcd.limits.CallLimits;
 import dev.paxoskv.node.api.limits.ClientConnection;
 import dev.paxoskv.node.network.HttpChannels;
 import dev.paxoskv.node.scope.Scope;
@@ -41,7 +42,9 @@ final class BridgedConnection extends ChannelInboundHandlerAdapter {
         loop = channel.eventLoop();
         EventLoops.adopt(loop);
         scope = ClientConnection.of(channel).scope();
-        attributes = CallAttributes.of(channel, first.sslSession());
+        attributes = CallAttributes.of(channel, first.sslSession()).toBuilder()
+                .set(CallLimits.BUFFERS_ON_HEAP, true)
+                .build();
     }
 
     static BridgedConnection of(HttpServerRequest request) {

@@ -9,6 +9,7 @@ import dev.paxoskv.node.api.limits.PortBudgets;
 import dev.paxoskv.node.scope.Scope;
 import dev.paxoskv.node.service.RequestContext;
 import dev.paxoskv.node.tls.NodeTls;
+import io.grpc.Attributes;
 import io.grpc.Context;
 import io.grpc.Contexts;
 import io.grpc.Grpc;
@@ -28,6 +29,12 @@ import org.jspecify.annotations.Nullable;
 
 /** Gives each gRPC call its scope and applies the limits, on both ports and for the JSON gateway. */
 public final class CallLimits extends ServerStreamTracer.Factory implements ServerInterceptor {
+    /** Marks a connection whose unread answers are on the heap. */
+    public static final Attributes.Key<Boolean> BUFFERS_ON_HEAP = Attributes.Key.create("buffers-on-heap");
+
+    /** The limit for unread answers is sized for direct memory, so the copies of an event on the heap count more. */
+    private static final int HEAP_WEIGHT = 4;
+
     /** Calls with one answer that can take long. */
     private static final Set<String> WAITING = Set.of(
             LockGrpc.getLockMethod().getFullMethodName(),
@@ -92,11 +99,13 @@ public final class CallLimits extends ServerStreamTracer.Factory implements Serv
             call.close(rejection, new Metadata());
             return new ServerCall.Listener<>() {};
         }
+        int weight = 1;
         if (kind == CallKind.WATCH && connection.calls(kind).used() > BUFFERED_STREAMS) {
             call.setOnReadyThreshold(SMALL_BUFFER_BYTES);
+            weight = call.getAttributes().get(BUFFERS_ON_HEAP) == null ? 1 : HEAP_WEIGHT;
         }
         LimitedCall<Q, A> limited =
-                new LimitedCall<>(call, connection, scope, budgets.memory().answers());
+                new LimitedCall<>(call, connection, scope, budgets.memory().answers(), weight);
         IncomingRequest request = IncomingRequest.KEY.get();
         if (request != null) { // requests over HTTP/1.1 have arrived
             request.belongsTo(limited, deadlinesOf(connection.loop()));

@@ -27,6 +27,7 @@ final class LimitedCall<Q, A> extends SimpleForwardingServerCall<Q, A> {
 
     private final ClientConnection connection;
     private final UnreadAnswers answers;
+    private final long weight;
     private final boolean oneAnswer;
     private final List<Scope> unread = new ArrayList<>(0);
 
@@ -44,11 +45,13 @@ final class LimitedCall<Q, A> extends SimpleForwardingServerCall<Q, A> {
     private volatile boolean closed;
     private volatile boolean rejected;
 
-    LimitedCall(ServerCall<Q, A> call, ClientConnection connection, Scope scope, UnreadAnswers answers) {
+    /** @param weight how often each unread byte counts */
+    LimitedCall(ServerCall<Q, A> call, ClientConnection connection, Scope scope, UnreadAnswers answers, int weight) {
         super(call);
         this.connection = connection;
         this.scope = scope;
         this.answers = answers;
+        this.weight = weight;
         oneAnswer = call.getMethodDescriptor().getType().serverSendsOneMessage();
         work = scope.onEnd(this::tellEnd);
     }
@@ -126,7 +129,7 @@ final class LimitedCall<Q, A> extends SimpleForwardingServerCall<Q, A> {
     }
 
     private boolean count(int size) {
-        Scope answer = answers.add(scope, size, connection::close);
+        Scope answer = answers.add(scope, weight * size, connection::close);
         if (answer == null) {
             return false;
         }
