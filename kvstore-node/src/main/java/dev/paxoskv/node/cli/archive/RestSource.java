@@ -61,8 +61,8 @@ final class RestSource implements ArchiveSource, AutoCloseable {
     private final LongSupplier nanoTime;
     private final List<URI> given;
     private final Map<URI, Integer> failedReminders = new HashMap<>();
-    private volatile Http reading;
-    private volatile Http reminding;
+    private final Http reading;
+    private final Http reminding;
     private volatile List<URI> members = List.of();
     private volatile long cluster;
     private volatile long wanted;
@@ -84,16 +84,6 @@ final class RestSource implements ArchiveSource, AutoCloseable {
         Http http = options.http();
         http.setTimeout(Collections.min(List.of(LONGEST_SILENCE, options.timeout())));
         return http;
-    }
-
-    /** Reads the TLS files again, since a failure may come from a certificate that was replaced. */
-    private Http renewed(Http old) {
-        old.close();
-        try {
-            return impatient(options);
-        } catch (IOException | CommandFailure _) {
-            return old; // the files are being replaced
-        }
     }
 
     private List<URI> endpoints() {
@@ -143,7 +133,7 @@ final class RestSource implements ArchiveSource, AutoCloseable {
             }
         }
         if (incomplete == null && foreign == null) {
-            reading = renewed(reading);
+            reading.close(); // the next connection reads the TLS files again
             throw new IOException("no endpoint delivered the log: " + String.join("; ", failures), rejection);
         }
         if (!(knowsMembers && failures.isEmpty()) && isPatient()) {
@@ -267,7 +257,7 @@ final class RestSource implements ArchiveSource, AutoCloseable {
         }
         members = newest;
         if (newestEpoch < 0) {
-            reminding = renewed(reminding);
+            reminding.close();
         }
     }
 
