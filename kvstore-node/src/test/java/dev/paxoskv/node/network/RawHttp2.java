@@ -54,6 +54,17 @@ public final class RawHttp2 implements AutoCloseable {
 
     /** Sends a complete GET request and returns its stream. */
     public int get(String target) throws IOException {
+        int stream = queueGet(target);
+        out.flush();
+        return stream;
+    }
+
+    /** Sends a request and cancels it in one packet, so that the stream is gone before the server has its answer. */
+    public void getAndReset(String target) throws IOException {
+        reset(queueGet(target));
+    }
+
+    private int queueGet(String target) throws IOException {
         ByteArrayOutputStream headers = new ByteArrayOutputStream();
         header(headers, ":method", "GET");
         header(headers, ":scheme", "http");
@@ -61,7 +72,7 @@ public final class RawHttp2 implements AutoCloseable {
         header(headers, ":authority", "localhost");
         int stream = nextStream;
         nextStream += 2;
-        frame(HEADERS, END_HEADERS | END_STREAM, stream, headers.toByteArray());
+        queue(HEADERS, END_HEADERS | END_STREAM, stream, headers.toByteArray());
         return stream;
     }
 

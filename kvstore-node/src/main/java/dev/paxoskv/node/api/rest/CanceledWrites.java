@@ -33,9 +33,11 @@ final class CanceledWrites extends ChannelInboundHandlerAdapter {
         }
     }
 
+    /** If the stream was gone before the write began, only the message of Netty's exception tells. */
     private static boolean isCanceled(Throwable failure) {
         return failure instanceof Http2Exception.StreamException ofStream
-                && ofStream.error() == Http2Error.STREAM_CLOSED;
+                ? ofStream.error() == Http2Error.STREAM_CLOSED
+                : String.valueOf(failure.getMessage()).startsWith("Stream no longer exists");
     }
 
     @Override

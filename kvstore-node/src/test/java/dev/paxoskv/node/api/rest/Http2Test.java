@@ -140,6 +140,30 @@ class Http2Test extends HttpTestBase {
         }
     }
 
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "/api/v1/kv/a",
+                "/api/v1/kv/missing",
+                "/api/v1/kv",
+                "/api/v1/search?q=x",
+                "/api/v1/cluster/status",
+                "/q/health",
+                "/q/metrics",
+                "/ui/",
+                WATCH
+            })
+    void cancelingARequestBeforeItsAnswerKeepsTheConnection(String target) throws Exception {
+        put("a", "x");
+        try (RawHttp2 reader = new RawHttp2(port(), 65_535)) {
+            for (int i = 0; i < 10; i++) {
+                reader.getAndReset(target);
+                reader.get(target);
+                assertThatCode(reader::awaitAnswer).as("answer %d", i).doesNotThrowAnyException();
+            }
+        }
+    }
+
     /** Empty frames never reach the limit on the size of headers. */
     @ParameterizedTest
     @ValueSource(ints = {0, 1, 16_000})
