@@ -62,7 +62,7 @@ class KubernetesUndoIT {
                 assertThat(revert.awaitEnd(TestCluster.PATIENCE))
                         .as(revert.output())
                         .isZero();
-                assertThat(revert.output()).contains("from the archive", "reverted " + OBJECTS + " keys");
+                assertThat(revert.output()).contains("reading the archive", "reverted " + OBJECTS + " keys");
             }
 
             assertThat(withoutVersions(server.send("GET", MAPS, "")))
