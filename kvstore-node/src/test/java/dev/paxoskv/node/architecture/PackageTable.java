@@ -57,6 +57,7 @@ final class PackageTable {
             entry("tls", Set.of("input", "network")),
             entry("network", Set.of("scope")),
             entry("scope", Set.of()),
+            entry("packed", Set.of()),
             entry(
                     "transport",
                     Set.of(
