@@ -27,7 +27,7 @@ final class PackageTable {
             entry("paxos.session", Set.of("paxos.model", "paxos.message", "paxos")),
             entry("statemachine", Set.of()),
             // storage returns recovered data in a record of the core
-            entry("storage", Set.of("paxos.model", "paxos", "statemachine", "memory")),
+            entry("storage", Set.of("paxos.model", "paxos", "statemachine", "memory", "packed")),
             entry("storage.mvstore", Set.of("paxos.model", "paxos", "statemachine", "storage", "memory")),
             entry("storage.memory", Set.of("paxos.model", "paxos", "statemachine", "storage")),
             entry("snapshot", Set.of("paxos.model", "statemachine")),

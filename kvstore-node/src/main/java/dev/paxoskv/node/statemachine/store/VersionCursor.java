@@ -35,7 +35,7 @@ public interface VersionCursor {
     /** The current version without its value, which may be cheaper than {@link #version()}. */
     VersionInfo info();
 
-    /** The size of the value, usually without a read of the disk. Only for statistics: it may be that of a write in progress. */
+    /** The size of the value, usually without a read of the disk. */
     default int valueBytes() {
         return info().valueBytes();
     }

@@ -1,51 +1,68 @@
 package dev.paxoskv.node.storage.versions;
 
-import org.jspecify.annotations.Nullable;
-
-/** The metadata of a block, and its content while that is cached. */
+/**
+ * The metadata of a block: a window on some numbers in an array of the {@link BlockDirectory}. Changes through it are lost once
+ * the directory is replaced.
+ */
 final class Block {
-    /** The change that wrote the first version: the number of the block. */
-    final long firstChange;
+    static final int FIRST_CHANGE = 0;
+    static final int FIRST_REVISION = 1;
+    private static final int BYTES = 2;
+    private static final int TICKET = 3;
+    private static final int USAGE = 4;
 
-    final long firstRevision;
+    /** The number of longs for a block. */
+    static final int WORDS = USAGE + BlockUsage.WORDS;
+
+    private final long[] words;
+    private final int at;
+
+    Block(long[] words, int at) {
+        this.words = words;
+        this.at = at;
+    }
+
+    /** Creates a block that is in no directory yet. */
+    Block(long firstChange, long firstRevision, int bytes, BlockUsage usage) {
+        this(new long[WORDS], 0);
+        words[FIRST_CHANGE] = firstChange;
+        words[FIRST_REVISION] = firstRevision;
+        words[BYTES] = bytes;
+        usage.pack(words, USAGE);
+    }
+
+    void copyTo(long[] target, int index) {
+        System.arraycopy(words, at, target, index * WORDS, WORDS);
+    }
+
+    /** The change that wrote the first version: the number of the block. */
+    long firstChange() {
+        return words[at + FIRST_CHANGE];
+    }
 
     /** The size of the content. */
-    final int bytes;
-
-    /** How much of it the index still refers to. */
-    final BlockUsage usage;
-
-    private volatile byte @Nullable [] content;
-    private volatile boolean used;
-
-    Block(long firstChange, long firstRevision, int bytes, BlockUsage usage) {
-        this.firstChange = firstChange;
-        this.firstRevision = firstRevision;
-        this.bytes = bytes;
-        this.usage = usage;
+    long bytes() {
+        return words[at + BYTES];
     }
 
-    /** Returns the content for a reader, or null if it is not in memory. */
-    byte @Nullable [] use() {
-        if (!used) {
-            used = true;
-        }
-        return content;
+    /** Returns a copy of how much of it the index still refers to. */
+    BlockUsage usage() {
+        return BlockUsage.unpack(words, at + USAGE);
     }
 
-    /** The content for the cache, which sets and removes it. */
-    byte @Nullable [] cached() {
-        return content;
+    /** Counts a version as dead. Writer only. */
+    void release(int keyLength, int valueLength) {
+        BlockUsage usage = usage();
+        usage.release(keyLength, valueLength);
+        usage.pack(words, at + USAGE);
     }
 
-    void cache(byte @Nullable [] cached) {
-        content = cached;
+    /** What the {@link BlockCache} needs to find the content. Any thread sets it; an outdated one only finds nothing. */
+    long ticket() {
+        return words[at + TICKET];
     }
 
-    /** Whether the block was read since the last call. */
-    boolean takeUsed() {
-        boolean was = used;
-        used = false;
-        return was;
+    void ticket(long ticket) {
+        words[at + TICKET] = ticket;
     }
 }

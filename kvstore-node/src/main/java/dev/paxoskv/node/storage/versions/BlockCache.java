@@ -1,50 +1,61 @@
 package dev.paxoskv.node.storage.versions;
 
-import java.util.ArrayDeque;
+import dev.paxoskv.node.packed.PackedCache;
+import dev.paxoskv.node.statemachine.store.Version;
 import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Caches the content of blocks that were read, up to a number of bytes. When it is full, it removes the oldest block, but
- * keeps blocks that were read since its last check ("second chance"). Thread-safe.
+ * Caches the content of blocks that were read, up to a number of bytes. Thread-safe. A block's number can get other content, so
+ * its ticket has a serial number beside the place, and the stamp is made of both numbers.
  */
 final class BlockCache {
-    private final LongSupplier maxBytes;
-    private final ArrayDeque<Block> blocks = new ArrayDeque<>();
-    private long bytes;
+    private final PackedCache contents;
+    private int serial;
 
     /** The limit can change at any time. */
     BlockCache(LongSupplier maxBytes) {
-        this.maxBytes = maxBytes;
+        contents = new PackedCache(maxBytes);
+    }
+
+    private static long stamp(Block block, long ticket) {
+        return block.firstChange() << (Integer.SIZE + 1) | (ticket >>> Integer.SIZE) << 1 | 1;
+    }
+
+    /** Returns a copy of the content, or null if it is not in memory. */
+    byte @Nullable [] get(Block block) {
+        long ticket = block.ticket();
+        return contents.get((int) ticket, stamp(block, ticket));
+    }
+
+    /** Returns the version that a change wrote, or null if the block is not in memory or does not have it. */
+    @Nullable Version version(Block block, long change) {
+        long ticket = block.ticket();
+        return contents.read((int) ticket, stamp(block, ticket), content -> BlockFormat.versionOf(content, change));
     }
 
     synchronized void add(Block block, byte[] content) {
-        if (block.cached() != null) {
-            return; // another thread has read it at the same time
-        }
-        block.cache(content);
-        blocks.addLast(block);
-        bytes += content.length;
-        shrink();
+        remove(block); // another thread may have read it at the same time
+        serial++;
+        long ticket = (long) serial << Integer.SIZE;
+        block.ticket(ticket | Integer.toUnsignedLong(contents.add(stamp(block, ticket), content)));
     }
 
-    /** Removes blocks until the remaining ones are within the limit, which may be lower than at the last call. */
-    synchronized void shrink() {
-        long limit = maxBytes.getAsLong();
-        while (bytes > limit && blocks.size() > 1) {
-            Block oldest = blocks.removeFirst();
-            if (oldest.takeUsed()) {
-                blocks.addLast(oldest);
-            } else {
-                remove(oldest);
-            }
-        }
+    synchronized void remove(Block block) {
+        long ticket = block.ticket();
+        contents.remove((int) ticket, stamp(block, ticket));
     }
 
-    private void remove(Block block) {
-        byte[] content = block.cached();
-        if (content != null) {
-            block.cache(null);
-            bytes -= content.length;
-        }
+    /** Gives back memory that is unused, or above a limit that has fallen. Returns whether there may be more. */
+    synchronized boolean shrink() {
+        return contents.shrink();
+    }
+
+    synchronized void clear() {
+        contents.clear();
+    }
+
+    long bytes() {
+        return contents.bytes();
     }
 }

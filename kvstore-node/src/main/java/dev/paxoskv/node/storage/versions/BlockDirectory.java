@@ -1,9 +1,7 @@
 package dev.paxoskv.node.storage.versions;
 
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.function.ToLongFunction;
 
 /**
  * The blocks in ascending order of their changes. Blocks are appended in place; all other changes create a new directory.
@@ -13,10 +11,11 @@ import java.util.function.ToLongFunction;
  * single blocks of a large directory.
  */
 final class BlockDirectory {
-    private static final int PART_BLOCKS = 1024;
+    private static final int PART_BLOCKS = 256;
+    private static final int PART_WORDS = PART_BLOCKS * Block.WORDS;
 
     /** Arrays of this many blocks, which can have unused elements at the end. None is empty unless the directory is. */
-    private final Block[][] parts;
+    private final long[][] parts;
 
     /** The index of the first block of each part. */
     private final int[] starts;
@@ -24,10 +23,10 @@ final class BlockDirectory {
     private volatile int size;
 
     BlockDirectory() {
-        this(new Block[1][PART_BLOCKS], new int[1], 0);
+        this(new long[1][PART_WORDS], new int[1], 0);
     }
 
-    private BlockDirectory(Block[][] parts, int[] starts, int size) {
+    private BlockDirectory(long[][] parts, int[] starts, int size) {
         this.parts = parts;
         this.starts = starts;
         this.size = size;
@@ -37,9 +36,14 @@ final class BlockDirectory {
         return size;
     }
 
+    /** The memory use, without the free end of the last part. */
+    long bytes() {
+        return ((parts.length - 1L) * PART_BLOCKS + size - starts[parts.length - 1]) * Block.WORDS * Long.BYTES;
+    }
+
     Block get(int index) {
         int part = partOf(index);
-        return parts[part][index - starts[part]];
+        return new Block(parts[part], (index - starts[part]) * Block.WORDS);
     }
 
     private int partOf(int index) {
@@ -54,20 +58,20 @@ final class BlockDirectory {
 
     /** Returns the index of the only block that can contain a change: the last one that starts at or before it, or -1. */
     int indexOf(long change) {
-        return lastUpTo(change, block -> block.firstChange);
+        return lastUpTo(change, Block.FIRST_CHANGE);
     }
 
     /** Returns the index of the last block that starts at or before a revision, or -1. */
     int indexOfRevision(long revision) {
-        return lastUpTo(revision, block -> block.firstRevision);
+        return lastUpTo(revision, Block.FIRST_REVISION);
     }
 
-    private int lastUpTo(long limit, ToLongFunction<Block> start) {
+    private int lastUpTo(long limit, int field) {
         int part = 0;
         int endPart = parts.length;
         while (endPart - part > 1) {
             int middle = (part + endPart) >>> 1;
-            if (start.applyAsLong(parts[middle][0]) <= limit) {
+            if (parts[middle][field] <= limit) {
                 part = middle;
             } else {
                 endPart = middle;
@@ -77,7 +81,7 @@ final class BlockDirectory {
         int to = startOf(part + 1) - starts[part];
         while (from < to) {
             int middle = (from + to) >>> 1;
-            if (start.applyAsLong(parts[part][middle]) <= limit) {
+            if (parts[part][middle * Block.WORDS + field] <= limit) {
                 from = middle + 1;
             } else {
                 to = middle;
@@ -91,9 +95,9 @@ final class BlockDirectory {
         int end = size;
         int last = parts.length - 1;
         if (end - starts[last] == PART_BLOCKS) {
-            return withParts(parts.length, parts.length, List.of(block));
+            return withParts(parts.length, parts.length, end, end, List.of(block));
         }
-        parts[last][end - starts[last]] = block;
+        block.copyTo(parts[last], end - starts[last]);
         size = end + 1;
         return this;
     }
@@ -110,30 +114,30 @@ final class BlockDirectory {
         if (end < parts.length && count + startOf(end + 1) - startOf(end) <= PART_BLOCKS) {
             end++;
         }
-        List<Block> blocks = new ArrayList<>();
-        for (int i = startOf(first); i < from; i++) {
-            blocks.add(get(i));
-        }
-        blocks.addAll(replacement);
-        for (int i = to; i < startOf(end); i++) {
-            blocks.add(get(i));
-        }
-        return withParts(first, end, blocks);
+        return withParts(first, end, from, to, replacement);
     }
 
-    /** Returns a directory in which new parts with the given blocks replace those from one part up to another one. */
-    private BlockDirectory withParts(int first, int end, List<Block> blocks) {
-        int added = Math.max(1, Math.ceilDiv(blocks.size(), PART_BLOCKS));
-        int shift = added - (end - first);
+    /** Returns a directory with copies of the parts from a first one up to an end, in which some blocks are replaced. */
+    private BlockDirectory withParts(int first, int end, int from, int to, List<Block> replacement) {
         int start = startOf(first);
-        int moreBlocks = blocks.size() - (startOf(end) - start);
-        Block[][] newParts = Arrays.copyOf(parts, parts.length + shift);
+        int moreBlocks = replacement.size() - (to - from);
+        int count = startOf(end) - start + moreBlocks;
+        int added = Math.max(1, Math.ceilDiv(count, PART_BLOCKS));
+        int shift = added - (end - first);
+        long[][] newParts = Arrays.copyOf(parts, parts.length + shift);
         int[] newStarts = Arrays.copyOf(starts, newParts.length);
         for (int i = 0; i < added; i++) {
-            int from = i * PART_BLOCKS;
-            int to = Math.min(blocks.size(), from + PART_BLOCKS);
-            newParts[first + i] = blocks.subList(from, to).toArray(new Block[PART_BLOCKS]);
-            newStarts[first + i] = start + from;
+            newParts[first + i] = new long[PART_WORDS];
+            newStarts[first + i] = start + i * PART_BLOCKS;
+        }
+        for (int i = 0; i < count; i++) {
+            int index = start + i;
+            long[] part = newParts[first + i / PART_BLOCKS];
+            if (index >= from && index < from + replacement.size()) {
+                replacement.get(index - from).copyTo(part, i % PART_BLOCKS);
+            } else {
+                get(index < from ? index : index - moreBlocks).copyTo(part, i % PART_BLOCKS);
+            }
         }
         for (int i = end; i < parts.length; i++) {
             newParts[i + shift] = parts[i];

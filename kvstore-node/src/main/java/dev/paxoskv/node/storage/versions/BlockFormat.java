@@ -7,6 +7,7 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.zip.CRC32C;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The binary form of a block: versions in ascending order of their changes.
@@ -132,12 +133,6 @@ public final class BlockFormat {
         return firstChange(block) + ByteBuffer.wrap(block).getInt(HEADER_BYTES + index * TABLE_ENTRY_BYTES);
     }
 
-    /** Returns the index of the version that a change wrote, or -1 if it is not in the block. */
-    static int indexOf(byte[] block, long change) {
-        int index = indexFrom(block, change);
-        return index < count(block) && change(block, index) == change ? index : -1;
-    }
-
     /** Returns the index of the first version that is not before a change, or the number of versions. */
     static int indexFrom(byte[] block, long change) {
         int from = 0;
@@ -172,18 +167,36 @@ public final class BlockFormat {
         return version(in);
     }
 
+    /**
+     * Returns the version that a change wrote, or null if it is not in the block. Moves the buffer. With any content, it ends and
+     * allocates no more than the buffer's size.
+     */
+    static @Nullable Version versionOf(ByteBuffer block, long change) {
+        int count = block.getInt(Integer.BYTES);
+        long distance = change - block.getLong(2 * Integer.BYTES);
+        int from = 0;
+        int to = Math.clamp(distance + 1, 0, count);
+        for (int index = to - 1; from < to; index = (from + to) >>> 1) { // without gaps, the first try finds it
+            int entry = HEADER_BYTES + index * TABLE_ENTRY_BYTES;
+            if (block.getInt(entry) < distance) {
+                from = index + 1;
+            } else if (block.getInt(entry) > distance) {
+                to = index;
+            } else {
+                int end = index + 1 < count ? block.getInt(entry + TABLE_ENTRY_BYTES + Integer.BYTES) : block.limit();
+                skipKey(block.position(block.getInt(entry + Integer.BYTES)).limit(end));
+                return version(block);
+            }
+        }
+        return null;
+    }
+
     static VersionInfo info(byte[] block, int index) {
         ByteBuffer in = at(block, index);
         skipKey(in);
         long modRevision = getNumber(in);
         getNumber(in);
         return new VersionInfo(modRevision, getNumber(in), getNumber(in), getNumber(in), in.remaining());
-    }
-
-    /** Returns the last four bytes of a version: the value in a {@link BlockHead}. */
-    static int lastInt(byte[] block, int index) {
-        ByteBuffer in = at(block, index);
-        return in.getInt(in.limit() - Integer.BYTES);
     }
 
     /** Returns a buffer from the start to the end of a version. */

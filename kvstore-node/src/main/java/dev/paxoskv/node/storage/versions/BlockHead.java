@@ -1,7 +1,6 @@
 package dev.paxoskv.node.storage.versions;
 
 import dev.paxoskv.node.statemachine.store.Version;
-import dev.paxoskv.node.statemachine.store.VersionInfo;
 import dev.paxoskv.node.storage.versions.index.StoredVersion;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -32,14 +31,8 @@ final class BlockHead {
                         size));
     }
 
-    /** Returns the metadata of a version. */
-    static VersionInfo info(byte[] head, int index) {
-        VersionInfo stored = BlockFormat.info(head, index);
-        return new VersionInfo(
-                stored.modRevision(),
-                stored.createRevision(),
-                stored.version(),
-                stored.lease(),
-                BlockFormat.lastInt(head, index));
+    /** Returns the size of the value for a version of a head. */
+    static int valueBytes(StoredVersion inHead) {
+        return ByteBuffer.wrap(inHead.version().value()).getInt();
     }
 }

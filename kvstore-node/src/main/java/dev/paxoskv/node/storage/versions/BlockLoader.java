@@ -1,9 +1,8 @@
 package dev.paxoskv.node.storage.versions;
 
-import dev.paxoskv.node.statemachine.store.VersionInfo;
+import dev.paxoskv.node.packed.PackedCache;
 import dev.paxoskv.node.storage.versions.index.KeyIndex;
-import dev.paxoskv.node.storage.versions.index.LoadedEntries;
-import java.util.concurrent.ThreadLocalRandom;
+import dev.paxoskv.node.storage.versions.index.StoredVersion;
 
 /**
  * Builds the index of a file after a start. Removes versions that are newer than the last checkpoint: a long command may
@@ -13,8 +12,6 @@ final class BlockLoader {
     private final BlockFile file;
     private final Blocks blocks;
     private final KeyIndex index;
-    private final LoadedEntries entries =
-            new LoadedEntries(ThreadLocalRandom.current().nextLong());
 
     BlockLoader(BlockFile file, Blocks blocks, KeyIndex index) {
         this.file = file;
@@ -37,7 +34,6 @@ final class BlockLoader {
         if (found != expected) {
             throw file.damaged("it has " + expected + " blocks, but the heads of " + found);
         }
-        entries.moveTo(index::insert);
         blocks.continueAfter(lastChange);
     }
 
@@ -58,13 +54,13 @@ final class BlockLoader {
         int blockBytes = head.length - count * Integer.BYTES; // the head has the sizes of the values
         BlockUsage usage = new BlockUsage();
         for (int i = 0; i < count; i++) {
-            byte[] key = BlockFormat.key(head, i);
-            VersionInfo info = BlockHead.info(head, i);
-            entries.of(key).add(BlockFormat.change(head, i), info);
-            blockBytes += info.valueBytes();
-            usage.add(key.length, info.valueBytes());
+            StoredVersion stored = BlockFormat.stored(head, i);
+            int valueBytes = BlockHead.valueBytes(stored);
+            index.add(index.find(stored.key()), stored, valueBytes, PackedCache.NOWHERE);
+            blockBytes += valueBytes;
+            usage.add(stored.key().length, valueBytes);
         }
-        long firstRevision = BlockHead.info(head, 0).modRevision();
+        long firstRevision = BlockFormat.info(head, 0).modRevision();
         blocks.restore(new Block(number, firstRevision, blockBytes, usage));
     }
 }

@@ -1,6 +1,6 @@
 package dev.paxoskv.node.storage.versions;
 
-import dev.paxoskv.node.storage.versions.index.KeyEntry;
+import dev.paxoskv.node.storage.versions.index.Changes;
 import dev.paxoskv.node.storage.versions.index.KeyIndex;
 import dev.paxoskv.node.storage.versions.index.StoredVersion;
 
@@ -9,6 +9,12 @@ import dev.paxoskv.node.storage.versions.index.StoredVersion;
  * Only the writer changes it, and the dead versions only by compaction.
  */
 final class BlockUsage {
+    /** The number of longs for the usage of one block: one for all versions, and one for the dead ones. */
+    static final int WORDS = 2;
+
+    private static final int SIZE_BITS = 24;
+    private static final int MOST_SIZE = (1 << SIZE_BITS) - 1;
+
     private int versions;
     private int keyBytes;
     private int valueBytes;
@@ -16,11 +22,32 @@ final class BlockUsage {
     private int deadKeyBytes;
     private int deadValueBytes;
 
+    void pack(long[] words, int at) {
+        assert keyBytes <= MOST_SIZE && valueBytes <= MOST_SIZE && versions <= Short.MAX_VALUE : "a block is too large";
+        words[at] = ((long) versions << SIZE_BITS | keyBytes) << SIZE_BITS | valueBytes;
+        words[at + 1] = ((long) deadVersions << SIZE_BITS | deadKeyBytes) << SIZE_BITS | deadValueBytes;
+    }
+
+    static BlockUsage unpack(long[] words, int at) {
+        BlockUsage usage = new BlockUsage();
+        usage.versions = field(words[at], 2);
+        usage.keyBytes = field(words[at], 1);
+        usage.valueBytes = field(words[at], 0);
+        usage.deadVersions = field(words[at + 1], 2);
+        usage.deadKeyBytes = field(words[at + 1], 1);
+        usage.deadValueBytes = field(words[at + 1], 0);
+        return usage;
+    }
+
+    private static int field(long word, int index) {
+        return (int) (word >>> (index * SIZE_BITS)) & MOST_SIZE;
+    }
+
     /** Counts a version to which the index refers. */
     void add(int keyLength, int valueLength) {
         versions++;
         keyBytes += keyLength;
-        valueBytes += Math.min(valueLength, KeyEntry.MOST_VALUE_BYTES);
+        valueBytes += Math.min(valueLength, Changes.MOST_VALUE_BYTES);
     }
 
     /** Counts a version of the block as dead. */
@@ -28,7 +55,7 @@ final class BlockUsage {
         assert hasLive() : "a version is released twice";
         deadVersions++;
         deadKeyBytes += keyLength;
-        deadValueBytes += Math.min(valueLength, KeyEntry.MOST_VALUE_BYTES);
+        deadValueBytes += Math.min(valueLength, Changes.MOST_VALUE_BYTES);
     }
 
     /** Takes over the dead versions of another block, which this one contains too. */

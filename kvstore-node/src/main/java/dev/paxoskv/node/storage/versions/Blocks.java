@@ -3,8 +3,8 @@ package dev.paxoskv.node.storage.versions;
 import dev.paxoskv.node.statemachine.store.DamagedStateException;
 import dev.paxoskv.node.statemachine.store.Version;
 import dev.paxoskv.node.statemachine.store.VersionInfo;
-import dev.paxoskv.node.storage.versions.index.KeyEntry;
 import dev.paxoskv.node.storage.versions.index.StoredVersion;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -74,35 +74,41 @@ final class Blocks {
         }
     }
 
-    /** Returns the version that a change of a key wrote. The index must refer to it. */
-    Found find(KeyEntry entry, long change) {
-        StoredVersion kept = entry.kept(change);
-        return kept == null ? find(change) : new Found(Found.NO_BLOCK, 0, kept, false);
-    }
-
     /**
      * Returns the version that a change wrote. The index must refer to it.
      *
      * @throws DamagedStateException if it cannot be read
      */
-    Found find(long change) {
+    Version version(long change) {
+        Version version = find(change);
+        if (version == null) {
+            throw missing(change);
+        }
+        return version;
+    }
+
+    /** Returns the version that a published change wrote, or null if no block has it. */
+    @Nullable Version find(long change) {
         while (true) {
             int movesBefore = moves;
             OpenBlock newest = open;
             if (change >= newest.firstChange) {
-                return new Found(Found.NO_BLOCK, 0, newest.get(change), false);
+                StoredVersion stored = newest.get(change);
+                return stored == null ? null : stored.version();
             }
             BlockDirectory searched = directory;
             int block = searched.indexOf(change);
-            byte[] content = block < 0 ? null : content(searched.get(block));
-            int index = content == null ? -1 : BlockFormat.indexOf(content, change);
-            if (content != null && index >= 0) {
-                return new Found(content, index, null, false);
-            }
-            if (!movedSince(movesBefore)) {
-                throw file.damaged("the version of change " + change + " is missing");
+            Version version = block < 0 ? null : versionIn(searched.get(block), change);
+            if (version != null || !movedSince(movesBefore)) {
+                return version;
             }
         }
+    }
+
+    private @Nullable Version versionIn(Block block, long change) {
+        Version cached = cache.version(block, change);
+        byte[] content = cached == null ? content(block) : null;
+        return content == null ? cached : BlockFormat.versionOf(ByteBuffer.wrap(content), change);
     }
 
     /**
@@ -126,7 +132,10 @@ final class Blocks {
                 complete = content != null;
                 found = content == null
                         ? null
-                        : Found.inBlock(content, BlockFormat.indexFrom(content, change), block.usage.hasDead());
+                        : Found.inBlock(
+                                content,
+                                BlockFormat.indexFrom(content, change),
+                                block.usage().hasDead());
             }
             if (!movedSince(movesBefore)) {
                 if (!complete) {
@@ -152,9 +161,9 @@ final class Blocks {
 
     /** Returns the content of a block, or null if the file no longer has it. */
     private byte @Nullable [] content(Block block) {
-        byte[] content = block.use();
+        byte[] content = cache.get(block);
         if (content == null) {
-            content = file.get(block.firstChange);
+            content = file.get(block.firstChange());
             if (content != null) {
                 cache.add(block, content);
             }
@@ -208,7 +217,11 @@ final class Blocks {
     }
 
     private DamagedStateException missing(Block block) {
-        return file.damaged("the block of changes from " + block.firstChange + " on is missing");
+        return file.damaged("the block of changes from " + block.firstChange() + " on is missing");
+    }
+
+    DamagedStateException missing(long change) {
+        return file.damaged("the version of change " + change + " is missing");
     }
 
     // --- writer ---
@@ -220,7 +233,7 @@ final class Blocks {
     long lastChangeByHead(long revision) {
         long last = open.lastChange(revision);
         int block = last == 0 ? directory.indexOfRevision(revision) : -1;
-        return block < 0 ? last : lastChange(file.head(directory.get(block).firstChange), revision);
+        return block < 0 ? last : lastChange(file.head(directory.get(block).firstChange()), revision);
     }
 
     /** The blocks, without the newest versions. */
@@ -283,8 +296,7 @@ final class Blocks {
     List<StoredVersion> containing(long change) {
         int block = directory.indexOf(change);
         while (block < directory.size()) {
-            List<StoredVersion> versions =
-                    block < 0 ? List.of() : BlockFormat.decode(file.head(directory.get(block).firstChange));
+            List<StoredVersion> versions = block < 0 ? List.of() : withoutValues(directory.get(block));
             if (!versions.isEmpty() && versions.getLast().change() >= change) {
                 return versions;
             }
@@ -295,12 +307,13 @@ final class Blocks {
 
     /** The versions of a block that the writer is about to replace. Caching it would only displace blocks that readers need. */
     List<StoredVersion> readToReplace(Block block) {
-        byte[] cached = block.cached();
-        byte[] content = cached != null ? cached : file.get(block.firstChange);
-        if (content == null) {
-            throw missing(block);
-        }
-        return BlockFormat.decode(content);
+        byte[] cached = cache.get(block);
+        return cached == null ? file.read(block.firstChange()) : BlockFormat.decode(cached);
+    }
+
+    /** The versions of a block from its head, so do not use the values. */
+    List<StoredVersion> withoutValues(Block block) {
+        return BlockFormat.decode(file.head(block.firstChange()));
     }
 
     /** Whether the version of a change is in no block yet. */
@@ -310,8 +323,11 @@ final class Blocks {
 
     /** Records that the index no longer refers to the version of this change. */
     void released(long change, int keyLength, int valueLength) {
-        BlockUsage usage = isOpen(change) ? open.usage : directory.get(directory.indexOf(change)).usage;
-        usage.release(keyLength, valueLength);
+        if (isOpen(change)) {
+            open.usage.release(keyLength, valueLength);
+        } else {
+            directory.get(directory.indexOf(change)).release(keyLength, valueLength);
+        }
     }
 
     /**
@@ -349,7 +365,8 @@ final class Blocks {
 
     private void removeFromFile(int from, int to) {
         for (int i = from; i < to; i++) {
-            file.remove(directory.get(i).firstChange);
+            cache.remove(directory.get(i));
+            file.remove(directory.get(i).firstChange());
         }
     }
 
@@ -373,9 +390,9 @@ final class Blocks {
         if (lastChange + 1 < open.firstChange) {
             int index = directory.indexOf(lastChange + 1);
             Block last = directory.get(index);
-            OpenBlock reopened = new OpenBlock(last.firstChange, sizes);
+            OpenBlock reopened = new OpenBlock(last.firstChange(), sizes);
             readToReplace(last).forEach(reopened::append);
-            reopened.usage.releaseAll(last.usage);
+            reopened.usage.releaseAll(last.usage());
             removeFromFile(index, directory.size());
             open = reopened.upTo(lastChange);
             directory = directory.replace(index, directory.size(), List.of());

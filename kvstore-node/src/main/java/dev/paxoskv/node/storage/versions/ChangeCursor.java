@@ -3,14 +3,13 @@ package dev.paxoskv.node.storage.versions;
 import dev.paxoskv.node.statemachine.store.Version;
 import dev.paxoskv.node.statemachine.store.VersionCursor;
 import dev.paxoskv.node.statemachine.store.VersionInfo;
-import dev.paxoskv.node.storage.versions.index.KeyEntry;
-import dev.paxoskv.node.storage.versions.index.TreeNode;
+import dev.paxoskv.node.storage.versions.index.IndexReader;
 import org.jspecify.annotations.Nullable;
 
 /** The versions in the order of their changes. Keeps one block at a time. */
 final class ChangeCursor implements VersionCursor {
     private final Blocks blocks;
-    private final TreeNode root;
+    private final IndexReader index;
     private final long lastChange;
     private long nextChange;
     private Blocks.@Nullable Found here;
@@ -20,9 +19,9 @@ final class ChangeCursor implements VersionCursor {
      *
      * @param lastChange the last change to show
      */
-    ChangeCursor(Blocks blocks, TreeNode root, long fromRevision, int fromSubRevision, long lastChange) {
+    ChangeCursor(Blocks blocks, IndexReader index, long fromRevision, int fromSubRevision, long lastChange) {
         this.blocks = blocks;
-        this.root = root;
+        this.index = index;
         this.lastChange = lastChange;
         nextChange = blocks.lastChange(fromRevision - 1) + 1;
         if (fromSubRevision > 0) {
@@ -77,11 +76,7 @@ final class ChangeCursor implements VersionCursor {
 
     @Override
     public boolean isCompacted() {
-        if (!here().mayBeDead()) {
-            return false;
-        }
-        KeyEntry entry = root.find(key());
-        return entry == null || !entry.hasChange(here().change());
+        return here().mayBeDead() && !index.find(key()).hasChange(here().change());
     }
 
     private Blocks.Found here() {

@@ -1,5 +1,6 @@
 package dev.paxoskv.node.storage.versions;
 
+import dev.paxoskv.node.storage.versions.index.Changes;
 import dev.paxoskv.node.storage.versions.index.KeyEntry;
 import dev.paxoskv.node.storage.versions.index.KeyIndex;
 import dev.paxoskv.node.storage.versions.index.StoredVersion;
@@ -111,15 +112,15 @@ final class Compaction {
     }
 
     private void trim(int maxVersions) {
-        int visited = 0;
+        long visited = 0;
         long bytes = 0;
         while (trimmed < horizon && visited < maxVersions && bytes < MOST_STEP_BYTES) {
             List<StoredVersion> versions = blocks.containing(trimmed + 1);
             for (StoredVersion each : versions) {
                 bytes += each.size();
                 if (each.change() > trimmed && each.change() <= horizon) {
-                    trim(each.key(), horizon);
-                    visited++;
+                    KeyEntry entry = index.find(each.key());
+                    visited += entry.hasChange(each.change()) ? Math.max(1, trim(each.key(), entry)) : 1;
                 }
             }
             trimmed = versions.isEmpty()
@@ -128,12 +129,15 @@ final class Compaction {
         }
     }
 
-    private void trim(byte[] key, long upTo) {
-        index.trim(key, upTo, keptDeletions, removed -> {
-            blocks.released(KeyEntry.number(removed), key.length, KeyEntry.valueBytes(removed));
+    /** Returns the number of versions that it has removed from the index. */
+    private long trim(byte[] key, KeyEntry entry) {
+        long before = index.versionCount();
+        index.trim(key, entry, horizon, keptDeletions, removed -> {
+            blocks.released(Changes.number(removed), key.length, Changes.valueBytes(removed));
             passDue = true;
             thoroughPassDue = true;
         });
+        return before - index.versionCount();
     }
 
     /** Returns false if no pass is due. */
@@ -194,7 +198,7 @@ final class Compaction {
         boolean changed = false;
         while (from < end) {
             int to = from;
-            while (to < end && isReplaced(blocks.directory().get(to).usage, copies)) {
+            while (to < end && isReplaced(blocks.directory().get(to).usage(), copies)) {
                 to++;
             }
             int before = blocks.directory().size();
@@ -215,7 +219,7 @@ final class Compaction {
         int end = from;
         long bytes = 0;
         while (end < directory.size() && end - from < sizes.runBlocks() && bytes < MOST_STEP_BYTES) {
-            bytes += directory.get(end).bytes;
+            bytes += directory.get(end).bytes();
             end++;
         }
         return end;
@@ -225,7 +229,7 @@ final class Compaction {
     private BlockUsage partlyDead(int from, int end) {
         BlockUsage sum = new BlockUsage();
         for (int i = from; i < end; i++) {
-            BlockUsage usage = blocks.directory().get(i).usage;
+            BlockUsage usage = blocks.directory().get(i).usage();
             if (usage.hasLive() && usage.hasDead()) {
                 sum.addAll(usage);
             }
@@ -255,20 +259,23 @@ final class Compaction {
         List<byte[]> cleaned = new ArrayList<>();
         int live = 0;
         for (int i = from; i < to; i++) {
-            live += blocks.directory().get(i).usage.liveVersions();
-            for (StoredVersion each : blocks.readToReplace(blocks.directory().get(i))) {
+            Block block = blocks.directory().get(i);
+            live += block.usage().liveVersions();
+            for (StoredVersion each :
+                    block.usage().hasLive() ? blocks.readToReplace(block) : blocks.withoutValues(block)) {
                 KeyEntry entry = index.find(each.key());
-                if (entry != null && entry.hasChange(each.change())) {
+                if (entry.hasChange(each.change())) {
                     kept.add(each);
-                } else if (entry != null && !each.version().isTombstone() && entry.dropBuried()) {
+                } else if (!each.version().isTombstone() && index.dropBuried(each.key(), entry)) {
                     cleaned.add(each.key());
                 }
             }
         }
         assert kept.size() == live : "a rewrite keeps " + kept.size() + " of " + live + " live versions";
+        index.shared(); // a reader that misses a version asks the index whether it was compacted
         blocks.replace(from, to, kept);
         for (byte[] key : cleaned) {
-            trim(key, trimmed);
+            trim(key, index.find(key));
         }
     }
 }

@@ -3,69 +3,71 @@ package dev.paxoskv.node.storage.versions;
 import dev.paxoskv.node.statemachine.store.Version;
 import dev.paxoskv.node.statemachine.store.VersionCursor;
 import dev.paxoskv.node.statemachine.store.VersionInfo;
-import dev.paxoskv.node.storage.versions.index.EntryCursor;
+import dev.paxoskv.node.storage.versions.index.Changes;
+import dev.paxoskv.node.storage.versions.index.IndexReader;
 import dev.paxoskv.node.storage.versions.index.KeyEntry;
 import org.jspecify.annotations.Nullable;
 
 /** The versions after a change of all keys that existed then. Reads a block only when data is requested. */
-class CurrentVersions implements VersionCursor {
-    private final Blocks blocks;
-    private final EntryCursor entries;
+final class CurrentVersions implements VersionCursor {
+    private final Values values;
+    private final IndexReader index;
+    private final IndexReader.Entries entries;
     private final long lastChange;
+    private byte[] key = {};
     private @Nullable KeyEntry entry;
-    private Blocks.@Nullable Found found;
+    private long change;
+    private @Nullable Version version;
 
-    CurrentVersions(Blocks blocks, EntryCursor entries, long lastChange) {
-        this.blocks = blocks;
-        this.entries = entries;
+    CurrentVersions(Values values, IndexReader index, byte[] from, byte @Nullable [] to, long lastChange) {
+        this.values = values;
+        this.index = index;
+        this.entries = index.existing(from, to, lastChange);
         this.lastChange = lastChange;
     }
 
     @Override
     public boolean next() {
-        found = null;
-        do {
-            entry = entries.next();
-        } while (entry != null && !KeyEntry.isLive(entry.at(lastChange)));
-        return entry != null;
+        version = null;
+        while (entries.next()) {
+            key = entries.key();
+            entry = entries.entry();
+            change = index.changeAt(key, entry, lastChange);
+            if (Changes.isLive(change)) {
+                return true;
+            }
+        }
+        entry = null;
+        return false;
     }
 
     @Override
     public byte[] key() {
-        return entry().key;
+        entry();
+        return key;
     }
 
     @Override
     public VersionInfo info() {
-        return found().info();
+        return entry().number() == Changes.number(change)
+                ? entry().info()
+                : version().info();
     }
 
     @Override
     public Version version() {
-        return found().version();
+        if (version == null) {
+            version = values.version(entry(), Changes.number(change));
+        }
+        return version;
     }
 
     @Override
     public int valueBytes() {
-        long change = entry().at(lastChange);
-        if (KeyEntry.valueBytes(change) < KeyEntry.MOST_VALUE_BYTES) {
-            return KeyEntry.valueBytes(change);
-        }
-        int newest = entry().newestValueBytes();
-        return entry().newest() == change ? newest : info().valueBytes();
+        return Changes.valueBytes(change) < Changes.MOST_VALUE_BYTES ? Changes.valueBytes(change) : info().valueBytes();
     }
 
-    private Blocks.Found found() {
-        Blocks.Found here = found;
-        if (here == null) {
-            here = blocks.find(entry(), KeyEntry.number(entry().at(lastChange)));
-            found = here;
-        }
-        return here;
-    }
-
-    /** The entry of the current key. */
-    final KeyEntry entry() {
+    private KeyEntry entry() {
         if (entry == null) {
             throw new IllegalStateException("the cursor is not on a version");
         }

@@ -16,10 +16,12 @@ final class OpenViews {
     static final long LIFE_NANOS = 10_000_000_000L;
 
     private static final long GROUP_NANOS = 1_000_000_000L;
+    private static final int LEAST_SWEPT = 64;
 
     private final LongSupplier nanoTime;
     private final ArrayDeque<Group> superseded = new ArrayDeque<>();
     private Group newest;
+    private int sweepAt = LEAST_SWEPT;
 
     /** Creates an empty collection. */
     OpenViews(LongSupplier nanoTime) {
@@ -43,6 +45,10 @@ final class OpenViews {
 
     private void supersede(long now) {
         newest.supersededAt = now;
+        if (superseded.size() >= sweepAt) { // those behind a group that a reader holds
+            superseded.removeIf(group -> group.hasEnded(now));
+            sweepAt = Math.max(LEAST_SWEPT, 2 * superseded.size());
+        }
         superseded.addLast(newest);
     }
 

@@ -58,11 +58,11 @@ public final class StateWriter implements StateSink {
     }
 
     /**
-     * An upper limit for {@link VersionStore#indexBytes} of these versions. A key counts again for each version that may be
+     * A high estimate of {@link VersionStore#indexBytes} of these versions. A key counts again for each version that may be
      * its first one.
      */
     public long indexBytes() {
-        return indexBytes;
+        return indexBytes + blocks.directory().bytes();
     }
 
     /**

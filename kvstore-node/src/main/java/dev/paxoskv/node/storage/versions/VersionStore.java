@@ -1,16 +1,14 @@
 package dev.paxoskv.node.storage.versions;
 
+import dev.paxoskv.node.packed.PackedCache;
 import dev.paxoskv.node.statemachine.store.PinnedView;
 import dev.paxoskv.node.statemachine.store.StateStore;
 import dev.paxoskv.node.statemachine.store.StateView;
 import dev.paxoskv.node.statemachine.store.Version;
 import dev.paxoskv.node.statemachine.store.VersionCursor;
 import dev.paxoskv.node.statemachine.store.VersionInfo;
-import dev.paxoskv.node.storage.versions.index.EntryCursor;
-import dev.paxoskv.node.storage.versions.index.InnerNode;
 import dev.paxoskv.node.storage.versions.index.KeyEntry;
 import dev.paxoskv.node.storage.versions.index.KeyIndex;
-import dev.paxoskv.node.storage.versions.index.NewestVersions;
 import dev.paxoskv.node.storage.versions.index.StoredVersion;
 import java.nio.ByteBuffer;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -22,8 +20,8 @@ import org.jspecify.annotations.Nullable;
  * The state store: all versions in the order of their changes, packed into blocks, and an index of all keys in memory. A
  * write appends to the last block and updates the index; it never reads or rewrites a block.
  *
- * <p>Each change of a key has a number, counted from 1 in each data directory. A view is the tree of keys at one moment and
- * the last change that it shows.
+ * <p>Each change of a key has a number, counted from 1 in each data directory. A view is the last change that it
+ * shows.
  */
 public final class VersionStore implements StateStore {
     /** The name of the entry with the last change of the last checkpoint. */
@@ -35,10 +33,11 @@ public final class VersionStore implements StateStore {
     private final StateFile file;
     private final Blocks blocks;
     private final KeyIndex index;
-    private final NewestVersions newest;
+    private final PackedCache newest;
+    private final BlockCache blockCache;
+    private final Values values;
     private final Compaction compaction;
     private final OpenViews views;
-    private final CountHistory counts;
     private final AtomicInteger pinned = new AtomicInteger();
     private final LongAdder entered = new LongAdder();
     private long lastChange;
@@ -69,16 +68,17 @@ public final class VersionStore implements StateStore {
     public VersionStore(StateFile file, StateFile heads, long cacheBytes, BlockSizes sizes, LongSupplier nanoTime) {
         this.file = file;
         BlockFile stored = new BlockFile(file, heads);
-        NewestVersions kept = new NewestVersions(cacheBytes - cacheBytes / LEAST_SHARE_OF_BLOCKS);
+        PackedCache kept = new PackedCache(() -> cacheBytes - cacheBytes / LEAST_SHARE_OF_BLOCKS);
         newest = kept;
-        blocks = new Blocks(stored, new BlockCache(() -> cacheBytes - kept.usedBytes()), sizes);
-        index = new KeyIndex();
-        compaction = new Compaction(blocks, index, sizes);
-        views = new OpenViews(nanoTime);
+        blockCache = new BlockCache(() -> cacheBytes - kept.bytes());
+        blocks = new Blocks(stored, blockCache, sizes);
+        values = new Values(blocks, newest);
         byte[] saved = file.meta(META);
         lastChange = saved == null ? 0 : ByteBuffer.wrap(saved).getLong();
+        index = new KeyIndex(lastChange);
+        compaction = new Compaction(blocks, index, sizes);
+        views = new OpenViews(nanoTime);
         new BlockLoader(stored, blocks, index).load(lastChange);
-        counts = new CountHistory(lastChange);
     }
 
     /** Writes everything to the file, for a checkpoint. */
@@ -113,9 +113,8 @@ public final class VersionStore implements StateStore {
      * change, and the store must not be written any more.
      */
     public void discardIndex() {
-        if (index.freeze() instanceof InnerNode root) { // a single leaf is small, and knows the number of keys
-            root.discardEntries();
-        }
+        index.discard();
+        blockCache.clear();
         newest.clear();
         indexBytes = 0;
     }
@@ -129,7 +128,7 @@ public final class VersionStore implements StateStore {
             live[blocks.isOpen(change) ? directory.size() : directory.indexOf(change)]++;
         });
         for (int i = 0; i < live.length; i++) {
-            BlockUsage usage = i < directory.size() ? directory.get(i).usage : blocks.openUsage();
+            BlockUsage usage = i < directory.size() ? directory.get(i).usage() : blocks.openUsage();
             assert usage.liveVersions() == live[i] : "block " + i + " miscounts its " + live[i] + " live versions";
         }
     }
@@ -142,6 +141,11 @@ public final class VersionStore implements StateStore {
     /** The approximate memory use of the index of all keys. Thread-safe. */
     public long indexBytes() {
         return indexBytes;
+    }
+
+    /** The memory use of the cached values and blocks. Thread-safe. */
+    public long cacheBytes() {
+        return newest.bytes() + blockCache.bytes();
     }
 
     /** The approximate size of the blocks that a deletion of all keys would write. Thread-safe. */
@@ -157,23 +161,15 @@ public final class VersionStore implements StateStore {
     @Override
     public void put(byte[] key, Version version) {
         KeyEntry entry = index.find(key);
-        boolean existed = entry != null && entry.isLive();
-        assert entry == null || KeyEntry.number(entry.newest()) <= lastChange : "the index is ahead of the blocks";
         lastChange++;
-        StoredVersion stored = new StoredVersion(lastChange, entry == null ? key : entry.key, version);
-        blocks.append(stored);
-        KeyEntry changed = index.add(entry, key, lastChange, version.info());
-        if (existed != changed.isLive()) {
-            counts.add(changed);
-        }
-        newest.put(changed, stored);
+        StoredVersion stored = new StoredVersion(lastChange, key, version);
+        index.add(entry, stored, version.value().length, values.add(entry, stored));
     }
 
     @Override
     public void mark() {
         markedChange = lastChange;
         index.mark();
-        counts.mark();
     }
 
     @Override
@@ -183,8 +179,7 @@ public final class VersionStore implements StateStore {
 
     @Override
     public void rollback() {
-        index.rollback(newest::drop);
-        counts.rollback();
+        index.rollback();
         blocks.removeAbove(markedChange);
         lastChange = markedChange;
     }
@@ -192,12 +187,15 @@ public final class VersionStore implements StateStore {
     @Override
     public boolean compact(int maxVersions) {
         boolean more = pinned.get() == 0 && compaction.step(Math.min(savedHorizon, views.horizon()), maxVersions);
+        more |= index.shrink();
+        more |= newest.shrink();
+        more |= blockCache.shrink();
         measure(); // a cluster that rejects writes publishes nothing
         return more;
     }
 
     private void measure() {
-        indexBytes = index.bytes();
+        indexBytes = index.bytes() + blocks.directory().bytes();
         deletionBytes = index.deletionBytes();
         currentBytes = index.currentBytes();
     }
@@ -219,14 +217,15 @@ public final class VersionStore implements StateStore {
             horizon = blocks.lastChangeByHead(compactRevision);
             assert horizon <= lastChange : "compacted up to change " + horizon + " of " + lastChange;
         }
+        StateView view = new PublishedView(views.publish(horizon));
         measure();
-        return new PublishedView(views.publish(horizon));
+        return view;
     }
 
     @Override
     public PinnedView pin() {
         pinned.incrementAndGet();
-        return new PinnedView(view(), pinned::decrementAndGet);
+        return new PinnedView(new VersionView(values, index.shared(), origin()), pinned::decrementAndGet);
     }
 
     @Override
@@ -234,28 +233,30 @@ public final class VersionStore implements StateStore {
         return entered.sum() + pinned.get();
     }
 
-    /** Returns the current state, which later writes do not change. */
+    /** Returns the current state for this thread. Later writes do not change it. */
     private VersionView view() {
-        return new VersionView(blocks, index.freeze(), lastChange, index.versionCount(), counts.now());
+        return new VersionView(values, index, origin());
+    }
+
+    private VersionView.Origin origin() {
+        return new VersionView.Origin(lastChange, index.size(), index.versionCount());
     }
 
     @Override
     public @Nullable Version get(byte[] key) {
         KeyEntry entry = index.find(key);
-        return entry == null || !entry.isLive()
-                ? null
-                : blocks.find(entry, KeyEntry.number(entry.newest())).version();
+        return entry.isLive() ? values.version(entry, entry.number()) : null;
     }
 
     @Override
     public @Nullable VersionInfo info(byte[] key) {
         KeyEntry entry = index.find(key);
-        return entry == null || !entry.isLive() ? null : entry.info();
+        return entry.isLive() ? entry.info() : null;
     }
 
     @Override
     public VersionCursor range(byte[] from, byte @Nullable [] to) {
-        return new WriterCursor(blocks, EntryCursor.ofExisting(index.freeze(), from, to, lastChange), lastChange);
+        return view().range(from, to);
     }
 
     @Override
@@ -297,7 +298,7 @@ public final class VersionStore implements StateStore {
         private final OpenViews.Group group;
 
         PublishedView(OpenViews.Group group) {
-            super(blocks, index.freeze(), lastChange, index.versionCount(), counts.now());
+            super(values, index.shared(), origin());
             this.group = group;
         }
 

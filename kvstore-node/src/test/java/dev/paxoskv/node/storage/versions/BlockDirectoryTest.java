@@ -13,9 +13,6 @@ import org.junit.jupiter.api.Test;
 class BlockDirectoryTest {
     private static final ThreadMXBean THREADS = (ThreadMXBean) ManagementFactory.getThreadMXBean();
 
-    /** The size of a reference in an array. */
-    private static final int REFERENCE_BYTES = 4;
-
     private final Random random = new Random(1);
     private long nextChange = 1;
 
@@ -52,7 +49,7 @@ class BlockDirectoryTest {
                 expected.addAll(from, replacement);
             }
             check(directory, expected);
-            assertThat(toList(before, expectedBefore.size())).isEqualTo(expectedBefore);
+            assertThat(toList(before, expectedBefore.size())).isEqualTo(numbers(expectedBefore));
         }
     }
 
@@ -61,25 +58,29 @@ class BlockDirectoryTest {
         int share = random.nextInt(4);
         return replaced.stream()
                 .filter(each -> random.nextInt(3) < share)
-                .map(each -> block(each.firstChange))
+                .map(each -> block(each.firstChange()))
                 .toList();
     }
 
-    private static List<Block> toList(BlockDirectory directory, int size) {
-        return IntStream.range(0, size).mapToObj(directory::get).toList();
+    private static List<Long> numbers(List<Block> blocks) {
+        return blocks.stream().map(Block::firstChange).toList();
+    }
+
+    private static List<Long> toList(BlockDirectory directory, int size) {
+        return numbers(IntStream.range(0, size).mapToObj(directory::get).toList());
     }
 
     private void check(BlockDirectory directory, List<Block> expected) {
-        assertThat(toList(directory, directory.size())).isEqualTo(expected);
+        assertThat(toList(directory, directory.size())).isEqualTo(numbers(expected));
         long change = random.nextLong(nextChange + 2);
         assertThat(directory.indexOf(change) + 1L)
                 .isEqualTo(expected.stream()
-                        .filter(each -> each.firstChange <= change)
+                        .filter(each -> each.firstChange() <= change)
                         .count());
         long revision = change / 10;
         assertThat(directory.indexOfRevision(revision) + 1L)
                 .isEqualTo(expected.stream()
-                        .filter(each -> each.firstRevision <= revision)
+                        .filter(each -> each.firstChange() / 10 <= revision)
                         .count());
     }
 
@@ -99,6 +100,6 @@ class BlockDirectoryTest {
         }
         long allocated = THREADS.getCurrentThreadAllocatedBytes() - before;
         assertThat(directory.size()).isEqualTo(blocks - removed);
-        assertThat(allocated / removed).isLessThan(blocks * REFERENCE_BYTES / 20);
+        assertThat(allocated / removed).isLessThan(directory.bytes() / 100);
     }
 }

@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.paxoskv.node.statemachine.store.Version;
 import dev.paxoskv.node.statemachine.store.VersionCursor;
+import dev.paxoskv.node.storage.versions.index.KeyIndex;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -26,9 +28,6 @@ class CompactionSpaceTest {
     private static final int WRITES_PER_ROUND = 500;
     private static final int[] KEY_PADDING = {0, 0, 30, 1_000};
     private static final int[] VALUE_BYTES = {0, 10, 200, 1_000, 7_000, 20_000};
-
-    /** The size of a key in the index, without its length. */
-    private static final int INDEX_BYTES = 132;
 
     private final CountingFile file = new CountingFile();
 
@@ -99,8 +98,18 @@ class CompactionSpaceTest {
 
     private long liveIndexBytes() {
         return existing.keySet().stream()
-                .mapToLong(key -> INDEX_BYTES + key.length())
+                .mapToLong(key -> KeyIndex.bytesOf(1, key.length()))
                 .sum();
+    }
+
+    /** The size of an index if its keys shared no prefixes. */
+    private static long unpackedBytes(VersionStore of) {
+        long bytes = 0;
+        byte[] previous = {};
+        for (VersionCursor all = of.versions(previous, Long.MAX_VALUE, null); all.next(); previous = all.key()) {
+            bytes += Arrays.equals(previous, all.key()) ? KeyIndex.CHANGE_BYTES : KeyIndex.bytesOf(1, all.key().length);
+        }
+        return bytes;
     }
 
     /** Opens a copy of the file, as after a crash right after a checkpoint, and checks that it has the same keys. */
@@ -142,12 +151,12 @@ class CompactionSpaceTest {
             }
             VersionStore restarted = checkRestart();
             assertThat(file.bytes()).as("blocks of %s", clients).isLessThan(3 * liveBytes());
-            assertThat(store.indexBytes()).as("index of %s", clients).isLessThan(2 * liveIndexBytes());
-            assertThat(restarted.indexBytes()).as("after a start").isLessThan(3 * liveIndexBytes());
+            assertThat(unpackedBytes(store)).as("index of %s", clients).isLessThan(2 * liveIndexBytes());
+            assertThat(unpackedBytes(restarted)).as("after a start").isLessThan(3 * liveIndexBytes());
         }
         store.reclaim(true, Integer.MAX_VALUE);
         freeSpace();
-        assertThat(store.indexBytes()).isEqualTo(liveIndexBytes());
+        assertThat(unpackedBytes(store)).isEqualTo(liveIndexBytes());
         assertThat(checkRestart().versionCount()).isEqualTo(existing.size());
     }
 
@@ -202,9 +211,9 @@ class CompactionSpaceTest {
         }
         List.copyOf(existing.keySet()).forEach(this::delete);
         compactEverything();
-        assertThat(store.indexBytes()).isGreaterThan(1_000L * INDEX_BYTES);
+        assertThat(store.indexBytes()).isGreaterThan(10_000);
         freeSpace();
-        assertThat(store.indexBytes()).isEqualTo(liveIndexBytes());
+        assertThat(store.indexBytes()).isLessThan(200);
     }
 
     /** Writes 3 MB, and deletes one key in each block. */

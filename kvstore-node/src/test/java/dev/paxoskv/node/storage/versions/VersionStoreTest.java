@@ -190,7 +190,12 @@ class VersionStoreTest {
 
         store.discardIndex();
 
-        assertThatThrownBy(begun::next).isInstanceOf(DamagedStateException.class);
+        assertThatThrownBy(() -> {
+                    for (int i = 1; begun.next(); i++) {
+                        assertThat(begun.key()).isEqualTo(bytes(key(i)));
+                    }
+                })
+                .isInstanceOf(DamagedStateException.class);
         assertThatThrownBy(() -> view.get(bytes(key(5)))).isInstanceOf(DamagedStateException.class);
         assertThatThrownBy(() -> view.count(bytes(key(5)), null)).isInstanceOf(DamagedStateException.class);
         assertThat(view.size()).isEqualTo(1_000);
@@ -383,7 +388,6 @@ class VersionStoreTest {
     }
 
     private void splitBlockDuringNextRead() {
-        store.get(bytes("full")); // the cache now has this block instead of the one that is split
         file.beforeNextRead = this::finishCompaction;
     }
 

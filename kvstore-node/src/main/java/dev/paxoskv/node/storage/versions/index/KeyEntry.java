@@ -1,251 +1,150 @@
 package dev.paxoskv.node.storage.versions.index;
 
+import dev.paxoskv.node.packed.Lifetimes;
+import dev.paxoskv.node.packed.PackedCache;
+import dev.paxoskv.node.statemachine.store.Version;
 import dev.paxoskv.node.statemachine.store.VersionInfo;
-import java.util.Arrays;
-import java.util.function.LongConsumer;
-import org.jspecify.annotations.Nullable;
 
 /**
- * A key in the index: the numbers of its changes, and the current version without its value.
+ * A copy of what the index knows of a key: its newest version without the value, and its first stored change. The changes between
+ * these two have {@linkplain IndexRows rows of their own}.
  *
- * <p>One thread writes. Any thread may call {@link #at} and {@link #upTo}; they return changes up to a number that the
- * writer has published. The writer stores a superseded change in {@link #older} before it stores the new one in
- * {@link #newest}. So a reader that finds a newest change above its limit finds all earlier ones in the array.
+ * <p>The packed form is a sequence of {@link Numbers}: flags, the newest change, and the fields that the flags announce.
  */
 public final class KeyEntry {
-    /** The result for a key without a change. */
-    static final long NONE = 0;
+    static final int MOST_BYTES = 13 * Numbers.MOST_BYTES;
 
-    /** An encoded change has this many bits for the size of its value. That leaves 49 bits for its number. */
-    private static final int VALUE_BITS = 13;
+    private static final int LIVE = 1;
+    private static final int UPDATED = 2;
+    private static final int LEASED = 4;
+    private static final int CACHED = 8;
+    private static final int OLDER = 16;
+    private static final int BURIED = 32;
 
-    /** A larger value counts as this size. It is a block by itself, so compaction does not need its size. */
-    public static final int MOST_VALUE_BYTES = (1 << VALUE_BITS) - 1;
-
-    private static final long[] NO_CHANGES = {};
-    private static final int FIRST_CAPACITY = 1;
-
-    public final byte[] key;
-
-    /** The newest change, encoded with {@link #encode}. */
-    private volatile long newest;
-
-    /** The superseded changes in ascending order. Unused elements at the end are {@link Long#MAX_VALUE}. */
-    private volatile long[] older = NO_CHANGES;
-
-    /** The newest version if it is in memory. */
-    private @Nullable CachedVersion cached;
-
-    private int olderCount;
-
-    /** The number of values that were removed from this entry, but are still in a block. */
-    private int buried;
-
+    private long number;
     private long modRevision;
+    private int subRevision;
     private long createRevision;
     private long version;
     private long lease;
     private int valueBytes;
+    private int place;
 
-    KeyEntry(byte[] key) {
-        this.key = key;
+    /** The oldest stored change, {@linkplain Changes encoded}. */
+    long first;
+
+    /** The name of the rows with the changes between the first and the newest one; 0 if there are none. */
+    long middle;
+
+    /** The number of values that were removed from this entry, but are still in a block. */
+    long buried;
+
+    /** Creates the entry of a key without changes. */
+    KeyEntry() {}
+
+    KeyEntry(byte[] packed) {
+        Numbers in = new Numbers(packed, 1);
+        int flags = packed[0];
+        number = in.next();
+        if ((flags & LIVE) != 0) {
+            valueBytes = (int) in.next();
+            modRevision = in.next();
+            subRevision = (int) in.next();
+            createRevision = (flags & UPDATED) == 0 ? modRevision : modRevision - in.next();
+            version = (flags & UPDATED) == 0 ? 1 : in.next();
+            lease = (flags & LEASED) == 0 ? 0 : in.next();
+            place = (flags & CACHED) == 0 ? PackedCache.NOWHERE : (int) in.next();
+        }
+        first = (flags & OLDER) == 0 ? newest() : Changes.of(number - in.next(), in.next());
+        middle = (flags & OLDER) == 0 ? 0 : in.next();
+        buried = (flags & BURIED) == 0 ? 0 : in.next();
     }
 
-    /** Encodes a change: its number, the size of its value, and whether it deleted the key. Preserves the order of changes. */
-    private static long encode(long change, VersionInfo written) {
-        long sized = change << VALUE_BITS | Math.min(written.valueBytes(), MOST_VALUE_BYTES);
-        return sized << 1 | (written.version() == 0 ? 1 : 0);
+    byte[] pack(Numbers out) {
+        int flags = flags();
+        out.add(flags).add(number);
+        if (isLive()) {
+            out.add(valueBytes).add(modRevision).add(subRevision);
+            if ((flags & UPDATED) != 0) {
+                out.add(modRevision - createRevision).add(version);
+            }
+            if ((flags & LEASED) != 0) {
+                out.add(lease);
+            }
+            if ((flags & CACHED) != 0) {
+                out.add(place);
+            }
+        }
+        if ((flags & OLDER) != 0) {
+            out.add(number - Changes.number(first)).add(Changes.details(first)).add(middle);
+        }
+        return ((flags & BURIED) == 0 ? out : out.add(buried)).take();
     }
 
-    /** Returns the number of an encoded change. */
-    public static long number(long encoded) {
-        return encoded >>> (VALUE_BITS + 1);
+    private int flags() {
+        return (isLive() ? LIVE : 0)
+                | (version == 1 && createRevision == modRevision ? 0 : UPDATED)
+                | (lease == 0 ? 0 : LEASED)
+                | (place == PackedCache.NOWHERE ? 0 : CACHED)
+                | (first == newest() ? 0 : OLDER)
+                | (buried == 0 ? 0 : BURIED);
     }
 
-    /** Returns the size of the value of an encoded change, but at most {@link #MOST_VALUE_BYTES}. */
-    public static int valueBytes(long encoded) {
-        return (int) (encoded >>> 1) & MOST_VALUE_BYTES;
+    /** The {@link Lifetimes} of packed entries: an entry ends with the change that deletes its key. */
+    static long endOf(byte[] bytes, int at) {
+        return (bytes[at] & LIVE) != 0 ? Lifetimes.ALIVE : new Numbers(bytes, at + 1).next();
     }
 
-    /** Returns whether an encoded change created or replaced a value. False for {@link #NONE}. */
-    public static boolean isLive(long encoded) {
-        return encoded != NONE && (encoded & 1) == 0;
+    /** Replaces the newest change. */
+    void describe(long change, Version written, int size, int cachedAt) {
+        number = change;
+        modRevision = written.modRevision();
+        subRevision = written.subRevision();
+        createRevision = written.createRevision();
+        version = written.version();
+        lease = written.lease();
+        valueBytes = isLive() ? size : 0;
+        place = cachedAt;
+        first = first == Changes.NONE ? newest() : first;
     }
 
-    /** Whether the key exists. Writer only. */
+    /** The number of the newest change; 0 if there is none. */
+    public long number() {
+        return number;
+    }
+
+    /** The newest change, {@linkplain Changes encoded}. */
+    long newest() {
+        return number == 0 ? Changes.NONE : Changes.of(number, valueBytes, isLive());
+    }
+
+    /** Whether the key exists after its newest change. */
     public boolean isLive() {
-        return isLive(newest);
+        return version != 0;
     }
 
-    /** The newest change if it deleted the key, else {@link #NONE}. Writer only. */
-    long deletion() {
-        return isLive() ? NONE : number(newest);
+    /** Whether the index refers to a change, which must be one of this key. */
+    public boolean hasChange(long change) {
+        return Changes.number(first) <= change && change <= number;
     }
 
-    /** The newest version without its value. Its version is 0 if the key was deleted. Writer only. */
+    /** Where the newest value was put into the cache. It may have left since. */
+    public int place() {
+        return place;
+    }
+
+    /** The size of the newest value. */
+    public int valueBytes() {
+        return valueBytes;
+    }
+
+    /** The newest version of a key that exists, without its value. */
     public VersionInfo info() {
         return new VersionInfo(modRevision, createRevision, version, lease, valueBytes);
     }
 
-    /** The size of the newest value. Other threads than the writer may see it before its change. */
-    public int newestValueBytes() {
-        return valueBytes;
-    }
-
-    /** The newest change, encoded. */
-    public long newest() {
-        return newest;
-    }
-
-    /** Returns the version that a change wrote, if it is in memory. Thread-safe. */
-    public @Nullable StoredVersion kept(long change) {
-        CachedVersion newestVersion = cached;
-        return newestVersion == null || newestVersion.version.change() != change ? null : newestVersion.use();
-    }
-
-    /** The newest version for the cache, which sets and removes it. */
-    @Nullable CachedVersion cached() {
-        return cached;
-    }
-
-    void cache(@Nullable CachedVersion newestVersion) {
-        cached = newestVersion;
-    }
-
-    /** Whether the version in memory was read since the last call. */
-    boolean takeUsed() {
-        CachedVersion newestVersion = cached;
-        return newestVersion != null && newestVersion.takeUsed();
-    }
-
-    /** Returns the last change up to a change number, encoded, or {@link #NONE}. */
-    public long at(long lastChange) {
-        long current = newest;
-        if (number(current) <= lastChange) {
-            return current;
-        }
-        long[] changes = older;
-        int index = firstAbove(changes, lastChange) - 1;
-        return index < 0 ? NONE : changes[index];
-    }
-
-    /** Returns the changes up to a change number in ascending order, encoded. */
-    public long[] upTo(long lastChange) {
-        long current = newest;
-        long[] changes = older;
-        int count = firstAbove(changes, lastChange);
-        if (number(current) > lastChange || (count > 0 && changes[count - 1] == current)) {
-            return Arrays.copyOf(changes, count);
-        }
-        long[] all = Arrays.copyOf(changes, count + 1);
-        all[count] = current;
-        return all;
-    }
-
-    /** Returns the index of the first change above a change number. */
-    private static int firstAbove(long[] changes, long lastChange) {
-        int from = 0;
-        int to = changes.length;
-        while (from < to) {
-            int middle = (from + to) >>> 1;
-            if (number(changes[middle]) <= lastChange) {
-                from = middle + 1;
-            } else {
-                to = middle;
-            }
-        }
-        return from;
-    }
-
-    /** Adds a change, the newest of all. A version of 0 deletes the key. */
-    public void add(long change, VersionInfo added) {
-        long superseded = newest;
-        if (superseded != NONE) {
-            supersede(superseded);
-        }
-        describe(added);
-        newest = encode(change, added);
-    }
-
-    private void supersede(long superseded) {
-        long[] changes = older;
-        if (olderCount == changes.length) {
-            long[] larger = Arrays.copyOf(changes, Math.max(FIRST_CAPACITY, 2 * olderCount));
-            Arrays.fill(larger, olderCount, larger.length, Long.MAX_VALUE);
-            larger[olderCount++] = superseded;
-            older = larger;
-        } else {
-            changes[olderCount++] = superseded;
-        }
-    }
-
-    private void describe(VersionInfo current) {
-        modRevision = current.modRevision();
-        createRevision = current.createRevision();
-        version = current.version();
-        lease = current.lease();
-        valueBytes = current.valueBytes();
-    }
-
-    /**
-     * Removes the newest change, which must not be the only one. The previous one also remains in the array, for concurrent
-     * readers.
-     *
-     * @param previousVersion the version that the previous change wrote
-     */
-    void removeNewest(VersionInfo previousVersion) {
-        olderCount--;
-        describe(previousVersion);
-        newest = older[olderCount];
-    }
-
-    /** Whether a change of this key is stored. */
-    public boolean hasChange(long change) {
-        return number(at(change)) == change;
-    }
-
-    /** The number of changes that are stored for this key. */
-    int changeCount() {
-        return olderCount + 1;
-    }
-
-    /**
-     * Removes the changes that no read at or above a horizon needs. Of the changes up to the horizon, the last one remains.
-     * If it deleted the key, it remains only as long as blocks contain values of the key that the index has removed. A
-     * start finds those values again, and the deletion must hide them.
-     *
-     * @param horizon a change number
-     * @param keptDeletions deletions after this change remain too
-     * @param removed receives each removed change, encoded
-     * @return whether the key has no changes left
-     */
-    boolean trim(long horizon, long keptDeletions, LongConsumer removed) {
-        long[] changes = older;
-        boolean allUpToHorizon = number(newest) <= horizon;
-        int covered = allUpToHorizon ? olderCount : firstAbove(changes, horizon);
-        int unneeded = allUpToHorizon ? covered : Math.max(0, covered - 1);
-        for (int i = 0; i < unneeded; i++) {
-            buried += isLive(changes[i]) ? 1 : 0;
-        }
-        if (buried == 0
-                && unneeded < covered
-                && !isLive(changes[unneeded])
-                && number(changes[unneeded]) <= keptDeletions) {
-            unneeded = covered;
-        }
-        if (unneeded > 0) {
-            for (int i = 0; i < unneeded; i++) {
-                removed.accept(changes[i]);
-            }
-            olderCount -= unneeded;
-            older = olderCount == 0 ? NO_CHANGES : Arrays.copyOfRange(changes, unneeded, unneeded + olderCount);
-        }
-        return allUpToHorizon && !isLive() && buried == 0 && number(newest) <= keptDeletions;
-    }
-
-    /** Records that a block no longer contains a value that the index had removed. Returns whether it was the last one. */
-    public boolean dropBuried() {
-        buried--;
-        return buried == 0;
+    /** The newest version of a key that exists. */
+    public Version version(byte[] value) {
+        return new Version(modRevision, subRevision, createRevision, version, lease, value);
     }
 }

@@ -1,214 +1,279 @@
 package dev.paxoskv.node.storage.versions.index;
 
-import dev.paxoskv.node.statemachine.store.VersionInfo;
-import java.util.ArrayList;
-import java.util.List;
+import dev.paxoskv.node.packed.PackedMap;
+import dev.paxoskv.node.packed.PackedView;
+import dev.paxoskv.node.statemachine.store.DamagedStateException;
 import java.util.Objects;
-import java.util.function.Consumer;
+import java.util.function.BiFunction;
 import java.util.function.LongConsumer;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
-/** All keys with the numbers of their stored changes. One thread, the applier, uses it; readers use frozen trees. */
-public final class KeyIndex {
-    /** The size of an entry, its key array and its share of the tree. */
-    private static final int ENTRY_BYTES = 120;
+/** All keys with the numbers of their stored changes. One thread, the applier, uses it; others read {@link #shared()}. */
+public final class KeyIndex extends IndexReader {
+    /** The usual maximum for a superseded change. */
+    public static final int CHANGE_BYTES = 20;
 
-    /** The size of a superseded change in its array. */
-    public static final int CHANGE_BYTES = 12;
+    /** The same for an entry, without its key. */
+    private static final int ENTRY_BYTES = 64;
 
     /** The size of a deletion in a block, without the key. */
     private static final int DELETION_BYTES = 32;
 
-    private final KeyTree tree = new KeyTree();
-    private long versionCount;
-    private long entryBytes;
+    /** The shared state keeps the pages that changed since, so a long command replaces it after this many changes. */
+    private static final int MOST_UNSHARED = 512;
 
-    /** The size of the keys that exist. */
-    private long keyBytes;
+    /** One call of {@link #trim} removes at most this many changes. */
+    private static final int MOST_TRIMMED = 64;
 
-    /** The same before the transaction in progress. */
-    private long markedKeyBytes;
+    private final SharedIndex shared = new SharedIndex();
+    private final Numbers out = new Numbers(new byte[KeyEntry.MOST_BYTES], 0);
+    private final CountHistory counts;
+    private @Nullable PackedMap map = new PackedMap(KeyEntry::endOf);
+    private Totals totals = new Totals(0, 0, 0, 0);
 
-    /** The size of the current values, and the same before the transaction in progress. */
-    private long valueBytes;
+    /** The totals before the transaction in progress; null if there is none. */
+    private @Nullable Totals marked;
 
-    private long markedValueBytes;
+    private boolean isShared;
+    private int unshared;
 
-    /** The tree before the transaction in progress; null if there is none. */
-    private @Nullable TreeNode marked;
+    /** The stored changes, the keys that exist, and the sizes of these keys and their values. */
+    private record Totals(long versions, long keys, long keyBytes, long valueBytes) {
+        Totals plus(int moreVersions, long moreKeys, byte[] key, int moreValueBytes) {
+            return new Totals(
+                    versions + moreVersions,
+                    keys + moreKeys,
+                    keyBytes + moreKeys * key.length,
+                    valueBytes + moreValueBytes);
+        }
+    }
 
-    /** The changes of the transaction in progress. */
-    private final List<Undo> undos = new ArrayList<>();
+    /** Creates an empty index, into which a start loads the changes up to a number. */
+    public KeyIndex(long lastLoaded) {
+        counts = new CountHistory(lastLoaded);
+    }
 
-    /**
-     * The data for undoing a change.
-     *
-     * @param replaced the version before the change; null if the change created the entry
-     */
-    private record Undo(KeyEntry entry, @Nullable VersionInfo replaced) {}
+    private PackedMap map() {
+        if (map == null) {
+            throw new DamagedStateException("the index is discarded");
+        }
+        return map;
+    }
 
-    /** Returns the current tree, which never changes from now on. */
-    public TreeNode freeze() {
-        return tree.freeze();
+    @Override
+    <T> T read(BiFunction<PackedView, CountHistory.Position, T> step) {
+        return step.apply(map(), counts.now());
+    }
+
+    @Override
+    public KeyEntry find(byte[] key) {
+        return IndexRows.entry(map(), key);
+    }
+
+    /** Returns the reader for other threads, which sees all changes so far from now on. */
+    public IndexReader shared() {
+        if (map != null && (unshared > 0 || !isShared)) {
+            shared.set(new SharedIndex.State(map.freeze(), counts.now()));
+            isShared = true;
+            unshared = 0;
+        }
+        return shared;
+    }
+
+    /** Frees the memory. All later reads of keys throw a {@link DamagedStateException}. */
+    public void discard() {
+        map = null;
+        shared.set(null);
     }
 
     /** The number of versions to which the index refers, tombstones included. */
     public long versionCount() {
-        return versionCount;
-    }
-
-    /** The approximate memory use of the index. */
-    public long bytes() {
-        return entryBytes + versionCount * CHANGE_BYTES;
-    }
-
-    /** Returns the approximate memory use for versions of different keys, which have this total length. */
-    public static long bytesOf(long versions, long keyBytes) {
-        return versions * (ENTRY_BYTES + CHANGE_BYTES) + keyBytes;
-    }
-
-    /** The approximate size of the blocks and their heads that a deletion of all keys would write. */
-    public long deletionBytes() {
-        return 2 * (keyBytes + size() * DELETION_BYTES);
-    }
-
-    /** The approximate size of the current versions in the blocks and their heads. */
-    public long currentBytes() {
-        return deletionBytes() + valueBytes;
-    }
-
-    public @Nullable KeyEntry find(byte[] key) {
-        return tree.root().find(key);
+        return totals.versions;
     }
 
     /** The number of keys that exist. */
     public long size() {
-        return tree.root().count(Long.MAX_VALUE >>> 2);
+        return totals.keys;
+    }
+
+    /** The memory use of the index. */
+    public long bytes() {
+        return map == null ? 0 : map.bytes();
+    }
+
+    /** Estimates the memory for versions of different keys, which have this total length and share no prefixes. */
+    public static long bytesOf(long versions, long keyBytes) {
+        return versions * ENTRY_BYTES + keyBytes + keyBytes / 4;
+    }
+
+    /** The approximate size of the blocks and their heads that a deletion of all keys would write. */
+    public long deletionBytes() {
+        return 2 * (totals.keyBytes + size() * DELETION_BYTES);
+    }
+
+    /** The approximate size of the current versions in the blocks and their heads. */
+    public long currentBytes() {
+        return deletionBytes() + totals.valueBytes;
     }
 
     /**
      * Adds the newest change of a key.
      *
-     * @param entry the entry of the key, or null if it has none
-     * @param info the version that the change wrote; a version of 0 means that it deleted the key
-     * @return the entry of the key
+     * @param entry what {@link #find} has just returned for the key
+     * @param stored the change; its value does not matter
+     * @param place where the cache has the value
      */
-    public KeyEntry add(@Nullable KeyEntry entry, byte[] key, long change, VersionInfo info) {
-        if (entry == null) {
-            KeyEntry created = new KeyEntry(key);
-            remember(created, null);
-            created.add(change, info);
-            insert(created);
-            return created;
+    public void add(KeyEntry entry, StoredVersion stored, int valueBytes, int place) {
+        assert entry.number() < stored.change() : "the index is ahead of the blocks";
+        long superseded = entry.newest();
+        boolean needsRow = superseded != entry.first;
+        if (needsRow && entry.middle == 0) {
+            entry.middle = entry.number();
         }
-        versionCount++;
-        boolean existed = entry.isLive();
-        remember(entry, entry.info());
-        valueBytes += info.valueBytes() - entry.newestValueBytes();
-        entry.add(change, info);
-        if (existed != entry.isLive()) {
-            tree.adjustCount(entry);
-            keyBytes += existed ? -key.length : key.length;
+        int bytesBefore = entry.valueBytes();
+        entry.describe(stored.change(), stored.version(), valueBytes, place);
+        int moreKeys = (entry.isLive() ? 1 : 0) - (Changes.isLive(superseded) ? 1 : 0);
+        totals = totals.plus(1, moreKeys, stored.key(), entry.valueBytes() - bytesBefore);
+        if (moreKeys != 0) {
+            counts.add(stored.key(), entry.newest());
         }
-        return entry;
+        store(stored.key(), entry);
+        if (needsRow) {
+            map().put(IndexRows.ofChange(entry.middle, Changes.number(superseded)), IndexRows.valueOf(superseded, out));
+        }
+        changed();
     }
 
-    /** Adds the entry of a new key with all its changes. Other classes must not call it in a transaction. */
-    public void insert(KeyEntry entry) {
-        tree.insert(entry);
-        valueBytes += entry.newestValueBytes();
-        versionCount += entry.changeCount();
-        entryBytes += ENTRY_BYTES + entry.key.length;
-        keyBytes += entry.isLive() ? entry.key.length : 0;
+    private void store(byte[] key, KeyEntry entry) {
+        map().put(IndexRows.ofKey(key), entry.pack(out));
     }
 
-    private void remember(KeyEntry entry, @Nullable VersionInfo replaced) {
-        if (marked != null) {
-            undos.add(new Undo(entry, replaced));
+    /** A key and its rows agree again. */
+    private void changed() {
+        unshared++;
+        limitUnshared();
+    }
+
+    private void limitUnshared() {
+        if (unshared >= MOST_UNSHARED && marked == null) {
+            shrink();
         }
+    }
+
+    /** Gives back a part of the unused memory, and lets readers see all changes. Returns whether there may be more. */
+    public boolean shrink() {
+        boolean more = map != null && map.shrink();
+        unshared += more ? 1 : 0;
+        if (isShared) {
+            shared();
+        }
+        unshared = 0;
+        return more;
     }
 
     /** Begins a transaction, which ends with {@link #commit} or {@link #rollback}. */
     public void mark() {
-        marked = tree.freeze();
-        markedKeyBytes = keyBytes;
-        markedValueBytes = valueBytes;
+        marked = totals;
+        map().mark();
+        counts.mark();
     }
 
     public void commit() {
+        if (marked != null) {
+            marked = null;
+            map().commit();
+            limitUnshared();
+        }
+    }
+
+    /** Removes the changes of the transaction in progress. Reads no blocks. */
+    public void rollback() {
+        totals = Objects.requireNonNull(marked, "no transaction");
         marked = null;
-        undos.clear();
+        map().rollback();
+        counts.rollback();
     }
 
     /**
-     * Removes the changes of the transaction in progress. Reads no blocks.
+     * Removes the oldest changes of a key that no read at or above a horizon needs. Of the changes up to the horizon, the last one
+     * remains. If it deleted the key, it remains only as long as blocks contain values of the key that the index has removed. A
+     * start finds those values again, and the deletion must hide them.
      *
-     * @param changed receives the entry of each change
-     */
-    public void rollback(Consumer<KeyEntry> changed) {
-        for (Undo undo : undos.reversed()) {
-            changed.accept(undo.entry);
-            undo(undo);
-        }
-        keyBytes = markedKeyBytes;
-        valueBytes = markedValueBytes;
-        tree.restore(Objects.requireNonNull(marked, "no transaction"));
-        commit();
-    }
-
-    /** Removes a change. An entry that it created stays unchanged: the marked tree does not contain it. */
-    private void undo(Undo undo) {
-        versionCount--;
-        if (undo.replaced == null) {
-            entryBytes -= ENTRY_BYTES + undo.entry.key.length;
-        } else {
-            undo.entry.removeNewest(undo.replaced);
-        }
-    }
-
-    /**
-     * Removes the changes of a key that no read at or above a change needs.
+     * <p>It removes a limited number, but calls for each change of the key in turn remove all.
      *
+     * @param entry what {@link #find} has just returned for the key
      * @param horizon a change number
-     * @param keptDeletions deletions after this change stay too
-     * @param removed receives each removed change, encoded as in {@link KeyEntry}
+     * @param keptDeletions deletions after this change remain too
+     * @param removed receives each removed change, {@linkplain Changes encoded}
      */
-    public void trim(byte[] key, long horizon, long keptDeletions, LongConsumer removed) {
-        KeyEntry entry = find(key);
-        if (entry == null) {
-            return;
+    public void trim(byte[] key, KeyEntry entry, long horizon, long keptDeletions, LongConsumer removed) {
+        LongSupplier later = IndexRows.laterChanges(map(), entry);
+        long next = later.getAsLong();
+        int count = 0;
+        for (; count < MOST_TRIMMED && isUnneeded(entry, next, horizon, keptDeletions); count++) {
+            removed.accept(entry.first);
+            entry.buried += Changes.isLive(entry.first) ? 1 : 0;
+            entry.first = next == entry.first ? Changes.NONE : next;
+            if (next != entry.newest()) {
+                map().remove(IndexRows.ofChange(entry.middle, Changes.number(next)));
+                next = later.getAsLong();
+            }
         }
-        int before = entry.changeCount();
-        boolean empty = entry.trim(horizon, keptDeletions, removed);
-        versionCount -= before - entry.changeCount();
-        if (empty) {
-            removed.accept(entry.newest());
-            versionCount--;
-            tree.remove(key);
-            entryBytes -= ENTRY_BYTES + key.length;
+        if (count > 0) {
+            totals = totals.plus(-count, 0, key, 0);
+            entry.middle = next == entry.newest() ? 0 : entry.middle;
+            if (entry.first == Changes.NONE) {
+                map().remove(IndexRows.ofKey(key));
+            } else {
+                store(key, entry);
+            }
+            changed();
         }
+    }
+
+    /** Whether the first change of an entry can go. The next one equals it if it is the only one. */
+    private static boolean isUnneeded(KeyEntry entry, long next, long horizon, long keptDeletions) {
+        boolean superseded = next != entry.first && Changes.number(next) <= horizon;
+        boolean hidesNothing = !Changes.isLive(entry.first)
+                && entry.buried == 0
+                && Changes.number(entry.first) <= Math.min(horizon, keptDeletions);
+        return entry.first != Changes.NONE && (superseded || hidesNothing);
+    }
+
+    /**
+     * Records that a block no longer contains a value that the index had removed.
+     *
+     * @param entry what {@link #find} has just returned for the key
+     * @return whether the first change is now a deletion that hides nothing
+     */
+    public boolean dropBuried(byte[] key, KeyEntry entry) {
+        assert entry.buried > 0 : "a block has a value of which the index knows nothing";
+        entry.buried--;
+        store(key, entry);
+        changed();
+        return entry.buried == 0 && !Changes.isLive(entry.first);
     }
 
     /** Counts everything again, asserts that the counters agree, and passes on the number of each stored change. */
     public void checkInvariants(LongConsumer changes) {
         assert marked == null : "a transaction is open";
-        long versions = 0;
-        long keys = 0;
-        long liveBytes = 0;
-        long allBytes = 0;
-        EntryCursor entries = EntryCursor.ofAll(freeze(), new byte[0], null);
-        for (KeyEntry entry = entries.next(); entry != null; entry = entries.next()) {
-            assert entry.equals(find(entry.key)) : "a search misses a key of the tree";
-            for (long change : entry.upTo(KeyEntry.number(entry.newest()))) {
-                changes.accept(KeyEntry.number(change));
+        Totals found = new Totals(0, 0, 0, 0);
+        long rows = 0;
+        for (Entries entries = all(new byte[0], null); entries.next(); ) {
+            KeyEntry entry = entries.entry();
+            assert find(entries.key()).number() == entry.number() : "a search misses a key of the tree";
+            LongSupplier later = IndexRows.laterChanges(map(), entry);
+            int versions = 1;
+            for (long change = entry.first; change != entry.newest(); change = later.getAsLong()) {
+                changes.accept(Changes.number(change));
                 versions++;
             }
-            keys += entry.isLive() ? 1 : 0;
-            liveBytes += entry.isLive() ? entry.key.length : 0;
-            allBytes += ENTRY_BYTES + entry.key.length;
+            changes.accept(entry.number());
+            rows += Math.max(0, versions - 2);
+            found = found.plus(versions, entry.isLive() ? 1 : 0, entries.key(), entry.valueBytes());
         }
-        assert versions == versionCount : "the index counts " + versionCount + " of " + versions + " versions";
-        assert keys == size() : "the index counts " + size() + " of " + keys + " keys";
-        assert liveBytes == keyBytes && allBytes == entryBytes : "the index miscounts its memory";
+        assert found.equals(totals) : "the index counts " + totals + ", but has " + found;
+        assert map().count() == found.keys + rows : "the index has rows of no key";
     }
 }

@@ -3,49 +3,39 @@ package dev.paxoskv.node.storage.versions.index;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.paxoskv.node.statemachine.store.VersionInfo;
+import dev.paxoskv.node.statemachine.store.Version;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Random;
-import java.util.Set;
-import java.util.TreeMap;
-import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
-/** Tests the index with so many keys that its tree has several levels. */
+/** Tests the costs of the index. {@code VersionStorePropertiesTest} tests its results. */
 class KeyIndexTest {
     private static final byte[] FIRST_KEY = {};
     private static final int KEYS = 10_000;
 
-    private final KeyIndex index = new KeyIndex();
-    private final Set<Long> deletions = new HashSet<>();
+    private final KeyIndex index = new KeyIndex(0);
     private long change;
-
-    private static String key(int number) {
-        return String.format("%06d", number);
-    }
 
     private void write(String key, boolean exists) {
         change++;
-        if (!exists) {
-            deletions.add(change);
-        }
         byte[] bytes = key.getBytes(UTF_8);
-        index.add(index.find(bytes), bytes, change, new VersionInfo(change, change, exists ? 1 : 0, 0, 0));
+        Version version = exists ? new Version(change, 0, change, 1, 0, new byte[0]) : Version.tombstone(change, 0);
+        index.add(index.find(bytes), new StoredVersion(change, bytes, version), 300, 0);
     }
 
-    private void writeAll(int from, int to, boolean exist) {
-        for (int i = from; i < to; i++) {
-            write(key(i), exist);
+    /** The keys have 40 bytes, of which 16 are random. */
+    private void writeAll(int keys, boolean exist) {
+        Random random = new Random(1);
+        for (int i = 0; i < keys; i++) {
+            write("/registry/pods/team/web-" + Long.toHexString(random.nextLong() | Long.MIN_VALUE), exist);
         }
     }
 
     /** The number of entries that a range over all keys visits. */
     private int visitedAt(long lastChange) {
-        EntryCursor entries = EntryCursor.ofExisting(index.freeze(), FIRST_KEY, null, lastChange);
         int visited = 0;
-        while (entries.next() != null) {
+        for (IndexReader.Entries entries = index.existing(FIRST_KEY, null, lastChange); entries.next(); ) {
             visited++;
         }
         return visited;
@@ -53,81 +43,48 @@ class KeyIndexTest {
 
     @Test
     void aRangeVisitsFewDeletedKeys() {
-        writeAll(0, KEYS, true);
+        writeAll(KEYS, true);
         long full = change;
-        writeAll(0, KEYS, false);
+        writeAll(KEYS, false);
         long empty = change;
         write("z", true);
-        assertThat(visitedAt(change)).isLessThan(2 * TreeNode.CAPACITY);
-        assertThat(visitedAt(empty)).isLessThan(2 * TreeNode.CAPACITY);
+        assertThat(visitedAt(change)).isLessThan(100);
+        assertThat(visitedAt(empty)).isLessThan(100);
         assertThat(visitedAt(full)).isGreaterThanOrEqualTo(KEYS);
     }
 
-    /** Creates, deletes, rolls back and compacts random parts. The keys after each earlier change stay the same. */
     @Test
-    void showsTheKeysThatExistedAfterEachChange() {
-        Random random = new Random(1);
-        TreeSet<String> existing = new TreeSet<>();
-        TreeMap<Long, List<String>> expected = new TreeMap<>();
-        for (int round = 0; round < 300; round++) {
-            int from = random.nextInt(KEYS);
-            int to = Math.min(KEYS, from + random.nextInt(KEYS / 4));
-            boolean exist = random.nextBoolean();
-            if (random.nextInt(4) == 0) {
-                long before = change;
-                index.mark();
-                writeAll(from, to, exist);
-                index.rollback(_ -> {});
-                change = before;
-            }
-            for (int i = from; i < to; i++) {
-                if (existing.contains(key(i)) != exist) {
-                    write(key(i), exist);
-                }
-            }
-            existing.removeIf(key -> key.compareTo(key(from)) >= 0 && key.compareTo(key(to)) < 0);
-            for (int i = from; i < to && exist; i++) {
-                existing.add(key(i));
-            }
-            expected.put(change, List.copyOf(existing));
-            long deletion = key(0).length() + 32L; // in a block, and the same in its head
-            assertThat(index.deletionBytes()).isEqualTo(2L * existing.size() * deletion);
-            if (round % 50 == 49) {
-                long horizon = new ArrayList<>(expected.keySet()).get(expected.size() / 2);
-                compact(horizon);
-                expected.headMap(horizon).clear();
-            }
-            if (round % 10 == 9) {
-                expected.forEach((at, keys) ->
-                        assertThat(keysAt(at)).as("after change %d", at).isEqualTo(keys));
-            }
-        }
+    void aKeyOfFortyBytesTakesLessThanSixty() {
+        writeAll(10 * KEYS, true);
+        assertThat(index.bytes()).isLessThan(60L * 10 * KEYS);
     }
 
-    private List<String> keysAt(long lastChange) {
-        List<String> keys = new ArrayList<>();
-        EntryCursor entries = EntryCursor.ofExisting(index.freeze(), FIRST_KEY, null, lastChange);
-        for (KeyEntry entry = entries.next(); entry != null; entry = entries.next()) {
-            if (KeyEntry.isLive(entry.at(lastChange))) {
-                keys.add(new String(entry.key, UTF_8));
-            }
+    /** A member whose index is full must be able to delete everything in one command. */
+    @Test
+    void neitherALongCommandNorAReaderThatNeverEndsKeepsACopy() {
+        writeAll(10 * KEYS, true);
+        long full = index.bytes();
+        IndexReader.Entries unfinished = index.shared().existing(FIRST_KEY, null, change);
+        assertThat(unfinished.next()).isTrue();
+        writeAll(10 * KEYS, false);
+        assertThat(index.bytes()).as("with the pages of the last changes").isLessThan(full + (1 << 20));
+        int seen = 1;
+        while (unfinished.next()) {
+            seen++;
         }
-        return keys;
+        assertThat(seen).isEqualTo(10 * KEYS);
     }
 
-    /** Removes what no read from a change on needs, also from the blocks. */
-    private void compact(long horizon) {
+    @Test
+    void theChangesOfABusyKeyAreSmallAndAreTrimmedInPieces() {
+        String key = "k".repeat(1_000);
         for (int i = 0; i < KEYS; i++) {
-            byte[] key = key(i).getBytes(UTF_8);
-            KeyEntry entry = index.find(key);
-            if (entry != null) {
-                index.trim(key, horizon, horizon, removed -> {
-                    if (!deletions.contains(KeyEntry.number(removed))) {
-                        entry.dropBuried();
-                    }
-                });
-                index.trim(key, horizon, horizon, _ -> {});
-            }
+            write(key, true);
         }
+        assertThat(index.bytes()).isLessThan(12L * KEYS);
+        byte[] bytes = key.getBytes(UTF_8);
+        List<Long> removed = new ArrayList<>();
+        index.trim(bytes, index.find(bytes), change, change, each -> removed.add(Changes.number(each)));
+        assertThat(removed).startsWith(1L, 2L, 3L).hasSizeLessThan(100);
     }
 }

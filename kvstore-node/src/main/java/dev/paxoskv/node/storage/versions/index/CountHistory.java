@@ -1,7 +1,6 @@
-package dev.paxoskv.node.storage.versions;
+package dev.paxoskv.node.storage.versions.index;
 
-import dev.paxoskv.node.statemachine.store.Keys;
-import dev.paxoskv.node.storage.versions.index.KeyEntry;
+import java.util.Arrays;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
@@ -16,15 +15,17 @@ final class CountHistory {
     private static final int PARTS = 16;
     private static final int PART_CHANGES = 4096;
 
-    /** A part is also complete when its keys have this size, because it keeps deleted keys in memory. */
+    /** A part is also complete when its array of keys is full. That has twice the size of the previous keys, up to this. */
     private static final int PART_KEY_BYTES = 1 << 19;
+
+    private static final int FIRST_KEY_BYTES = 1 << 14;
 
     private Position now;
     private Position marked;
 
     /** Creates a history without changes, which begins after a change. */
     CountHistory(long lastChange) {
-        now = new Position(new Part(lastChange, null), 0, 0);
+        now = new Position(new Part(lastChange, null, FIRST_KEY_BYTES), 0, 0);
         marked = now;
     }
 
@@ -33,15 +34,20 @@ final class CountHistory {
         return now;
     }
 
-    /** Adds the newest change of a key, which created or deleted it. */
-    void add(KeyEntry entry) {
-        if (now.size == PART_CHANGES || now.keyBytes >= PART_KEY_BYTES) {
-            dropOldest();
-            now = new Position(new Part(KeyEntry.number(now.part.changes[now.size - 1]), now), 0, 0);
+    /** Adds an encoded change that created or deleted a key, unless it is from before the history. */
+    void add(byte[] key, long change) {
+        if (Changes.number(change) <= now.part.after) {
+            return;
         }
-        now.part.changes[now.size] = entry.newest();
-        now.part.entries[now.size] = entry;
-        now = new Position(now.part, now.size + 1, now.keyBytes + entry.key.length);
+        if (now.size == PART_CHANGES || now.keyBytes + key.length > now.part.keys.length) {
+            dropOldest();
+            int keyBytes = Math.max(key.length, Math.clamp(2L * now.keyBytes, FIRST_KEY_BYTES, PART_KEY_BYTES));
+            now = new Position(new Part(Changes.number(change) - 1, now, keyBytes), 0, 0);
+        }
+        now.part.changes[now.size] = change;
+        System.arraycopy(key, 0, now.part.keys, now.keyBytes, key.length);
+        now.part.starts[now.size + 1] = now.keyBytes + key.length;
+        now = new Position(now.part, now.size + 1, now.keyBytes + key.length);
     }
 
     /** Drops the oldest part if there are enough. */
@@ -72,23 +78,31 @@ final class CountHistory {
         /** The end of the previous part; null if it was dropped. */
         private volatile @Nullable Position previous;
 
-        /** The changes, as in {@link KeyEntry#newest()}. */
+        /** The changes, {@linkplain Changes encoded}. */
         private final long[] changes = new long[PART_CHANGES];
 
-        private final @Nullable KeyEntry[] entries = new KeyEntry[PART_CHANGES];
+        /** The keys one after another, and where each of them starts. */
+        private final byte[] keys;
 
-        Part(long after, @Nullable Position previous) {
+        private final int[] starts = new int[PART_CHANGES + 1];
+
+        Part(long after, @Nullable Position previous, int keyBytes) {
             this.after = after;
             this.previous = previous;
+            keys = new byte[keyBytes];
+        }
+
+        private boolean isBefore(int index, byte @Nullable [] limit) {
+            return limit == null
+                    || Arrays.compareUnsigned(keys, starts[index], starts[index + 1], limit, 0, limit.length) < 0;
         }
 
         /** Returns 1 if the change created a key of the range, -1 if it deleted one, and 0 for other keys. */
         private int difference(int index, byte[] from, byte @Nullable [] to) {
-            KeyEntry entry = entries[index];
-            if (entry == null || Keys.compare(entry.key, from) < 0 || !Keys.isBefore(entry.key, to)) {
+            if (isBefore(index, from) || !isBefore(index, to)) {
                 return 0;
             }
-            return KeyEntry.isLive(changes[index]) ? 1 : -1;
+            return Changes.isLive(changes[index]) ? 1 : -1;
         }
     }
 
@@ -111,7 +125,7 @@ final class CountHistory {
             long left = most;
             for (Position end = this; end != null; end = end.part.previous) {
                 for (int i = end.size - 1; i >= 0; i--) {
-                    if (KeyEntry.number(end.part.changes[i]) <= change) {
+                    if (Changes.number(end.part.changes[i]) <= change) {
                         return OptionalLong.of(growth);
                     }
                     if (left == 0) {

@@ -1,0 +1,54 @@
+package dev.paxoskv.node.storage.versions;
+
+import dev.paxoskv.node.packed.PackedCache;
+import dev.paxoskv.node.statemachine.store.Version;
+import dev.paxoskv.node.statemachine.store.VersionInfo;
+import dev.paxoskv.node.storage.versions.index.KeyEntry;
+import dev.paxoskv.node.storage.versions.index.StoredVersion;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds the versions to which the index refers. The newest values of keys are cached when they are written, with the number of
+ * their change as the stamp; all others come from their blocks. One thread writes; any thread may read.
+ */
+final class Values {
+    /** A larger value is a block by itself, which the cache of blocks takes when someone reads it. */
+    private static final int LARGEST_CACHED = 32 << 10;
+
+    final Blocks blocks;
+    private final PackedCache newest;
+
+    Values(Blocks blocks, PackedCache newest) {
+        this.blocks = blocks;
+        this.newest = newest;
+    }
+
+    /**
+     * Stores the version that follows an entry, and returns its place in the cache. After a rollback, no entry has this place, and
+     * the cache drops the value as unread.
+     */
+    int add(KeyEntry superseded, StoredVersion stored) {
+        newest.remove(superseded.place(), superseded.number());
+        byte[] value = stored.version().value();
+        boolean skipped = stored.version().isTombstone() || value.length > LARGEST_CACHED;
+        blocks.append(stored);
+        return skipped ? PackedCache.NOWHERE : newest.add(stored.change(), value);
+    }
+
+    /** Returns the version that a change of a key wrote, if it is the newest one and cached. */
+    @Nullable Version cached(KeyEntry entry, long change) {
+        byte[] value = entry.number() == change ? newest.get(entry.place(), change) : null;
+        return value == null ? null : entry.version(value);
+    }
+
+    Version version(KeyEntry entry, long change) {
+        Version cached = cached(entry, change);
+        return cached == null ? blocks.version(change) : cached;
+    }
+
+    VersionInfo info(KeyEntry entry, long change) {
+        return entry.number() == change && entry.isLive()
+                ? entry.info()
+                : blocks.version(change).info();
+    }
+}
