@@ -79,6 +79,17 @@ public final class Cursor {
         return Arrays.copyOfRange(key, skipped, leaf.keyLength());
     }
 
+    /** Returns what a function makes of the current value. It may keep the bytes, but not modify them. */
+    public <T> T value(Decoder<T> decoder) {
+        return decoder.decode(leaf.bytes, leaf.valueAt, leaf.nextAt);
+    }
+
+    /** Reads a part of an array. */
+    @FunctionalInterface
+    public interface Decoder<T> {
+        T decode(byte[] bytes, int from, int to);
+    }
+
     /** Returns a copy of the current value. */
     public byte[] value() {
         return leaf.value();

@@ -126,32 +126,51 @@ final class Page {
      */
     boolean seek(byte[] key) {
         int matched = 0;
-        int previous = -1;
-        boolean equal = false;
-        for (int position = start + HEADER_BYTES; moveTo(position); position = nextAt) {
-            if (shared < matched) {
-                sharedWithCurrent = shared;
+        previousAt = -1;
+        for (int position = start + HEADER_BYTES; moveTo(skip(position, key, matched)); position = nextAt) {
+            int own = restAt;
+            int common = shared;
+            while (shared == matched && own < valueAt && common < key.length && bytes[own] == key[common]) {
+                own++;
+                common++;
+            }
+            if (shared < matched || (shared == matched && !isBefore(own, key, common))) {
+                sharedWithPrevious = matched;
+                sharedWithCurrent = common;
+                return own == valueAt;
+            }
+            matched = shared == matched ? common : matched;
+            previousAt = at;
+        }
+        sharedWithPrevious = matched;
+        return false;
+    }
+
+    /** Whether the current row is before a key, given the positions at which they first differ or end. */
+    private boolean isBefore(int own, byte[] key, int other) {
+        return other < key.length && (own == valueAt || Byte.compareUnsigned(bytes[own], key[other]) < 0);
+    }
+
+    /**
+     * Passes the short rows that their shared length and their next byte show to be before a key. Most of a search is spent here,
+     * so both are one comparison, which the processor predicts for all rows but the last.
+     */
+    private int skip(int from, byte[] key, int matched) {
+        byte[] page = bytes;
+        int limit = (matched < key.length ? key[matched] & 0xff : 0) - (matched << Byte.SIZE);
+        int last = end - 3;
+        int previous = previousAt;
+        int position = from;
+        while (position < last) {
+            int row = Words.getInt(page, position);
+            if ((row & 0xff) == WIDE || (row >>> 24) - ((row & 0xff) << Byte.SIZE) >= limit) {
                 break;
             }
-            if (shared == matched) {
-                int own = restAt;
-                int common = matched;
-                while (own < valueAt && common < key.length && bytes[own] == key[common]) {
-                    own++;
-                    common++;
-                }
-                if (common == key.length || (own < valueAt && Byte.compareUnsigned(bytes[own], key[common]) > 0)) {
-                    equal = own == valueAt;
-                    sharedWithCurrent = common;
-                    break;
-                }
-                matched = common;
-            }
             previous = position;
+            position += 3 + (row >>> 8 & 0xff) + (row >>> 16 & 0xff);
         }
         previousAt = previous;
-        sharedWithPrevious = matched;
-        return equal;
+        return position;
     }
 
     /** Goes to the last row that is not after a key. If there is none, goes to the first one and returns false. */

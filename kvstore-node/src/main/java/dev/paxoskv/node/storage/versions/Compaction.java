@@ -120,7 +120,9 @@ final class Compaction {
                 bytes += each.size();
                 if (each.change() > trimmed && each.change() <= horizon) {
                     KeyEntry entry = index.find(each.key());
-                    visited += entry.hasChange(each.change()) ? Math.max(1, trim(each.key(), entry)) : 1;
+                    boolean mayFree =
+                            entry.hasChange(each.change() - 1) || each.version().isTombstone();
+                    visited += mayFree ? Math.max(1, trim(each.key(), entry)) : 1;
                 }
             }
             trimmed = versions.isEmpty()

@@ -1,6 +1,6 @@
 package dev.paxoskv.node.storage.versions.index;
 
-/** Encodes a change in a long: its number, the size of its value, and whether it deleted the key. */
+/** Encodes a change in a long: its number, the size of its value, and whether it deleted the key. Keeps their order. */
 public final class Changes {
     /** The result for a key without a change. */
     public static final long NONE = 0;

@@ -29,9 +29,8 @@ public abstract class IndexReader {
 
     /** The same, usually without a search, for a key whose entry was read after that change. */
     public long changeAt(byte[] key, KeyEntry entry, long lastChange) {
-        return IndexRows.needsRows(entry, lastChange)
-                ? changeAt(key, lastChange)
-                : IndexRows.ownChangeAt(entry, lastChange);
+        long change = entry.changeAt(lastChange);
+        return entry.hasRowsAfter(change) ? changeAt(key, lastChange) : change;
     }
 
     /** Returns the entries of all keys in a range; {@code to} is null for no end. */
@@ -78,7 +77,7 @@ public abstract class IndexReader {
         }
 
         public KeyEntry entry() {
-            return new KeyEntry(rows.value());
+            return rows.value(KeyEntry::new);
         }
     }
 }

@@ -1,6 +1,7 @@
 package dev.paxoskv.node.storage.versions.index;
 
 import dev.paxoskv.node.packed.Cursor;
+import dev.paxoskv.node.packed.PackedMap;
 import dev.paxoskv.node.packed.PackedView;
 import dev.paxoskv.node.packed.Row;
 import java.nio.ByteBuffer;
@@ -11,12 +12,13 @@ import org.jspecify.annotations.Nullable;
  * The two kinds of rows in the map of the index.
  *
  * <pre>
- *   long name, long number of a change  ->  a set lowest bit, so that the row never ends, and the details of the change
+ *   long name, long number of a change  ->  byte 1, so that the row never ends; a {@link ChangeList} that starts with it
  *   byte 1, key                         ->  its {@link KeyEntry}
  * </pre>
  *
- * The first kind holds the changes of a key between its first and its newest one. They lie apart from the keys, so a busy key
- * slows down no range. Their name is the number of the change that began them, whose first byte is 0.
+ * The first kind holds the changes for which an entry has no room. They lie apart from the keys, so a busy key
+ * slows down no range. Their name is the number of the change that began them, whose first byte is 0. A row goes
+ * when none of its changes is after the first one of the entry.
  */
 final class IndexRows {
     static final int KEY_PREFIX_BYTES = 1;
@@ -37,47 +39,77 @@ final class IndexRows {
     /** Returns the entry of a key, which has no changes if the index does not know the key. */
     static KeyEntry entry(PackedView map, byte[] key) {
         byte[] packed = map.get(ofKey(key));
-        return packed == null ? new KeyEntry() : new KeyEntry(packed);
+        return packed == null ? new KeyEntry() : new KeyEntry(packed, 0, packed.length);
     }
 
-    static byte[] ofChange(long name, long number) {
+    private static byte[] ofChange(long name, long number) {
         return ByteBuffer.allocate(2 * Long.BYTES).putLong(name).putLong(number).array();
     }
 
-    static byte[] valueOf(long change, Numbers out) {
-        return out.add(Changes.details(change) << 1 | 1).take();
+    private static ChangeList list(byte[] value, int from, int to) {
+        return new ChangeList(value, from + 1, to);
     }
 
-    private static long change(byte[] key, byte[] value) {
-        return Changes.of(ByteBuffer.wrap(key).getLong(Long.BYTES), new Numbers(value, 0).next() >>> 1);
+    /** Returns a cursor over the rows of an entry, or null if it has none. */
+    private static @Nullable Cursor rows(PackedView map, KeyEntry entry) {
+        return entry.middle == 0 ? null : map.cursor(ofChange(entry.middle, 0), ofChange(entry.middle + 1, 0));
+    }
+
+    /** Keeps the newest change of an entry, which is about to get another one. */
+    static void supersede(PackedMap map, KeyEntry entry, Numbers out) {
+        if (entry.newest() != entry.first) {
+            entry.recent = entry.recent.plus(entry.newest(), out);
+        }
+        if (entry.recent.isFull()) {
+            entry.middle = entry.middle == 0 ? entry.number() : entry.middle;
+            map.put(
+                    ofChange(entry.middle, Changes.number(entry.recent.first())),
+                    entry.recent.addTo(out.add(1)).take());
+            entry.recent = ChangeList.EMPTY;
+        }
+    }
+
+    /** Removes the changes of an entry up to a given one from its rows and its list. */
+    static void removeUpTo(PackedMap map, KeyEntry entry, long change) {
+        for (Cursor rows = rows(map, entry); rows != null && rows.next(); ) {
+            if (!rows.value(IndexRows::list).after(change).isEmpty()) {
+                return;
+            }
+            map.remove(rows.key(0));
+        }
+        entry.middle = 0;
+        entry.recent = entry.recent.after(change);
     }
 
     /** Returns the changes of an entry after its first one, in order. At the end, it repeats the newest one. */
     static LongSupplier laterChanges(PackedView map, KeyEntry entry) {
-        if (entry.middle == 0) {
-            return entry::newest;
-        }
-        Cursor rows = map.cursor(ofChange(entry.middle, 0), ofChange(entry.middle + 1, 0));
-        return () -> rows.next() ? change(rows.key(0), rows.value()) : entry.newest();
+        Cursor rows = rows(map, entry);
+        return new LongSupplier() {
+            private ChangeList list = ChangeList.EMPTY;
+            private long change = entry.first;
+
+            @Override
+            public long getAsLong() {
+                list = list.after(change);
+                if (list.isEmpty()) {
+                    list = (rows != null && rows.next() ? rows.value(IndexRows::list) : entry.recent).after(change);
+                }
+                change = list.isEmpty() ? entry.newest() : list.first();
+                return change;
+            }
+        };
     }
 
     /** Returns the last change of an entry up to a number, or {@link Changes#NONE}. The entry must be from this map. */
     static long changeAt(PackedView map, KeyEntry entry, long lastChange) {
-        Row row = needsRows(entry, lastChange) ? map.floor(ofChange(entry.middle, lastChange)) : null;
+        long change = entry.changeAt(lastChange);
+        Row row = entry.hasRowsAfter(change) ? map.floor(ofChange(entry.middle, lastChange)) : null;
         return row != null && ByteBuffer.wrap(row.key()).getLong() == entry.middle
-                ? change(row.key(), row.value())
-                : ownChangeAt(entry, lastChange);
+                ? Math.max(change, list(row.value(), 0, row.value().length).lastUpTo(lastChange))
+                : change;
     }
 
-    static boolean needsRows(KeyEntry entry, long lastChange) {
-        return entry.middle != 0 && entry.middle <= lastChange && lastChange < entry.number();
-    }
-
-    /** Like {@link #changeAt}, but only among the two changes in the entry. */
-    static long ownChangeAt(KeyEntry entry, long lastChange) {
-        if (entry.number() <= lastChange) {
-            return entry.newest();
-        }
-        return Changes.number(entry.first) <= lastChange ? entry.first : Changes.NONE;
+    static long countRows(PackedView map, KeyEntry entry) {
+        return entry.middle == 0 ? 0 : map.count(ofChange(entry.middle, 0), ofChange(entry.middle + 1, 0));
     }
 }

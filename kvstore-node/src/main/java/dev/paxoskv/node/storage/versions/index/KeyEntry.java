@@ -6,13 +6,13 @@ import dev.paxoskv.node.statemachine.store.Version;
 import dev.paxoskv.node.statemachine.store.VersionInfo;
 
 /**
- * A copy of what the index knows of a key: its newest version without the value, and its first stored change. The changes between
- * these two have {@linkplain IndexRows rows of their own}.
+ * A copy of what the index knows of a key: its newest version without the value, its first stored change, and the latest ones
+ * between these two. The others have {@linkplain IndexRows rows of their own}.
  *
- * <p>The packed form is a sequence of {@link Numbers}: flags, the newest change, and the fields that the flags announce.
+ * <p>The packed form is a sequence of {@link Numbers}: flags, the newest change, the fields that the flags announce, and the list.
  */
 public final class KeyEntry {
-    static final int MOST_BYTES = 13 * Numbers.MOST_BYTES;
+    static final int MOST_BYTES = 13 * Numbers.MOST_BYTES + ChangeList.FULL_BYTES;
 
     private static final int LIVE = 1;
     private static final int UPDATED = 2;
@@ -33,8 +33,11 @@ public final class KeyEntry {
     /** The oldest stored change, {@linkplain Changes encoded}. */
     long first;
 
-    /** The name of the rows with the changes between the first and the newest one; 0 if there are none. */
+    /** The name of the rows with the changes between the first and the recent ones; 0 if there are none. */
     long middle;
+
+    /** The changes right before the newest one. */
+    ChangeList recent = ChangeList.EMPTY;
 
     /** The number of values that were removed from this entry, but are still in a block. */
     long buried;
@@ -42,9 +45,9 @@ public final class KeyEntry {
     /** Creates the entry of a key without changes. */
     KeyEntry() {}
 
-    KeyEntry(byte[] packed) {
-        Numbers in = new Numbers(packed, 1);
-        int flags = packed[0];
+    KeyEntry(byte[] packed, int from, int to) {
+        Numbers in = new Numbers(packed, from + 1);
+        int flags = packed[from];
         number = in.next();
         if ((flags & LIVE) != 0) {
             valueBytes = (int) in.next();
@@ -58,6 +61,9 @@ public final class KeyEntry {
         first = (flags & OLDER) == 0 ? newest() : Changes.of(number - in.next(), in.next());
         middle = (flags & OLDER) == 0 ? 0 : in.next();
         buried = (flags & BURIED) == 0 ? 0 : in.next();
+        if (in.position() < to) {
+            recent = new ChangeList(packed, in.position(), to);
+        }
     }
 
     byte[] pack(Numbers out) {
@@ -78,7 +84,7 @@ public final class KeyEntry {
         if ((flags & OLDER) != 0) {
             out.add(number - Changes.number(first)).add(Changes.details(first)).add(middle);
         }
-        return ((flags & BURIED) == 0 ? out : out.add(buried)).take();
+        return recent.addTo((flags & BURIED) == 0 ? out : out.add(buried)).take();
     }
 
     private int flags() {
@@ -118,14 +124,27 @@ public final class KeyEntry {
         return number == 0 ? Changes.NONE : Changes.of(number, valueBytes, isLive());
     }
 
+    /** Returns the last change up to a number, or {@link Changes#NONE}, among those that are not in rows. */
+    long changeAt(long lastChange) {
+        if (number <= lastChange) {
+            return newest();
+        }
+        return Changes.number(first) <= lastChange ? Math.max(first, recent.lastUpTo(lastChange)) : Changes.NONE;
+    }
+
+    /** Whether the changes that follow one of this entry are in rows. */
+    boolean hasRowsAfter(long change) {
+        return middle != 0 && change == first;
+    }
+
     /** Whether the key exists after its newest change. */
     public boolean isLive() {
         return version != 0;
     }
 
-    /** Whether the index refers to a change, which must be one of this key. */
+    /** Whether a change is within the stored ones. If it is one of this key, the index refers to it. */
     public boolean hasChange(long change) {
-        return Changes.number(first) <= change && change <= number;
+        return number != 0 && Changes.number(first) <= change && change <= number;
     }
 
     /** Where the newest value was put into the cache. It may have left since. */

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 /** All keys with the numbers of their stored changes. One thread, the applier, uses it; others read {@link #shared()}. */
 public final class KeyIndex extends IndexReader {
     /** The usual maximum for a superseded change. */
-    public static final int CHANGE_BYTES = 20;
+    public static final int CHANGE_BYTES = 12;
 
     /** The same for an entry, without its key. */
     private static final int ENTRY_BYTES = 64;
@@ -127,10 +127,7 @@ public final class KeyIndex extends IndexReader {
     public void add(KeyEntry entry, StoredVersion stored, int valueBytes, int place) {
         assert entry.number() < stored.change() : "the index is ahead of the blocks";
         long superseded = entry.newest();
-        boolean needsRow = superseded != entry.first;
-        if (needsRow && entry.middle == 0) {
-            entry.middle = entry.number();
-        }
+        IndexRows.supersede(map(), entry, out);
         int bytesBefore = entry.valueBytes();
         entry.describe(stored.change(), stored.version(), valueBytes, place);
         int moreKeys = (entry.isLive() ? 1 : 0) - (Changes.isLive(superseded) ? 1 : 0);
@@ -139,9 +136,6 @@ public final class KeyIndex extends IndexReader {
             counts.add(stored.key(), entry.newest());
         }
         store(stored.key(), entry);
-        if (needsRow) {
-            map().put(IndexRows.ofChange(entry.middle, Changes.number(superseded)), IndexRows.valueOf(superseded, out));
-        }
         changed();
     }
 
@@ -215,14 +209,11 @@ public final class KeyIndex extends IndexReader {
             removed.accept(entry.first);
             entry.buried += Changes.isLive(entry.first) ? 1 : 0;
             entry.first = next == entry.first ? Changes.NONE : next;
-            if (next != entry.newest()) {
-                map().remove(IndexRows.ofChange(entry.middle, Changes.number(next)));
-                next = later.getAsLong();
-            }
+            next = later.getAsLong();
         }
         if (count > 0) {
             totals = totals.plus(-count, 0, key, 0);
-            entry.middle = next == entry.newest() ? 0 : entry.middle;
+            IndexRows.removeUpTo(map(), entry, entry.first == Changes.NONE ? entry.newest() : entry.first);
             if (entry.first == Changes.NONE) {
                 map().remove(IndexRows.ofKey(key));
             } else {
@@ -270,7 +261,7 @@ public final class KeyIndex extends IndexReader {
                 versions++;
             }
             changes.accept(entry.number());
-            rows += Math.max(0, versions - 2);
+            rows += IndexRows.countRows(map(), entry);
             found = found.plus(versions, entry.isLive() ? 1 : 0, entries.key(), entry.valueBytes());
         }
         assert found.equals(totals) : "the index counts " + totals + ", but has " + found;

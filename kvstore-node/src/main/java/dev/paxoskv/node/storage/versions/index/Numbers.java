@@ -14,6 +14,10 @@ final class Numbers {
         this.at = at;
     }
 
+    int position() {
+        return at;
+    }
+
     long next() {
         long number = 0;
         int position = at;
@@ -34,6 +38,12 @@ final class Numbers {
             left >>>= 7;
         }
         bytes[at++] = (byte) left;
+        return this;
+    }
+
+    Numbers addBytes(byte[] source, int from, int to) {
+        System.arraycopy(source, from, bytes, at, to - from);
+        at += to - from;
         return this;
     }
 
