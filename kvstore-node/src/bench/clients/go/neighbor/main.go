@@ -1,0 +1,90 @@
+// The clients of the figure "noisy" of ../../../compare-etcd: a flood, or a quiet client. Prints its result as JSON.
+package main
+
+import (
+	"encoding/json"
+	"flag"
+	"log"
+	"os"
+	"runtime/debug"
+	"sync"
+	"time"
+
+	"google.golang.org/grpc/status"
+)
+
+var (
+	role        = flag.String("role", "quiet", "quiet, prepare, or a flood: small, large, lists, watches, txns")
+	endpoint    = flag.String("endpoint", "", "host:port of a member")
+	warmUp      = flag.Duration("warm-up", 0, "time before the measurement")
+	measured    = flag.Duration("measure", 0, "time of the measurement")
+	timeout     = flag.Duration("timeout", 5*time.Second, "deadline of a request")
+	connections = flag.Int("connections", 1, "connections of a flood")
+	parallel    = flag.Int("parallel", 256, "open requests of a flood without a rate")
+	rate        = flag.Float64("rate", 0, "requests a second, whether or not they are answered")
+)
+
+// A result counts errors during the whole run, and all else between from and until.
+type result struct {
+	mutex       sync.Mutex
+	from, until time.Time
+
+	Offered    int            `json:"offered"`
+	Useful     int            `json:"useful"`
+	Errors     map[string]int `json:"errors"`
+	Latencies  []float64      `json:"latencies_ms"`
+	LeaseLived bool           `json:"lease_lived"`
+}
+
+func (r *result) measures(moment time.Time) bool {
+	return !moment.Before(r.from) && moment.Before(r.until)
+}
+
+func (r *result) add(counter *int, amount int) {
+	r.mutex.Lock()
+	defer r.mutex.Unlock()
+	if r.measures(time.Now()) {
+		*counter += amount
+	}
+}
+
+func (r *result) fail(err error) {
+	r.mutex.Lock()
+	defer r.mutex.Unlock()
+	r.Errors[status.Code(err).String()]++
+}
+
+// atRate starts requests until the end of the measurement, and returns the group of those that are open.
+func (r *result) atRate(request func(number int, due time.Time)) *sync.WaitGroup {
+	open, start := new(sync.WaitGroup), time.Now()
+	for number := 0; time.Now().Before(r.until); number++ {
+		due := start.Add(time.Duration(float64(number) / *rate * float64(time.Second)))
+		time.Sleep(time.Until(due))
+		open.Go(func() { request(number, due) })
+	}
+	return open
+}
+
+func must[T any](value T, err error) T {
+	if err != nil {
+		log.Fatal(err)
+	}
+	return value
+}
+
+func main() {
+	flag.Parse()
+	debug.SetGCPercent(400) // the servers need the processors
+	from := time.Now().Add(*warmUp)
+	r := &result{from: from, until: from.Add(*measured), Errors: map[string]int{}}
+	switch *role {
+	case "quiet":
+		quiet(r)
+	case "prepare":
+		prepare()
+	default:
+		flood(r)
+	}
+	r.mutex.Lock() // a flood does not wait for its last requests
+	must(os.Stdout.Write(must(json.Marshal(r))))
+}
