@@ -31,7 +31,7 @@ public final class JournalTargets {
                 new FuzzTarget("journal records", batches, Set.of(StorageException.class), input -> {
                     ByteBuffer batch = ByteBuffer.allocate(BatchFrame.HEADER_BYTES + input.length);
                     batch.position(BatchFrame.HEADER_BYTES).put(input);
-                    BatchFrame.seal(batch, countOf(input), Segment.HEADER_BYTES, 0, 0);
+                    seal(batch, input);
                     scan(batch.array());
                 }),
                 new FuzzTarget(
@@ -44,7 +44,9 @@ public final class JournalTargets {
     private static byte[] records(int step) {
         List<LogRecord> changes = Workload.batch(step);
         ByteBuffer out = ByteBuffer.allocate(1 << 20);
-        changes.forEach(change -> JournalRecord.of(change, 1).write(out));
+        changes.stream()
+                .map(change -> JournalRecord.of(change, 1))
+                .forEach(record -> out.put(record.header()).put(record.value()));
         byte[] records = new byte[out.flip().remaining()];
         out.get(records);
         return records;
@@ -53,7 +55,7 @@ public final class JournalTargets {
     private static byte[] sealed(byte[] records) {
         ByteBuffer batch = ByteBuffer.allocate(BatchFrame.HEADER_BYTES + records.length);
         batch.position(BatchFrame.HEADER_BYTES).put(records);
-        BatchFrame.seal(batch, countOf(records), Segment.HEADER_BYTES, 0, 0);
+        seal(batch, records);
         return batch.array();
     }
 
@@ -84,5 +86,11 @@ public final class JournalTargets {
                 record.entry();
             }
         });
+    }
+
+    private static void seal(ByteBuffer batch, byte[] records) {
+        batch.flip()
+                .put(BatchFrame.header(List.of(records), countOf(records), Segment.HEADER_BYTES, 0, 0))
+                .rewind();
     }
 }

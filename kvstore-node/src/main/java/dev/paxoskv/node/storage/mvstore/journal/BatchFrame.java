@@ -1,6 +1,7 @@
 package dev.paxoskv.node.storage.mvstore.journal;
 
 import java.nio.ByteBuffer;
+import java.util.List;
 import java.util.zip.CRC32C;
 
 /**
@@ -43,21 +44,21 @@ public record BatchFrame(int checksum, int length, int count, long position, lon
         return (HEADER_BYTES + length + ALIGNMENT - 1) / ALIGNMENT * ALIGNMENT;
     }
 
-    /**
-     * Writes the header in front of the records, which the buffer has from {@link #HEADER_BYTES} to its position, and
-     * prepares the buffer for writing.
-     *
-     * @return the checksum
-     */
-    public static int seal(ByteBuffer buffer, int count, long position, long synced, int previousChecksum) {
-        int length = buffer.position() - HEADER_BYTES;
-        buffer.flip();
-        buffer.putInt(MARK).putInt(0).putInt(length).putInt(count);
-        buffer.putLong(position).putLong(synced).putInt(previousChecksum).putInt(0);
-        int checksum = checksum(buffer);
-        buffer.putInt(CHECKSUM_OFFSET, checksum);
-        buffer.rewind();
-        return checksum;
+    /** Returns the header for records that consist of these parts. */
+    public static byte[] header(List<byte[]> parts, int count, long position, long synced, int previousChecksum) {
+        int length = 0;
+        for (byte[] part : parts) {
+            length = Math.addExact(length, part.length);
+        }
+        ByteBuffer header = ByteBuffer.allocate(HEADER_BYTES);
+        header.putInt(MARK).putInt(0).putInt(length).putInt(count);
+        header.putLong(position).putLong(synced).putInt(previousChecksum).putInt(0);
+        CRC32C crc = new CRC32C();
+        crc.update(header.position(CHECKED_FROM));
+        for (byte[] part : parts) {
+            crc.update(part);
+        }
+        return header.putInt(CHECKSUM_OFFSET, (int) crc.getValue()).array();
     }
 
     /** Returns whether there is a header with this position. */

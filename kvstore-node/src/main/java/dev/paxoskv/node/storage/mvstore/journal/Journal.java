@@ -3,6 +3,7 @@ package dev.paxoskv.node.storage.mvstore.journal;
 import dev.paxoskv.node.storage.mvstore.disk.Disk;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -13,10 +14,10 @@ import java.util.List;
  * exception, the journal must not be used any more.
  */
 public final class Journal implements AutoCloseable {
-    /** Larger batches get their own buffer, which is used once. */
-    private static final int MAX_KEPT_BUFFER_BYTES = 8 << 20;
+    /** Batches pass through a buffer of this size, which stays in the processor's cache. */
+    private static final int PIECE_BYTES = 256 << 10;
 
-    private static final int MIN_BUFFER_BYTES = 64 << 10;
+    private static final int PAGE_BYTES = 4096;
 
     private final Disk disk;
     private final long member;
@@ -27,7 +28,7 @@ public final class Journal implements AutoCloseable {
     private Disk.File file;
     private long end;
     private int lastChecksum;
-    private ByteBuffer buffer = ByteBuffer.allocateDirect(MIN_BUFFER_BYTES);
+    private final ByteBuffer piece = ByteBuffer.allocateDirect(PIECE_BYTES);
 
     private Journal(Disk disk, long member, int segmentBytes, JournalScan scan) throws IOException {
         this.disk = disk;
@@ -86,35 +87,42 @@ public final class Journal implements AutoCloseable {
      */
     public long append(List<JournalRecord> records) throws IOException {
         int length = 0;
+        List<byte[]> parts = new ArrayList<>(1 + 2 * records.size());
         for (JournalRecord record : records) {
             length = Math.addExact(length, record.size());
+            parts.add(record.header());
+            parts.add(record.value());
         }
         long occupied = BatchFrame.occupied(length);
         if (end + occupied > current.limit()) {
             rotate(occupied);
         }
-        ByteBuffer out = bufferFor(Math.addExact(length, BatchFrame.HEADER_BYTES));
-        out.position(BatchFrame.HEADER_BYTES);
-        for (JournalRecord record : records) {
-            record.write(out);
-        }
         long position = end;
-        int checksum = BatchFrame.seal(out, records.size(), position, position, lastChecksum);
-        file.write(out, position - current.base());
+        byte[] header = BatchFrame.header(parts, records.size(), position, position, lastChecksum);
+        parts.addFirst(header);
+        write(parts, position - current.base());
         file.force();
-        lastChecksum = checksum;
+        lastChecksum = BatchFrame.read(ByteBuffer.wrap(header)).checksum();
         end += occupied;
         return position;
     }
 
-    private ByteBuffer bufferFor(int bytes) {
-        if (bytes > MAX_KEPT_BUFFER_BYTES) {
-            return ByteBuffer.allocateDirect(bytes);
+    /** Pieces end with a page, because the system has to read an uncached page before it changes a part of it. */
+    private void write(List<byte[]> parts, long offset) throws IOException {
+        long at = offset;
+        piece.clear().limit(PIECE_BYTES - (int) (offset % PAGE_BYTES));
+        for (byte[] part : parts) {
+            int from = 0;
+            while (part.length - from > piece.remaining()) {
+                int fitting = piece.remaining();
+                file.write(piece.put(part, from, fitting).flip(), at);
+                from += fitting;
+                at += piece.limit();
+                piece.clear();
+            }
+            piece.put(part, from, part.length - from);
         }
-        if (buffer.capacity() < bytes) {
-            buffer = ByteBuffer.allocateDirect(Math.max(bytes, 2 * buffer.capacity()));
-        }
-        return buffer.clear();
+        file.write(piece.flip(), at);
     }
 
     private void rotate(long occupied) throws IOException {

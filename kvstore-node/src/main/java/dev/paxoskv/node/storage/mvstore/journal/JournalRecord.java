@@ -83,9 +83,11 @@ public record JournalRecord(byte kind, int checksum, long slot, long round, long
         return HEADER_BYTES + (long) header.getInt(HEADER_BYTES - Integer.BYTES);
     }
 
-    public void write(ByteBuffer out) {
+    /** Returns the binary format without the value, which follows it. */
+    public byte[] header() {
+        ByteBuffer out = ByteBuffer.allocate(HEADER_BYTES);
         out.putInt(checksum).put(kind).putLong(slot).putLong(round).putLong(member);
-        out.putInt(value.length).put(value);
+        return out.putInt(value.length).array();
     }
 
     /**

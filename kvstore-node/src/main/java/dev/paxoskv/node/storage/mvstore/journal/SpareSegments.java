@@ -23,6 +23,9 @@ final class SpareSegments {
 
     private static final int PIECE_BYTES = 1 << 20;
 
+    /** A sync of the journal can have to wait for all unsynced bytes of the volume. */
+    private static final int MOST_UNSYNCED_BYTES = 4 * PIECE_BYTES;
+
     private final Disk disk;
     private final int segmentBytes;
     private final Set<String> namesAtOpen;
@@ -107,8 +110,11 @@ final class SpareSegments {
 
     private void fill() throws IOException {
         try (Disk.File filled = disk.open(Segment.NEW, Disk.Access.CREATE)) {
-            ByteBuffer zeros = ByteBuffer.allocateDirect(Math.min(segmentBytes, PIECE_BYTES));
+            ByteBuffer zeros = ByteBuffer.allocate(Math.min(segmentBytes, PIECE_BYTES));
             for (long at = 0; at < segmentBytes; at += zeros.limit()) {
+                if (at > 0 && at % MOST_UNSYNCED_BYTES == 0) {
+                    filled.force();
+                }
                 zeros.clear().limit((int) Math.min(zeros.capacity(), segmentBytes - at));
                 filled.write(zeros, at);
             }
