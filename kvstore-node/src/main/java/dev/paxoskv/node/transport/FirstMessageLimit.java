@@ -23,6 +23,7 @@ final class FirstMessageLimit extends ServerStreamTracer {
     private final PeerConnections connections;
     private final Semaphore memory;
     private @Nullable ScheduledFuture<?> deadline;
+    private PeerConnections.@Nullable Connection connection;
     private long bytes;
     private int taken;
     private boolean arrived;
@@ -49,7 +50,10 @@ final class FirstMessageLimit extends ServerStreamTracer {
 
     @Override
     public void serverCallStarted(ServerCallInfo<?, ?> call) {
-        connections.of(call.getAttributes()).ifPresent(its -> deadline = its.closeAfter(ARRIVAL_SECONDS));
+        connections.of(call.getAttributes()).ifPresent(its -> {
+            connection = its;
+            deadline = its.closeAfter(ARRIVAL_SECONDS);
+        });
     }
 
     /** Called for each part, before the message is complete. The exception ends the call. */
@@ -80,6 +84,9 @@ final class FirstMessageLimit extends ServerStreamTracer {
 
     @Override
     public void inboundMessageRead(int number, long wireSize, long size) {
+        if (number == 1 && connection != null) { // the introduction has been judged
+            connections.allowLargeFrames(connection);
+        }
         arrived = true;
         release();
     }

@@ -1,11 +1,13 @@
 package dev.paxoskv.node.transport;
 
 import dev.paxoskv.node.network.FastRetransmission;
+import dev.paxoskv.node.network.LargeFrames;
 import dev.paxoskv.node.network.Sockets;
 import dev.paxoskv.node.paxos.formation.ListedPeer;
 import dev.paxoskv.node.tls.NodeTls;
 import io.grpc.ManagedChannel;
 import io.grpc.netty.NettyChannelBuilder;
+import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoop;
 import io.netty.channel.EventLoopGroup;
 import java.net.InetAddress;
@@ -88,6 +90,7 @@ public final class PeerChannels implements AutoCloseable {
                 .proxyDetector(_ -> null)
                 .disableRetry()
                 .disableServiceConfigLookUp()
+                .withOption(ChannelOption.WRITE_BUFFER_WATER_MARK, LargeFrames.WRITES)
                 .maxInboundMessageSize(maxReplyBytes);
         FastRetransmission.forOutgoing().forEach(channel::withOption);
         return tls.connect(channel, route);

@@ -1,5 +1,6 @@
 package dev.paxoskv.node.transport;
 
+import dev.paxoskv.node.network.LargeFrames;
 import io.grpc.Attributes;
 import io.grpc.Grpc;
 import io.netty.channel.Channel;
@@ -58,6 +59,15 @@ final class PeerConnections extends ChannelInboundHandlerAdapter {
         return open.stream()
                 .filter(each -> Objects.equals(address, each.address()))
                 .findFirst();
+    }
+
+    /** Only members may send large frames, because no limit counts a frame before it is complete. */
+    void allowLargeFrames(Connection connection) {
+        connection.channel.eventLoop().execute(() -> {
+            if (isMember.test(connection.address())) {
+                LargeFrames.allow(connection.channel);
+            }
+        });
     }
 
     /** A connection to the peer port. */

@@ -2,10 +2,12 @@ package dev.paxoskv.node.transport;
 
 import dev.paxoskv.node.memory.MemoryPlan;
 import dev.paxoskv.node.network.FastRetransmission;
+import dev.paxoskv.node.network.LargeFrames;
 import dev.paxoskv.node.network.Sockets;
 import io.grpc.Server;
 import io.grpc.ServerInterceptors;
 import io.grpc.netty.NettyServerBuilder;
+import io.netty.channel.ChannelOption;
 import io.netty.channel.ServerChannel;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -60,6 +62,7 @@ public final class PeerServer {
         PeerConnections connections = new PeerConnections(endpoint::isMember);
         NettyServerBuilder builder = NettyServerBuilder.forAddress(new InetSocketAddress(host, port));
         FastRetransmission.forAccepted().forEach(builder::withChildOption);
+        builder.withChildOption(ChannelOption.RCVBUF_ALLOCATOR, LargeFrames.reads());
         server = channels.tls()
                 .secure(builder)
                 .channelFactory(() -> port(connections))
