@@ -19,18 +19,23 @@ public final class StateHash {
     }
 
     public StateHash add(long number) {
-        long mixed = (hash ^ number) * 0x9E3779B97F4A7C15L;
-        mixed = (mixed ^ (mixed >>> 32)) * 0xD6E8FEB86659FD93L;
-        hash = mixed ^ (mixed >>> 29);
+        hash = mix(hash, number);
         return this;
     }
 
+    private static long mix(long hash, long number) {
+        long mixed = (hash ^ number) * 0x9E3779B97F4A7C15L;
+        mixed = (mixed ^ (mixed >>> 32)) * 0xD6E8FEB86659FD93L;
+        return mixed ^ (mixed >>> 29);
+    }
+
     public StateHash add(byte[] bytes) {
-        add(bytes.length);
+        long mixed = mix(hash, bytes.length); // stays in a register, unlike the field
         int i = 0;
-        for (; i + Long.BYTES <= bytes.length; i += Long.BYTES) {
-            add((long) LONGS.get(bytes, i));
+        for (; i <= bytes.length - Long.BYTES; i += Long.BYTES) {
+            mixed = mix(mixed, (long) LONGS.get(bytes, i));
         }
+        hash = mixed;
         if (i < bytes.length) {
             long tail = 0;
             for (int shift = 0; i < bytes.length; i++, shift += Byte.SIZE) {
