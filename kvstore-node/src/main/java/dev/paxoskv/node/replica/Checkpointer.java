@@ -103,6 +103,9 @@ final class Checkpointer {
      * memory.
      */
     void runIfDue(StateMachine machine) {
+        if (storage.isCheckpointRunning()) {
+            return; // waiting for it would stop all writes
+        }
         long journaled = storage.journaledBytes();
         if (storage.wantsCheckpoint()
                 || policy.due(journaled, nanoTime.getAsLong())

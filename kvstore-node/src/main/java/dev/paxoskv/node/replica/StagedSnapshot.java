@@ -5,6 +5,7 @@ import dev.paxoskv.node.snapshot.SnapshotException;
 import dev.paxoskv.node.snapshot.SnapshotHeader;
 import dev.paxoskv.node.snapshot.SnapshotReader;
 import dev.paxoskv.node.snapshot.SnapshotSink;
+import dev.paxoskv.node.storage.Pieces;
 import dev.paxoskv.node.storage.PrivateFiles;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
@@ -15,27 +16,32 @@ import java.io.IOException;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Set;
 
 /**
  * The file in which another member's snapshot is collected: its frames, each with its length in front. There is one at a
- * time. The next process removes the file of an earlier one, so it does not need to be durable.
+ * time. The next process removes the file of an earlier one, so it does not need to be durable. It is synced only so
+ * that it reaches the disk in {@link Pieces}.
  */
 final class StagedSnapshot implements AutoCloseable {
     private static final String NAME = "incoming.snapshot";
     private static final int BUFFER_BYTES = 1 << 20;
 
     private final Path file;
+    private final FileChannel channel;
     private final DataOutputStream out;
     private final SnapshotReader reader = new SnapshotReader(SnapshotSink.NONE);
     private long bytes;
+    private long syncedBytes;
     private volatile boolean closed;
 
-    private StagedSnapshot(Path file, DataOutputStream out) {
+    private StagedSnapshot(Path file, FileChannel channel) {
         this.file = file;
-        this.out = out;
+        this.channel = channel;
+        this.out = new DataOutputStream(new BufferedOutputStream(Channels.newOutputStream(channel), BUFFER_BYTES));
     }
 
     /** Removes the file of an earlier process. */
@@ -54,8 +60,7 @@ final class StagedSnapshot implements AutoCloseable {
         FileChannel channel = PrivateFiles.open(
                 file,
                 Set.of(StandardOpenOption.CREATE, StandardOpenOption.WRITE, StandardOpenOption.TRUNCATE_EXISTING));
-        return new StagedSnapshot(
-                file, new DataOutputStream(new BufferedOutputStream(Channels.newOutputStream(channel), BUFFER_BYTES)));
+        return new StagedSnapshot(file, channel);
     }
 
     /** The frames that were read and verified so far, and the next position. */
@@ -76,6 +81,9 @@ final class StagedSnapshot implements AutoCloseable {
         bytes += frame.length;
         if (reader.isComplete()) {
             out.close();
+        } else if (bytes - syncedBytes >= Pieces.BYTES) {
+            syncedBytes = bytes;
+            channel.force(false);
         }
     }
 
@@ -113,7 +121,15 @@ final class StagedSnapshot implements AutoCloseable {
 
     /** Frees the space of a complete snapshot that was read. The next transfer still waits for {@link #close}. */
     void deleteFile() throws IOException {
-        Files.deleteIfExists(file);
+        try (FileChannel deleted = FileChannel.open(file, StandardOpenOption.WRITE)) {
+            Files.delete(file); // first, so that a failure below frees the rest
+            long step = Pieces.freedAtOnce(deleted.size(), Pieces.BYTES);
+            for (long size = deleted.size() - step; size > 0; size -= step) {
+                deleted.truncate(size).force(false);
+            }
+        } catch (NoSuchFileException _) {
+            // it was deleted before
+        }
     }
 
     /** Whether the file is no longer needed, so that there can be another one. Thread-safe. */
@@ -125,7 +141,7 @@ final class StagedSnapshot implements AutoCloseable {
     @Override
     public void close() throws IOException {
         try (out) {
-            Files.deleteIfExists(file);
+            deleteFile();
         } finally {
             closed = true;
         }

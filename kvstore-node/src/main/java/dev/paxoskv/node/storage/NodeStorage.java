@@ -90,6 +90,14 @@ public interface NodeStorage extends AutoCloseable {
      */
     boolean wantsCheckpoint();
 
+    /**
+     * Whether {@link #checkpoint} would wait for the previous one. The state can be changed meanwhile: the storage delays
+     * changes as far as its memory requires. Thread-safe.
+     */
+    default boolean isCheckpointRunning() {
+        return false;
+    }
+
     /** The state of the state machine. Belongs to the applier. A new store after each {@link #install}. */
     StateStore state();
 

@@ -74,6 +74,11 @@ public class StorageAround implements NodeStorage {
     }
 
     @Override
+    public boolean isCheckpointRunning() {
+        return delegate.isCheckpointRunning();
+    }
+
+    @Override
     public StateStore state() {
         return delegate.state();
     }

@@ -5,7 +5,9 @@ import dev.paxoskv.node.storage.mvstore.journal.Journal;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.function.IntSupplier;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.LongSupplier;
 
 /**
  * Writes checkpoints. The caller waits only until the roots of all maps are captured, during which nothing else may write to
@@ -15,12 +17,20 @@ import java.util.function.IntSupplier;
  * the journal from there completes it.
  */
 final class Checkpoints implements AutoCloseable {
+    /** The applier may add one byte for this many that a checkpoint writes, or reads for its compaction. */
+    private static final int WORK_FOR_BYTE = 4;
+
+    /** The most unsaved memory, including running checkpoints and their copies, in multiples of the limit. */
+    private static final int MOST_UNSAVED = 4;
+
+    private static final long PACE_NANOS = TimeUnit.MILLISECONDS.toNanos(2);
+
     private final StoreFile maps;
     private final PaxosLog log;
     private final Journal journal;
     private final Failure failure;
     private final StorageListener listener;
-    private final IntSupplier compactBytes;
+    private final LongSupplier unsavedLimit;
     /** Not a "single thread executor": the JDK keeps those in memory until their threads end, which killed nodes of a simulation never do. */
     private final ExecutorService thread = Executors.newFixedThreadPool(
             1, task -> Thread.ofPlatform().daemon().name("storage-checkpoint").unstarted(task));
@@ -29,13 +39,18 @@ final class Checkpoints implements AutoCloseable {
     private long journalOfLast;
     private volatile long appliedByLast;
 
+    /** What the applier has added since the last checkpoint began, and the work of the file before that. */
+    private long addedBytes;
+
+    private long workedBefore;
+
     Checkpoints(
             StoreFile maps,
             PaxosLog log,
             Journal journal,
             Failure failure,
             StorageListener listener,
-            IntSupplier compactBytes,
+            LongSupplier unsavedLimit,
             long journalOfLast,
             long appliedByLast) {
         this.maps = maps;
@@ -43,7 +58,7 @@ final class Checkpoints implements AutoCloseable {
         this.journal = journal;
         this.failure = failure;
         this.listener = listener;
-        this.compactBytes = compactBytes;
+        this.unsavedLimit = unsavedLimit;
         this.journalOfLast = journalOfLast;
         this.appliedByLast = appliedByLast;
     }
@@ -63,6 +78,8 @@ final class Checkpoints implements AutoCloseable {
     CompletableFuture<Void> begin(long journalPosition, long applied, boolean compact) {
         await();
         failure.check();
+        addedBytes = 0;
+        workedBefore = maps.file().workedBytes();
         CompletableFuture<Void> captured = new CompletableFuture<>();
         maps.file().onNextCapture(() -> captured.complete(null));
         last = CompletableFuture.runAsync(() -> write(journalPosition, applied, captured, compact), thread);
@@ -83,13 +100,36 @@ final class Checkpoints implements AutoCloseable {
             journal.prepareSpare();
             log.dropTruncated();
             if (compact) {
-                maps.compaction().run(compactBytes.getAsInt());
+                maps.compaction().run((int) (unsavedLimit.getAsLong() / 2));
             }
         } catch (Throwable e) {
             throw failure.ofCheckpoint(e);
         } finally {
             captured.complete(null);
         }
+    }
+
+    /** Whether a checkpoint or its compaction is running. Thread-safe. */
+    boolean isRunning() {
+        return !last.isDone();
+    }
+
+    /**
+     * Keeps the applier in step with a running checkpoint, after it has added this many bytes. Half of the limit for unsaved
+     * changes is free, and the checkpoint's progress releases the other half. An applier that is faster than the disk
+     * therefore waits often for one piece, and not once for all of them.
+     */
+    void pace(int bytes) {
+        addedBytes += bytes;
+        while (isRunning() && isAhead(unsavedLimit.getAsLong())) {
+            LockSupport.parkNanos(PACE_NANOS);
+        }
+    }
+
+    private boolean isAhead(long limit) {
+        long released = (maps.file().workedBytes() - workedBefore) / WORK_FOR_BYTE;
+        return addedBytes > Math.min(limit, limit / 2 + released)
+                || maps.store().getUnsavedMemory() > MOST_UNSAVED * limit;
     }
 
     /** Waits for the current checkpoint, if there is one. Thread-safe. */

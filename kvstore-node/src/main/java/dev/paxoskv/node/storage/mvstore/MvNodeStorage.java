@@ -94,10 +94,11 @@ final class MvNodeStorage implements NodeStorage {
         log.reached(journal.end());
         this.journaledBytes.set(scan.end() - opened.journal());
         meta.upgrade();
-        this.checkpoints = new Checkpoints(
-                maps, log, journal, failure, listener, () -> (int) (unsavedLimit() / 2), needed, meta.applied());
+        this.checkpoints =
+                new Checkpoints(maps, log, journal, failure, listener, this::unsavedLimit, needed, meta.applied());
         this.damaged = new DamagedState(meta.generation(), listener);
-        this.states = new StateGenerations(maps, meta, options, damaged, failure, this::limitUnsavedState);
+        this.states =
+                new StateGenerations(maps, meta, options, damaged, failure, this::limitUnsavedState, checkpoints::pace);
         states.open();
         checkpoints.await();
         failure.check(); // a conversion can fill the volume
@@ -211,6 +212,11 @@ final class MvNodeStorage implements NodeStorage {
         return maps.store().getUnsavedMemory() >= unsavedLimit();
     }
 
+    @Override
+    public boolean isCheckpointRunning() {
+        return checkpoints.isRunning();
+    }
+
     private long unsavedLimit() {
         return Math.min(maxUnsavedBytes, MemoryPlan.ofProcess().unsavedBytes());
     }
@@ -306,16 +312,9 @@ final class MvNodeStorage implements NodeStorage {
      * the state of the last checkpoint: it ignores later blocks and applies the command again.
      */
     private void limitUnsavedState() {
-        if (hasTooMuchUnsaved()) {
-            checkpoints.await(); // the current one may be enough
-            if (hasTooMuchUnsaved()) {
-                var _ = write(meta.applied());
-            }
+        if (!checkpoints.isRunning() && maps.store().getUnsavedMemory() >= unsavedLimit() * 3 / 2) {
+            var _ = write(meta.applied());
         }
-    }
-
-    private boolean hasTooMuchUnsaved() {
-        return maps.store().getUnsavedMemory() >= unsavedLimit() * 3 / 2;
     }
 
     @Override

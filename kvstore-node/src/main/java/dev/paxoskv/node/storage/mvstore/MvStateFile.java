@@ -18,6 +18,7 @@ final class MvStateFile implements StateFile {
     private final DamagedState damaged;
     private final Failure failure;
     private final Runnable limitMemory;
+    private final IntConsumer pace;
 
     /**
      * Creates a state file.
@@ -28,6 +29,7 @@ final class MvStateFile implements StateFile {
      * @param damaged receives damage
      * @param failure knows whether a checkpoint has failed, which closes the file
      * @param limitMemory writes unsaved blocks to disk if there are too many
+     * @param pace gets the bytes that each change adds; may wait
      */
     MvStateFile(
             MVMap<Long, byte[]> blocks,
@@ -35,13 +37,15 @@ final class MvStateFile implements StateFile {
             long generation,
             DamagedState damaged,
             Failure failure,
-            Runnable limitMemory) {
+            Runnable limitMemory,
+            IntConsumer pace) {
         this.blocks = blocks;
         this.meta = meta;
         this.generation = generation;
         this.damaged = damaged;
         this.failure = failure;
         this.limitMemory = limitMemory;
+        this.pace = pace;
     }
 
     @Override
@@ -63,6 +67,7 @@ final class MvStateFile implements StateFile {
         } catch (MVStoreException | AssertionError e) {
             throw unreadable(e);
         }
+        pace.accept(content.length);
     }
 
     @Override
@@ -72,6 +77,7 @@ final class MvStateFile implements StateFile {
         } catch (MVStoreException | AssertionError e) {
             throw unreadable(e);
         }
+        pace.accept(0);
     }
 
     @Override

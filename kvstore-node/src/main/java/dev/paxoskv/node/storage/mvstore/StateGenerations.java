@@ -29,6 +29,7 @@ final class StateGenerations {
     private final long cacheBytes;
     private final LongSupplier nanoTime;
     private final Runnable limitMemory;
+    private final IntConsumer pace;
     private final DamagedState damaged;
     private final Failure failure;
     private final List<Replaced> replaced = new ArrayList<>();
@@ -46,6 +47,7 @@ final class StateGenerations {
      * @param damaged receives damage
      * @param failure knows whether a checkpoint has failed
      * @param limitMemory writes unsaved blocks to disk if there are too many
+     * @param pace gets the bytes that each change adds; may wait
      */
     StateGenerations(
             StoreFile file,
@@ -53,7 +55,8 @@ final class StateGenerations {
             StorageOptions options,
             DamagedState damaged,
             Failure failure,
-            Runnable limitMemory) {
+            Runnable limitMemory,
+            IntConsumer pace) {
         this.file = file;
         this.meta = meta;
         this.cacheBytes = (long) options.cacheMegabytes() << 20;
@@ -61,6 +64,7 @@ final class StateGenerations {
         this.damaged = damaged;
         this.failure = failure;
         this.limitMemory = limitMemory;
+        this.pace = pace;
         for (long other : file.states().generations()) {
             if (other != meta.generation()) {
                 remove(other);
@@ -123,7 +127,7 @@ final class StateGenerations {
     }
 
     private MvStateFile stateFile(MVMap<Long, byte[]> blocks, long generation) {
-        return new MvStateFile(blocks, file.meta(), generation, damaged, failure, limitMemory);
+        return new MvStateFile(blocks, file.meta(), generation, damaged, failure, limitMemory, pace);
     }
 
     /** Reads all blocks of the current state, to find damage. Thread-safe. */

@@ -51,6 +51,16 @@ class PowerLossTest {
                 .isLessThan(campaign.imagesOfInstalls());
     }
 
+    /** Also kills the process after the failed sync of a piece. */
+    @Test
+    void keepsAcknowledgedDataBetweenThePiecesOfACheckpoint() {
+        PowerLossCampaign campaign = new PowerLossCampaign(
+                        SimulatedVolume.inPiecesOf(SimulatedDisk.BLOCK_BYTES), file -> false)
+                .run(SEED, IMAGES);
+        assertThat(campaign.violations()).isEmpty();
+        assertThat(campaign.tornCheckpoints()).isGreaterThan(campaign.images() / 10);
+    }
+
     /** Each violation names its seed. */
     @Test
     @Tag("full")

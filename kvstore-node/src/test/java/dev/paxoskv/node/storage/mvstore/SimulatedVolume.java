@@ -11,6 +11,8 @@ import java.util.random.RandomGenerator;
 
 /** The volume of one simulated node, which keeps its files over restarts. For tests outside of this package. */
 public final class SimulatedVolume {
+    private static final int PIECE_BYTES = 64 << 10;
+
     private final Faults faults;
     private SimulatedDisk disk;
     private long capacity = Long.MAX_VALUE;
@@ -50,7 +52,7 @@ public final class SimulatedVolume {
     public NodeStorage open(StorageOptions options) {
         disk.setHook(new Hook(faults));
         disk.setCapacity(capacity);
-        return new StorageAround(DataDirectory.open(disk, () -> {}, options, SafeFileStore::new)) {
+        return new StorageAround(DataDirectory.open(disk, () -> {}, options, inPiecesOf(PIECE_BYTES))) {
             @Override
             public CompletableFuture<Void> checkpoint(long appliedSlot) {
                 if (stateDamage().isEmpty()) {
@@ -71,6 +73,11 @@ public final class SimulatedVolume {
     /** Simulates a power loss. The next process finds all durable data and a random part of the rest. */
     public void lostPower(RandomGenerator random) {
         disk = disk.afterPowerLoss(random);
+    }
+
+    /** Store files that split even the small checkpoints of tests. */
+    static StoreFile.FileStoreFactory inPiecesOf(int bytes) {
+        return (on, name, access, config) -> new SafeFileStore(on, name, access, config, bytes);
     }
 
     /** Leaves only this many bytes free. */

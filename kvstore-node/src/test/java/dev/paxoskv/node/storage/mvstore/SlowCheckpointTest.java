@@ -9,20 +9,28 @@ import dev.paxoskv.node.paxos.model.Entry;
 import dev.paxoskv.node.paxos.model.LogRecord;
 import dev.paxoskv.node.paxos.model.MemberId;
 import dev.paxoskv.node.storage.NodeStorage;
+import dev.paxoskv.node.storage.StateInstall;
 import dev.paxoskv.node.storage.StorageListener;
 import dev.paxoskv.node.storage.StorageOptions;
-import dev.paxoskv.node.storage.mvstore.chunk.SafeFileStore;
 import dev.paxoskv.node.storage.mvstore.journal.Segment;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Random;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Tests appends during a slow checkpoint. The timeouts only end a test that hangs. */
+/** Tests appends and changes of the state during a slow checkpoint. The timeouts only end a test that hangs. */
 class SlowCheckpointTest {
     private static final int UNSAVED_MEGABYTES = 1;
+    private static final int PIECE_BYTES = 256 << 10;
+    private static final int VALUE_BYTES = 100_000;
 
     private final SimulatedDisk disk = new SimulatedDisk();
+    private final AtomicInteger puts = new AtomicInteger();
 
     /** The log does not use the memory that a checkpoint limits, however much is appended. */
     @Test
@@ -68,6 +76,85 @@ class SlowCheckpointTest {
         }
     }
 
+    @Test
+    @Timeout(value = 300, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+    void eachPieceOfACheckpointLetsTheStateChangeMore() {
+        Semaphore syncs = new Semaphore(0);
+        try (NodeStorage storage = open()) {
+            put(storage, 10);
+            disk.setHook((operation, file) -> {
+                if (operation == SimulatedDisk.Operation.FORCE && file.equals(StoreFile.NAME)) {
+                    syncs.acquireUninterruptibly();
+                }
+            });
+            CompletableFuture<Void> checkpoint = storage.checkpoint(0);
+            Thread applier = Thread.ofPlatform().daemon().start(() -> put(storage, 12));
+            try {
+                // half of the limit, and a quarter of each piece that was written
+                assertThat(waitingAfter(applier, 15)).isEqualTo(15);
+                syncs.release(2);
+                assertThat(waitingAfter(applier, 17)).isEqualTo(17);
+                assertThat(checkpoint).isNotDone();
+            } finally {
+                syncs.release(1_000);
+            }
+            assertThat(waitingAfter(applier, 22)).isEqualTo(22);
+        }
+    }
+
+    @Test
+    void powerLossWhileTheFileShrinksInStepsKeepsTheState() {
+        List<SimulatedDisk> images = new ArrayList<>();
+        Random random = new Random(1);
+        try (NodeStorage storage = open()) {
+            put(storage, 1);
+            storage.checkpoint(0).join();
+            try (StateInstall abandoned = storage.install()) {
+                abandoned.state().expectRevisionOrder(0);
+                for (int key = 1; key <= 64; key++) {
+                    abandoned.state().add(new byte[] {(byte) key}, Workload.version(key, new byte[VALUE_BYTES]));
+                }
+            }
+            List<Long> free = new ArrayList<>();
+            disk.setHook((operation, file) -> {
+                if (operation == SimulatedDisk.Operation.FORCE) {
+                    free.add(disk.freeBytes());
+                } else if (operation == SimulatedDisk.Operation.TRUNCATE) {
+                    images.add(disk.afterPowerLoss(random));
+                }
+            });
+            for (int i = 0; i < 60; i++) {
+                storage.checkpoint(0).join();
+            }
+            assertThat(IntStream.range(1, free.size())
+                            .mapToLong(i -> free.get(i) - free.get(i - 1))
+                            .max())
+                    .as("the most that is freed between two syncs")
+                    .hasValue(4L * PIECE_BYTES);
+        }
+        for (SimulatedDisk image : images) {
+            try (NodeStorage storage = open(image)) {
+                assertThat(storage.state().get(new byte[] {1})).isNotNull();
+            }
+        }
+    }
+
+    private void put(NodeStorage storage, int count) {
+        for (int i = 0; i < count; i++) {
+            int next = puts.get() + 1;
+            storage.state().put(new byte[] {(byte) next}, Workload.version(next, new byte[VALUE_BYTES]));
+            puts.set(next);
+        }
+    }
+
+    /** Returns the number of puts, once the thread has made at least this many and does not run. */
+    private int waitingAfter(Thread applier, int least) {
+        while (puts.get() < least || applier.getState() == Thread.State.RUNNABLE) {
+            Thread.onSpinWait();
+        }
+        return puts.get();
+    }
+
     private static void appendSegments(NodeStorage storage, int segments) {
         for (int slot = 1; slot <= segments; slot++) {
             storage.append(List.of(entry(slot, StorageOptions.MIN_SEGMENT_BYTES / 2)));
@@ -94,9 +181,13 @@ class SlowCheckpointTest {
     }
 
     private NodeStorage open() {
+        return open(disk);
+    }
+
+    private static NodeStorage open(SimulatedDisk disk) {
         AutoCloseable noLock = () -> {};
         StorageOptions options =
                 new StorageOptions(StorageOptions.MIN_SEGMENT_BYTES, 1, UNSAVED_MEGABYTES, StorageListener.NONE);
-        return DataDirectory.open(disk, noLock, options, SafeFileStore::new);
+        return DataDirectory.open(disk, noLock, options, SimulatedVolume.inPiecesOf(PIECE_BYTES));
     }
 }

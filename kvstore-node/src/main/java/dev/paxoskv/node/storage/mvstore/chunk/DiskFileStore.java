@@ -150,6 +150,11 @@ public class DiskFileStore extends RandomAccessStore {
         return writeBytes.get();
     }
 
+    /** The bytes read and written since this was opened. */
+    public final long workedBytes() {
+        return readBytes.get() + writeBytes.get();
+    }
+
     @Override
     public void sync() {
         try {

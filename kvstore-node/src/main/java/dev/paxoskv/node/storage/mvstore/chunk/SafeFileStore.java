@@ -1,5 +1,6 @@
 package dev.paxoskv.node.storage.mvstore.chunk;
 
+import dev.paxoskv.node.storage.Pieces;
 import dev.paxoskv.node.storage.mvstore.disk.Disk;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -49,6 +50,7 @@ public final class SafeFileStore extends DiskFileStore {
     private final Disk disk;
     private final Disk.Access access;
     private final boolean isNamed;
+    private final int syncBytes;
     private boolean fresh;
     private boolean unsynced;
     private @Nullable NewestChunk newest;
@@ -56,7 +58,14 @@ public final class SafeFileStore extends DiskFileStore {
     private int firstStateMap = ChunkSeal.NO_STATE_MAPS;
 
     public SafeFileStore(Disk disk, String name, Disk.Access access, Map<String, Object> config) throws IOException {
+        this(disk, name, access, config, Pieces.BYTES);
+    }
+
+    /** @param syncBytes the most that is written between two syncs */
+    public SafeFileStore(Disk disk, String name, Disk.Access access, Map<String, Object> config, int syncBytes)
+            throws IOException {
         super(disk, name, access, config);
+        this.syncBytes = syncBytes;
         this.disk = disk;
         this.access = access;
         this.isNamed = name.equals(STORE_FILE);
@@ -94,7 +103,7 @@ public final class SafeFileStore extends DiskFileStore {
         if (chunk != null) {
             ChunkSeal.put(from, firstStateMap);
             recordBeforeWrite(chunk);
-            super.writeFully(chunk, position, from);
+            writeInPieces(chunk, position, from);
             unsynced = true;
         } else if (fresh && position == 0) {
             fresh = false;
@@ -102,6 +111,27 @@ public final class SafeFileStore extends DiskFileStore {
         } else if (position != 0) {
             throw new IllegalStateException("chunks are never moved");
         }
+    }
+
+    /** Leaves the last piece for the caller's sync. Until it is durable, the seal shows that the chunk is incomplete. */
+    private void writeInPieces(SFChunk chunk, long position, ByteBuffer from) {
+        for (int done = 0; done < from.remaining(); done += syncBytes) {
+            if (done > 0) {
+                sync();
+            }
+            int length = Math.min(syncBytes, from.remaining() - done);
+            super.writeFully(chunk, position + done, from.slice(from.position() + done, length));
+        }
+    }
+
+    @Override
+    protected void truncate(long size) {
+        long step = Pieces.freedAtOnce(size() - size, syncBytes);
+        while (size() - size > step) {
+            super.truncate((size() - step) / BLOCK_BYTES * BLOCK_BYTES);
+            sync();
+        }
+        super.truncate(size);
     }
 
     private void recordBeforeWrite(SFChunk chunk) {
