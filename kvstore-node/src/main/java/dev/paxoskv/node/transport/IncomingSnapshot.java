@@ -45,7 +45,7 @@ final class IncomingSnapshot implements SnapshotPull, ClientResponseObserver<Sna
             throws SnapshotPullException {
         ManagedChannel channel;
         try {
-            channel = channels.open(address, Frame.MAX_BYTES + MESSAGE_OVERHEAD_BYTES);
+            channel = channels.openForSnapshot(address, Frame.MAX_BYTES + MESSAGE_OVERHEAD_BYTES);
         } catch (IllegalArgumentException unusable) {
             throw new SnapshotPullException(false, address + " is not a valid address: " + unusable.getMessage());
         }

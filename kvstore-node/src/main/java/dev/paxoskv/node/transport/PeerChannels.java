@@ -17,12 +17,16 @@ import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLSession;
 import org.jspecify.annotations.Nullable;
 
-/** Creates the connections to peers. All of them and their callbacks run on one thread, {@link #loop()}. */
+/**
+ * Creates the connections to peers. They and their callbacks run on one thread, {@link #loop()}. Snapshots have another one,
+ * so that heartbeats do not wait while they are copied and encrypted.
+ */
 public final class PeerChannels implements AutoCloseable {
     private static final int MAX_REPLY_BYTES = 1 << 20;
 
     private final EventLoopGroup group = Sockets.eventLoops(1, "peers");
     private final EventLoop loop = group.next();
+    private final EventLoopGroup snapshots = Sockets.eventLoops(1, "peer-snapshots");
     private final NodeTls tls;
     private final InstantSource clock;
 
@@ -50,13 +54,18 @@ public final class PeerChannels implements AutoCloseable {
         return loop;
     }
 
+    /** The thread for the connections of snapshots. It starts with the first one. */
+    EventLoop snapshotLoop() {
+        return snapshots.next();
+    }
+
     /**
      * Returns a connection that opens with the first call. It does not reconnect: close it after a failed call.
      *
      * @param address host:port
      */
     public ManagedChannel open(String address) {
-        return open(address, MAX_REPLY_BYTES);
+        return open(byName(address), address, MAX_REPLY_BYTES, loop);
     }
 
     /**
@@ -71,22 +80,26 @@ public final class PeerChannels implements AutoCloseable {
         InetSocketAddress target = new InetSocketAddress(detour, Integer.parseInt(ListedPeer.port(address)));
         // A detour that fails says nothing about whether the peer uses TLS at its address.
         String route = address + target;
-        return open(NettyChannelBuilder.forAddress(target).overrideAuthority(address), route, MAX_REPLY_BYTES);
+        return open(NettyChannelBuilder.forAddress(target).overrideAuthority(address), route, MAX_REPLY_BYTES, loop);
     }
 
     /**
-     * Returns a connection that accepts larger responses.
+     * Returns a connection for a snapshot.
      *
      * @param maxReplyBytes the maximum size of a message
      */
-    public ManagedChannel open(String address, int maxReplyBytes) {
-        return open(NettyChannelBuilder.forTarget("dns:///" + address), address, maxReplyBytes);
+    ManagedChannel openForSnapshot(String address, int maxReplyBytes) {
+        return open(byName(address), address, maxReplyBytes, snapshotLoop());
     }
 
-    private ManagedChannel open(NettyChannelBuilder target, String route, int maxReplyBytes) {
-        NettyChannelBuilder channel = target.eventLoopGroup(group)
+    private static NettyChannelBuilder byName(String address) {
+        return NettyChannelBuilder.forTarget("dns:///" + address);
+    }
+
+    private ManagedChannel open(NettyChannelBuilder target, String route, int maxReplyBytes, EventLoop thread) {
+        NettyChannelBuilder channel = target.eventLoopGroup(thread)
                 .channelType(Sockets.connection())
-                .executor(loop)
+                .executor(thread)
                 .proxyDetector(_ -> null)
                 .disableRetry()
                 .disableServiceConfigLookUp()
@@ -96,9 +109,10 @@ public final class PeerChannels implements AutoCloseable {
         return tls.connect(channel, route);
     }
 
-    /** Ends the thread; closes open connections. */
+    /** Ends the threads; closes open connections. */
     @Override
     public void close() {
         var _ = group.shutdownGracefully(0, 1, TimeUnit.SECONDS);
+        var _ = snapshots.shutdownGracefully(0, 1, TimeUnit.SECONDS);
     }
 }

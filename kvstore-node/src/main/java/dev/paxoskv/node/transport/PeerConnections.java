@@ -6,14 +6,18 @@ import io.grpc.Grpc;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.channel.EventLoop;
+import io.netty.util.AttributeKey;
 import io.netty.util.concurrent.ScheduledFuture;
 import java.net.SocketAddress;
 import java.util.LinkedHashSet;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.SequencedSet;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The connections to the peer port. The first handler of the port.
@@ -23,6 +27,9 @@ import java.util.function.Predicate;
  */
 final class PeerConnections extends ChannelInboundHandlerAdapter {
     static final int MAX_CONNECTIONS = 256;
+
+    private static final AttributeKey<CompletableFuture<Void>> MOVED =
+            AttributeKey.valueOf(PeerConnections.class, "moved");
 
     private final Predicate<SocketAddress> isMember;
     private final SequencedSet<Connection> open = new LinkedHashSet<>();
@@ -54,8 +61,22 @@ final class PeerConnections extends ChannelInboundHandlerAdapter {
     }
 
     /** Returns the connection of a call; empty if it is being closed. */
-    synchronized Optional<Connection> of(Attributes call) {
-        SocketAddress address = call.get(Grpc.TRANSPORT_ATTR_REMOTE_ADDR);
+    Optional<Connection> of(Attributes call) {
+        return from(call.get(Grpc.TRANSPORT_ATTR_REMOTE_ADDR));
+    }
+
+    /**
+     * Moves a connection to another thread, unless a member has its stream on it. The port cannot choose the thread when it
+     * accepts a connection, because only the first call shows its purpose. Send nothing until the result is complete.
+     */
+    CompletableFuture<Void> move(@Nullable SocketAddress address, EventLoop thread) {
+        return from(address)
+                .filter(each -> !isMember.test(each.address()))
+                .map(each -> each.moveTo(thread))
+                .orElseGet(() -> CompletableFuture.completedFuture(null));
+    }
+
+    private synchronized Optional<Connection> from(@Nullable SocketAddress address) {
         return open.stream()
                 .filter(each -> Objects.equals(address, each.address()))
                 .findFirst();
@@ -75,6 +96,19 @@ final class PeerConnections extends ChannelInboundHandlerAdapter {
 
         private SocketAddress address() {
             return channel.remoteAddress();
+        }
+
+        /** Moves it once, after the current read. Netty closes a connection that it cannot register, which ends its calls. */
+        private CompletableFuture<Void> moveTo(EventLoop thread) {
+            CompletableFuture<Void> moved = new CompletableFuture<>();
+            CompletableFuture<Void> earlier = channel.attr(MOVED).setIfAbsent(moved);
+            if (earlier != null) {
+                return earlier;
+            }
+            var _ = channel.deregister().addListener(_ -> {
+                var _ = thread.register(channel).addListener(_ -> moved.complete(null));
+            });
+            return moved;
         }
 
         /** Closes it after this time, unless the result is canceled. */

@@ -37,6 +37,8 @@ public final class PeerEndpoint extends PeerGrpc.PeerImplBase {
     private volatile @Nullable RenewalBackup renewals;
     private volatile @Nullable Function<byte[], CompletableFuture<byte[]>> reports;
     private volatile TokenUses tokenUses = TokenUses.NONE;
+    private volatile Function<Caller, CompletableFuture<Void>> beforeSnapshot =
+            _ -> CompletableFuture.completedFuture(null);
 
     /**
      * Sets the function that responds to peers which ask for this node's identity.
@@ -76,6 +78,11 @@ public final class PeerEndpoint extends PeerGrpc.PeerImplBase {
         streams = inbound;
     }
 
+    /** Sets what prepares the connection of a member for a snapshot. */
+    void beforeSnapshot(Function<Caller, CompletableFuture<Void>> prepare) {
+        beforeSnapshot = prepare;
+    }
+
     void serveSnapshots(SnapshotStreams outbound) {
         snapshots = outbound;
     }
@@ -105,7 +112,7 @@ public final class PeerEndpoint extends PeerGrpc.PeerImplBase {
         if (outbound == null) {
             replies.onError(Status.UNAVAILABLE.withDescription(NOT_READY).asRuntimeException());
         } else {
-            outbound.open(request, Caller.current(), (ServerCallStreamObserver<SnapshotFrame>) replies);
+            outbound.open(request, Caller.current(), (ServerCallStreamObserver<SnapshotFrame>) replies, beforeSnapshot);
         }
     }
 

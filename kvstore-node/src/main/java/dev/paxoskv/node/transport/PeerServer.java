@@ -60,6 +60,7 @@ public final class PeerServer {
             PeerChannels channels,
             int firstMessageBytes) {
         PeerConnections connections = new PeerConnections(endpoint::isMember);
+        endpoint.beforeSnapshot(caller -> connections.move(caller.address(), channels.snapshotLoop()));
         NettyServerBuilder builder = NettyServerBuilder.forAddress(new InetSocketAddress(host, port));
         FastRetransmission.forAccepted().forEach(builder::withChildOption);
         builder.withChildOption(ChannelOption.RCVBUF_ALLOCATOR, LargeFrames.reads());

@@ -12,11 +12,13 @@ import dev.paxoskv.peer.v1.SnapshotFrame;
 import dev.paxoskv.peer.v1.SnapshotRequest;
 import io.grpc.Status;
 import io.grpc.stub.ServerCallStreamObserver;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Sends snapshots to members that lag far behind: a few at a time, on separate threads, each as fast as its receiver reads. */
@@ -44,19 +46,26 @@ final class SnapshotStreams {
         threads.allowCoreThreadTimeOut(true);
     }
 
-    /** Starts a transfer for a caller. Does not block. */
-    void open(SnapshotRequest request, Caller caller, ServerCallStreamObserver<SnapshotFrame> replies) {
+    /** Starts a transfer for a caller, once its connection is prepared. Does not block. */
+    void open(
+            SnapshotRequest request,
+            Caller caller,
+            ServerCallStreamObserver<SnapshotFrame> replies,
+            Function<Caller, CompletableFuture<Void>> prepare) {
         if (inbound.admit(request.getHello(), caller) instanceof Admission.Denied denied) {
             reject(replies, Status.PERMISSION_DENIED, denied.text());
         } else if (open.incrementAndGet() > MAX_STREAMS) {
             open.decrementAndGet();
             reject(replies, Status.RESOURCE_EXHAUSTED, "too many snapshot transfers; retry later");
         } else {
-            start(request, replies);
+            start(request, replies, prepare.apply(caller));
         }
     }
 
-    private void start(SnapshotRequest request, ServerCallStreamObserver<SnapshotFrame> replies) {
+    private void start(
+            SnapshotRequest request,
+            ServerCallStreamObserver<SnapshotFrame> replies,
+            CompletableFuture<Void> prepared) {
         Sending sending;
         try {
             sending = new Sending(replies, position(request));
@@ -68,7 +77,8 @@ final class SnapshotStreams {
         replies.setOnReadyHandler(sending::wake);
         replies.setOnCancelHandler(sending::cancel);
         MemberId from = new MemberId(request.getHello().getFromMember());
-        var _ = server.open(from, request.getCapture()).whenComplete(sending::opened);
+        var _ = prepared.thenCompose(_ -> server.open(from, request.getCapture()))
+                .whenComplete(sending::opened);
     }
 
     private static FramePosition position(SnapshotRequest request) {

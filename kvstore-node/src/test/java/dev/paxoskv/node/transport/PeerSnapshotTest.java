@@ -24,6 +24,8 @@ import dev.paxoskv.node.statemachine.StateMachine;
 import dev.paxoskv.node.statemachine.command.Limits;
 import dev.paxoskv.node.statemachine.command.Operation;
 import dev.paxoskv.node.storage.memory.MemoryStateStore;
+import dev.paxoskv.node.tls.NodeTls;
+import dev.paxoskv.node.tls.TestCertificates;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -36,6 +38,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests snapshot transfers over the peer port. */
 @Timeout(300)
@@ -57,6 +61,27 @@ class PeerSnapshotTest {
             assertThat(reader.isComplete()).isTrue();
             assertThat(reader.entries()).isEqualTo(KEYS);
             source.closed.await();
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void transferDoesNotUseTheThreadsOfHeartbeats(boolean secure) throws Exception {
+        CountDownLatch hang = new CountDownLatch(1);
+        try (NodeTls tls = secure ? TestCertificates.NODE.node() : NodeTls.OFF;
+                TestNode sender = new TestNode(TestNode.CLUSTER, 1, OPTIONS, tls);
+                TestNode receiver = new TestNode(TestNode.CLUSTER, 2, OPTIONS, tls);
+                AutoCloseable _ = hang::countDown) {
+            connected(sender, receiver);
+            SnapshotReader reader = new SnapshotReader(SnapshotSink.NONE);
+            try (SnapshotPull pull = pull(sender, receiver, 0, FramePosition.START)) {
+                take(pull, reader, 1);
+                for (TestNode node : List.of(sender, receiver)) {
+                    node.channels.loop().execute(() -> PeerTransportTest.awaitUninterruptibly(hang));
+                }
+                take(pull, reader, Integer.MAX_VALUE);
+            }
+            assertThat(reader.entries()).isEqualTo(KEYS);
         }
     }
 
@@ -154,7 +179,7 @@ class PeerSnapshotTest {
                 while (source.reads.get() == 0) {
                     Await.nextCheck();
                 }
-                receiver.channels.loop().execute(() -> PeerTransportTest.awaitUninterruptibly(hang));
+                receiver.channels.snapshotLoop().execute(() -> PeerTransportTest.awaitUninterruptibly(hang));
                 assertThat(source.closed.await(TestNode.PATIENCE.toSeconds(), TimeUnit.SECONDS))
                         .isTrue();
             }
