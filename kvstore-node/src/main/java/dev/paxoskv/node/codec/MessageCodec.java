@@ -47,7 +47,8 @@ public final class MessageCodec {
                                 .setRound(ack.round())
                                 .setChosenUpTo(ack.chosenUpTo())
                                 .setDurableUpTo(ack.durableUpTo())
-                                .setWriteMicros(ack.writeMicros()))
+                                .setWriteMicros(ack.writeMicros())
+                                .setLoading(ack.loading()))
                         .build();
             case Message.Forward forward -> out.setForward(forward(forward)).build();
             case Message.ForwardRejected rejected ->
@@ -151,7 +152,8 @@ public final class MessageCodec {
                         count(in.getHeartbeatAck().getRound(), "round"),
                         chosen(in.getHeartbeatAck().getChosenUpTo()),
                         chosen(in.getHeartbeatAck().getDurableUpTo()),
-                        count(in.getHeartbeatAck().getWriteMicros(), "write time"));
+                        count(in.getHeartbeatAck().getWriteMicros(), "write time"),
+                        in.getHeartbeatAck().getLoading());
             case FORWARD -> forward(in.getForward());
             case FORWARD_REJECTED ->
                 new Message.ForwardRejected(

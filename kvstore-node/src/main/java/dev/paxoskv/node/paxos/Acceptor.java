@@ -37,6 +37,7 @@ final class Acceptor {
     private Ballot promised;
     private long chosenUpTo;
     private long acceptedBytes;
+    private boolean loading;
 
     Acceptor(Tuning tuning, Outbox outbox, Recovered recovered) {
         this.tuning = tuning;
@@ -97,7 +98,16 @@ final class Acceptor {
     /** Returns the heartbeat response for a leader whose ballot this node has not rejected. */
     HeartbeatAck acknowledge(Ballot ballot, long round) {
         return new HeartbeatAck(
-                ballot, round, chosenUpTo, outbox.durableUpTo(), outbox.disk().usualMicros());
+                ballot, round, chosenUpTo, outbox.durableUpTo(), outbox.disk().usualMicros(), loading);
+    }
+
+    /** See {@link Input.Loading}. */
+    void loading(boolean now) {
+        loading = now;
+    }
+
+    boolean isLoading() {
+        return loading;
     }
 
     /** Whether to ignore a request of another member, because too much data waits for this node's disk. */

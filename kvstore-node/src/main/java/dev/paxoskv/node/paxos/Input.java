@@ -74,7 +74,15 @@ public sealed interface Input {
      * @param slot the last slot of its state
      * @param configurations the configuration commands up to that slot, by slot, without the genesis
      */
-    record Installed(long slot, SortedMap<Long, Configuration> configurations) implements Input {}
+    record Installed(long slot, SortedMap<Long, Configuration> configurations) implements Report {}
+
+    /**
+     * This node begins or ends to load its state. Meanwhile it promises and accepts, but does not try to lead, because a
+     * leader must apply commands to let leases expire.
+     *
+     * @param loading whether it begins
+     */
+    record Loading(boolean loading) implements Report {}
 
     /** The last {@link Effect.FetchSnapshot} failed. */
     record InstallFailed() implements Report {}

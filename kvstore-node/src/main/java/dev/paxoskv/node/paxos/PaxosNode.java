@@ -129,6 +129,7 @@ public final class PaxosNode {
                 learner.onInstalled(slot, known, now);
                 proposer.onInstalled(slot, now);
             }
+            case Input.Loading(boolean loading) -> acceptor.loading(loading);
             case Input.InstallFailed() -> learner.onInstallFailed();
             case Input.Truncated(long upToSlot) -> learner.onTruncated(upToSlot);
             case Input.Damaged(long slot) -> learner.onDamaged(slot);
@@ -242,7 +243,10 @@ public final class PaxosNode {
         boolean isValid = from.equals(offered.member())
                 && !offered.isBelow(acceptor.promised())
                 && proposer.ballot().isBelow(offered);
-        if (isValid && governing().isVoter(self) && !outbox.disk().isUnusual(tuning)) {
+        if (isValid
+                && governing().isVoter(self)
+                && !acceptor.isLoading()
+                && !outbox.disk().isUnusual(tuning)) {
             election.follow(offered);
             proposer.start(election.nextBallot(acceptor.promised()), now);
             history.explain(Reason.TRANSFER);
@@ -328,7 +332,7 @@ public final class PaxosNode {
         boolean shouldPrepare =
                 isElectionDue || (isFollowed && (isPreempted() || proposer.isStuck(now, history.failedBallots())));
         // without its disk a node cannot even promise, so it leaves the leadership to other members
-        boolean hangs = isDiskTooSlow();
+        boolean hangs = isDiskTooSlow() || acceptor.isLoading();
         if (shouldPrepare && !hangs) {
             Reason retry = isPreempted() ? Reason.PREEMPTED : Reason.PHASE_ONE_TIMEOUT;
             proposer.start(election.nextBallot(acceptor.promised()), now);
@@ -493,7 +497,7 @@ public final class PaxosNode {
      * @param chosenUpTo its chosen prefix
      * @param durableUpTo the part of it that its disk has
      * @param heard whether it responded within an election timeout
-     * @param caughtUp whether it is reachable and within one window of the leader
+     * @param caughtUp whether it is reachable, has loaded its state, and is within one window of the leader
      * @param version the newest protocol version that both support; 0 if unknown
      */
     public record Progress(long chosenUpTo, long durableUpTo, boolean heard, boolean caughtUp, int version) {}

@@ -29,7 +29,14 @@ final class ProgressTracker {
 
     /** The last response of a member, and its time. */
     private record Heard(
-            long at, long chosenUpTo, long durableUpTo, long writeMicros, long behind, int version, Stalls stalls) {}
+            long at,
+            long chosenUpTo,
+            long durableUpTo,
+            long writeMicros,
+            long behind,
+            int version,
+            Stalls stalls,
+            boolean loading) {}
 
     ProgressTracker(Tuning tuning, Outbox outbox, Learner learner, Configurations configurations) {
         this.tuning = tuning;
@@ -61,12 +68,20 @@ final class ProgressTracker {
                             ack.writeMicros(),
                             behind,
                             version,
-                            before.stalls.answered(tuning, before.at, before.at, now)));
+                            before.stalls.answered(tuning, before.at, before.at, now),
+                            ack.loading()));
         } else {
             heard.put(
                     from,
                     new Heard(
-                            now, ack.chosenUpTo(), ack.durableUpTo(), ack.writeMicros(), behind, version, Stalls.NONE));
+                            now,
+                            ack.chosenUpTo(),
+                            ack.durableUpTo(),
+                            ack.writeMicros(),
+                            behind,
+                            version,
+                            Stalls.NONE,
+                            ack.loading()));
         }
     }
 
@@ -114,10 +129,11 @@ final class ProgressTracker {
         return isSelf(member) ? outbox.version() : last == null ? 0 : last.version;
     }
 
-    /** Whether a member is reachable, and within one window of what was chosen when it was asked. */
+    /** Whether a member is reachable, has its state, and is within one window of what was chosen when it was asked. */
     boolean isCaughtUp(MemberId member, long now) {
         Heard last = heard.get(member);
-        return isSelf(member) || (last != null && isHeard(member, now) && last.behind <= configurations.alpha());
+        return isSelf(member)
+                || (last != null && isHeard(member, now) && !last.loading && last.behind <= configurations.alpha());
     }
 
     /** Whether more than half of a configuration's voters durably have the log up to this slot. */
@@ -142,12 +158,17 @@ final class ProgressTracker {
     @Nullable MemberId best(Collection<MemberId> voters, long now) {
         MemberId best = null;
         for (MemberId voter : voters) {
-            boolean better = best == null || chosenUpTo(voter) > chosenUpTo(best);
+            boolean better = best == null || rank(voter) > rank(best);
             if (!isSelf(voter) && isHeard(voter, now) && better) {
                 best = voter;
             }
         }
         return best;
+    }
+
+    private long rank(MemberId member) {
+        Heard last = heard.get(member);
+        return last != null && last.loading ? -1 : chosenUpTo(member);
     }
 
     /** The usual duration of a write on another member's disk, in microseconds; 0 if unknown. */

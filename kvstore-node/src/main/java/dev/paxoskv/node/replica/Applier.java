@@ -32,6 +32,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -42,7 +43,7 @@ import org.jboss.logging.Logger;
  * results of this node's commands to the core, and deletes compacted versions.
  *
  * <p>A damaged log entry blocks it until the core has repaired the entry from another member. While the state itself is
- * damaged, the applier waits for a replacement ({@link StateRepair}).
+ * damaged, the applier waits for a replacement ({@link StateRepair}). It also loads the state ({@link StateLoad}).
  */
 final class Applier implements Worker.Task {
     private static final Logger LOG = Logger.getLogger(Applier.class);
@@ -65,6 +66,7 @@ final class Applier implements Worker.Task {
     private final Checkpointer checkpoints;
     private final Installer installer;
     private final StateRepair repair;
+    private final StateLoad load;
     private final Genesis genesis;
     private final Snapshots snapshots;
     private final AppliedLog log;
@@ -73,6 +75,7 @@ final class Applier implements Worker.Task {
     private final Mailbox<Job> jobs = new Mailbox<>(Integer.MAX_VALUE);
     private final EntryApplier.Listener ownResults = new CollectOwnResults();
     private volatile StateMachine machine;
+    private final SortedMap<Long, Configuration> configurationsAtStart;
     private EntryApplier entryApplier;
     private List<CommandResult<Reply>> results = new ArrayList<>();
     private boolean compacting = true;
@@ -132,6 +135,7 @@ final class Applier implements Worker.Task {
         this.checkpoints = checkpoints;
         this.installer = installer;
         this.repair = repair;
+        this.load = new StateLoad(core, storage.isLoaded());
         this.snapshots = snapshots;
         this.log = log;
         log.applied(machine.appliedSlot(), machine.chainHash());
@@ -140,8 +144,8 @@ final class Applier implements Worker.Task {
         this.applied = machine.appliedSlot();
         this.met = Math.min(applied, recovered.chosenUpTo());
         this.genesis = genesis;
-        this.entryApplier =
-                entryApplier(machine, genesis, recovered.configurations().headMap(met + 1));
+        this.configurationsAtStart = recovered.configurations().headMap(met + 1);
+        this.entryApplier = entryApplier(machine, genesis, configurationsAtStart);
     }
 
     private static EntryApplier entryApplier(
@@ -154,10 +158,21 @@ final class Applier implements Worker.Task {
         return machine.view();
     }
 
+    StateLoad load() {
+        return load;
+    }
+
+    /** Ends a load, an installation or a replay early, because the node stops. Thread-safe. */
+    void stop() {
+        installer.stop();
+    }
+
     /** Captures the state as soon as possible. Thread-safe. */
     CompletableFuture<Capture> capture() {
         CompletableFuture<Capture> made = new CompletableFuture<>();
-        if (!ask(new Job.MakeCapture(made))) {
+        if (!storage.isLoaded()) {
+            made.completeExceptionally(Failures.notServing(Failures.LOADING));
+        } else if (!ask(new Job.MakeCapture(made))) {
             reject(made);
         }
         return made;
@@ -196,21 +211,42 @@ final class Applier implements Worker.Task {
 
     @Override
     public void runOnce(long waitNanos) {
-        if (repair.isNeeded()) {
-            doJobs(waitNanos);
-            repair.proceed();
-            checkpoints.saveLogIfDue();
-            snapshots.closeUnused();
-            return;
-        }
         try {
-            doJobs(0);
-            applyOnce(waitNanos);
+            if (!storage.isLoaded()) {
+                loadAtStart();
+            } else if (repair.isNeeded()) {
+                awaitRepair(waitNanos);
+            } else {
+                doJobs(0);
+                applyOnce(waitNanos);
+            }
         } catch (DamagedStateException damage) {
             if (!repair.isNeeded()) {
                 throw damage;
             }
+        } catch (CancellationException canceled) {
+            if (!installer.isStopping()) {
+                throw canceled;
+            }
         }
+    }
+
+    private void loadAtStart() {
+        long begun = System.nanoTime();
+        machine = installer.load(machine);
+        entryApplier = entryApplier(machine, genesis, configurationsAtStart);
+        load.published();
+        LOG.infof(
+                "loaded the state up to log index %d in %d ms",
+                applied, TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - begun));
+    }
+
+    private void awaitRepair(long waitNanos) {
+        load.damaged();
+        doJobs(waitNanos);
+        repair.proceed();
+        checkpoints.saveLogIfDue();
+        snapshots.closeUnused();
     }
 
     private void doJobs(long waitNanos) {
@@ -223,7 +259,11 @@ final class Applier implements Worker.Task {
     }
 
     private void applyOnce(long waitNanos) {
-        ChosenQueue.Taken taken = queue.take(met, compacting ? 0 : waitNanos);
+        if (repair.isNeeded()) {
+            return; // an installed state was damaged
+        }
+        ChosenQueue.Taken taken = queue.take(met, compacting || load.isRunning() ? 0 : waitNanos);
+        long begun = System.nanoTime();
         long firstQueued = taken.entries().isEmpty()
                 ? taken.chosenUpTo() + 1
                 : taken.entries().getFirst().slot();
@@ -232,6 +272,7 @@ final class Applier implements Worker.Task {
         } else {
             LockSupport.parkNanos(REPAIR_NANOS);
         }
+        load.applied(System.nanoTime() - begun);
         compacting = machine.compactStep(COMPACTION_SLICE);
         if (compacting) {
             checkpoints.compacted();
@@ -255,10 +296,14 @@ final class Applier implements Worker.Task {
         try (snapshot) {
             SnapshotHeader header = snapshot.header();
             if (canReplace(applied, header.slot())) {
-                StateMachine installed = installer.install(machine, snapshot);
+                installer.install(machine, snapshot);
+                load.begin();
+                core.report(new Input.Installed(header.slot(), header.configurations())); // it votes from here on
+                StateMachine installed = installer.load(machine);
                 applied = header.slot();
                 log.applied(applied, installed.chainHash());
                 machine = installed;
+                load.published();
                 met = applied;
                 results = new ArrayList<>();
                 entryApplier = entryApplier(machine, genesis, header.configurations());
@@ -305,6 +350,9 @@ final class Applier implements Worker.Task {
             disk.barrier().join();
         }
         while (met < upTo) {
+            if (installer.isStopping()) {
+                return false;
+            }
             List<AcceptedEntry> page = storage.log().read(met + 1, GROUP_BYTES, upTo);
             if (page.isEmpty()) {
                 requireRepair(met + 1);
@@ -396,6 +444,8 @@ final class Applier implements Worker.Task {
 
     /** Starts to make the applied state durable, if the log is durable. Runs after the end of the applier's thread. */
     CompletableFuture<Void> checkpointAtEnd() {
-        return repair.isNeeded() ? CompletableFuture.completedFuture(null) : checkpoints.begin(machine);
+        return repair.isNeeded() || !storage.isLoaded()
+                ? CompletableFuture.completedFuture(null)
+                : checkpoints.begin(machine);
     }
 }

@@ -89,7 +89,7 @@ public record NodeStatus(
 
     /** The state of a node. */
     public enum State {
-        /** It is opening its data. */
+        /** It is opening or loading its data. */
         STARTING,
         /** It has no cluster yet, or must not join the one that it found. */
         UNFORMED,

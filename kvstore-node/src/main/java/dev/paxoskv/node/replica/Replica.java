@@ -91,6 +91,11 @@ public final class Replica implements KeyValueService, ClusterAdmin, SnapshotSer
         threads.start();
     }
 
+    /** Completes when the state of the start is loaded, or found damaged. Until then, this member only votes. */
+    public CompletableFuture<Void> loaded() {
+        return threads.load().started();
+    }
+
     /** Provides snapshots of this node's state to other members. */
     public SnapshotServer snapshots() {
         return threads.snapshots();
@@ -159,6 +164,9 @@ public final class Replica implements KeyValueService, ClusterAdmin, SnapshotSer
         }
         if (threads.isRepairing()) {
             return new Phase.Now(State.REPAIRING, Failures.REPAIRING);
+        }
+        if (threads.load().isRunning()) {
+            return new Phase.Now(loaded().isDone() ? State.SERVING : State.STARTING, Failures.LOADING);
         }
         PaxosNode.Status protocol = threads.coreView().protocol();
         if (!around.space().isStalled() && threads.state().appliedSlot() < protocol.waitsForDiskUpTo()) {

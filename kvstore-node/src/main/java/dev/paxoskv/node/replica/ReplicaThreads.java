@@ -201,7 +201,7 @@ final class ReplicaThreads {
     private VolumeMonitor spaceKeeper() {
         return new VolumeMonitor(
                 around.space(),
-                repair,
+                () -> repair.isNeeded() || !storage.isLoaded(),
                 storage.member(),
                 () -> coreView.protocol(),
                 () -> state().leases().bytes(),
@@ -239,11 +239,14 @@ final class ReplicaThreads {
     /**
      * Returns the applied state for clients.
      *
-     * @throws RequestException if it is damaged
+     * @throws RequestException if it is damaged or not loaded
      */
     ReadView readableState() {
         if (repair.isNeeded()) {
             throw Failures.notServing(Failures.REPAIRING);
+        }
+        if (!load().isReadable()) {
+            throw Failures.notServing(Failures.LOADING);
         }
         return applier.view();
     }
@@ -251,6 +254,10 @@ final class ReplicaThreads {
     /** Whether the state is damaged and a replacement is being fetched. */
     boolean isRepairing() {
         return repair.isNeeded();
+    }
+
+    StateLoad load() {
+        return applier.load();
     }
 
     AppliedLog log() {
@@ -274,6 +281,8 @@ final class ReplicaThreads {
         boolean ended = end(coreWorker);
         ended &= end(fetchWorker);
         ended &= end(spaceWorker);
+        applierWorker.stop(); // first, so that it starts nothing after the canceled work
+        applier.stop();
         ended &= end(applierWorker);
         ended &= failed.get() || disk.awaitBarrier(END_LIMIT);
         ended &= end(pagesWorker);
@@ -312,6 +321,7 @@ final class ReplicaThreads {
         fetcher.stop();
         List.of(coreWorker, diskWorker, applierWorker, pagesWorker, fetchWorker, spaceWorker)
                 .forEach(Worker::stop);
+        applier.stop();
         around.onFailure().accept(reason);
     }
 

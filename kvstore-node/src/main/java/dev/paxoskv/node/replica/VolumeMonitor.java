@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -34,7 +35,7 @@ final class VolumeMonitor implements Worker.Task {
     private static final int RARELY = 5;
 
     private final SpaceQuota guard;
-    private final StateRepair repair;
+    private final BooleanSupplier lacksState;
     private final MemberId self;
     private final Supplier<PaxosNode.Status> protocol;
     private final LongSupplier leaseBytes;
@@ -52,7 +53,7 @@ final class VolumeMonitor implements Worker.Task {
      * Creates a keeper.
      *
      * @param guard receives the measurements
-     * @param repair knows whether the state of this member is damaged
+     * @param lacksState whether the state of this member is damaged or not loaded
      * @param self this member
      * @param protocol the state of the core
      * @param leaseBytes the memory of the leases
@@ -61,14 +62,14 @@ final class VolumeMonitor implements Worker.Task {
      */
     VolumeMonitor(
             SpaceQuota guard,
-            StateRepair repair,
+            BooleanSupplier lacksState,
             MemberId self,
             Supplier<PaxosNode.Status> protocol,
             LongSupplier leaseBytes,
             Consumer<MemberId> transfer,
             LongSupplier nanoTime) {
         this.guard = guard;
-        this.repair = repair;
+        this.lacksState = lacksState;
         this.self = self;
         this.protocol = protocol;
         this.leaseBytes = leaseBytes;
@@ -83,7 +84,7 @@ final class VolumeMonitor implements Worker.Task {
         List<MemberId> members = now.latest().members().stream().map(Member::id).toList();
         guard.measureMemory(leaseBytes.getAsLong());
         guard.measure(self, members, now.latest().voters());
-        if (now.role() == Role.LEADER && (guard.status().state() != State.OK || repair.isNeeded())) {
+        if (now.role() == Role.LEADER && (guard.status().state() != State.OK || lacksState.getAsBoolean())) {
             leaveLeadership(now);
         }
         guard.keepReserve();

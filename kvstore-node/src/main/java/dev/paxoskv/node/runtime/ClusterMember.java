@@ -64,6 +64,7 @@ final class ClusterMember implements RenewalBackup {
     private final PeerIdentify identify;
     private final SecureRandom random = new SecureRandom();
     private final Thread starter;
+    private final CompletableFuture<Void> loaded = new CompletableFuture<>();
     private @Nullable NodeStorage storage;
     private @Nullable Scrubber scrubber;
     private @Nullable HistoryKeeper history;
@@ -103,11 +104,14 @@ final class ClusterMember implements RenewalBackup {
     void start(Chronicle events) {
         chronicle = events;
         NodeStorage opened = StorageEngines.named(config.engine())
-                .open(config.dataDirectory(), config.storage().withListener(metrics));
+                .openUnloaded(config.dataDirectory(), config.storage().withListener(metrics));
         storage = opened;
         Scrubber scrubs = new Scrubber(opened, config.scrub(), metrics::scrubbed);
         scrubber = scrubs;
-        scrubs.start();
+        var _ = loaded.thenRun(scrubs::start);
+        if (opened.isLoaded() || opened.genesis().isEmpty()) {
+            loaded.complete(null);
+        }
         Optional<Membership> membership = opened.genesis().map(genesis -> membership(opened, genesis));
         membership.ifPresent(found -> IdentityCheck.check(config, opened.member(), found.genesis(), found.latest()));
         PlaintextCheck.check(config, membership.flatMap(found -> found.latest().member(opened.member())));
@@ -120,6 +124,11 @@ final class ClusterMember implements RenewalBackup {
         service.administer(new LocalAdmin(runner, identify, scrubs::request, config));
         endpoint.serveIdentity(runner::introduce);
         starter.start();
+    }
+
+    /** Completes when the node has loaded its data; never if it stops before. */
+    CompletableFuture<Void> loaded() {
+        return loaded;
     }
 
     /** The cluster according to the data directory. */
@@ -237,6 +246,7 @@ final class ClusterMember implements RenewalBackup {
         service.excludeWhile(started::exclusion);
         metrics.exclusion(started::exclusion);
         service.serve(running);
+        var _ = running.loaded().thenRun(() -> loaded.complete(null));
         AutoCompaction compacting = new AutoCompaction(
                 service,
                 opened,

@@ -25,6 +25,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
@@ -39,6 +40,9 @@ public final class Server {
 
     /** The timeout of the leadership transfer. */
     private static final Duration TRANSFER_LIMIT = Duration.ofSeconds(2);
+
+    /** After this time, the start continues while the data is still loading. */
+    private static final Duration SHORT_LOAD = Duration.ofSeconds(2);
 
     private static final Duration GC_INTERVAL = Duration.ofMinutes(5);
 
@@ -130,7 +134,7 @@ public final class Server {
             }
             started.leases.start();
             started.peers.start();
-            started.etcd.start(clients.host(), clients.port());
+            started.listenWhenLoaded(clients);
             started.gc.start(GC_INTERVAL);
             started.openAccess.start();
             started.readyFile.start();
@@ -143,6 +147,32 @@ public final class Server {
                 config.name(), clients, config.peerBind(), config.dataDirectory());
         current = started;
         return started;
+    }
+
+    /**
+     * Opens the gRPC port only when the data is loaded. etcd's clients skip a member that refuses connections, but do not
+     * repeat a write that it rejects. The HTTP port opens earlier, for probes and metrics.
+     */
+    private void listenWhenLoaded(Address clients) throws IOException {
+        etcd.prepare(clients.host(), clients.port());
+        node.loaded()
+                .copy()
+                .completeOnTimeout(null, SHORT_LOAD.toMillis(), TimeUnit.MILLISECONDS)
+                .join();
+        if (node.loaded().isDone() || !etcd.isPrepared()) {
+            etcd.start(clients.host(), clients.port());
+        } else {
+            LOG.infof("%s: votes while it loads its data; the client gRPC port opens afterwards", config.name());
+            var _ = node.loaded().thenRun(() -> listen(clients));
+        }
+    }
+
+    private void listen(Address clients) {
+        try {
+            etcd.startIfPrepared(clients.host(), clients.port());
+        } catch (IOException failure) {
+            fail(String.valueOf(failure.getMessage()));
+        }
     }
 
     private static AuditLog auditLog(NodeConfig config) throws IOException {

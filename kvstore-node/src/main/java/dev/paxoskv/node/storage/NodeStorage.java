@@ -8,6 +8,7 @@ import dev.paxoskv.node.statemachine.store.StateStore;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
 import java.util.function.IntConsumer;
 
 /**
@@ -100,6 +101,21 @@ public interface NodeStorage extends AutoCloseable {
 
     /** The state of the state machine. Belongs to the applier. A new store after each {@link #install}. */
     StateStore state();
+
+    /**
+     * Whether {@link #state()} is the stored state. If not, it must not be changed or saved before {@link #load}: after a start
+     * it has the meta entries but no keys, and after an installation it is the replaced state. Thread-safe.
+     */
+    default boolean isLoaded() {
+        return true;
+    }
+
+    /**
+     * Builds the index of the stored state, or finds {@linkplain #stateDamage() damage}. Belongs to the applier.
+     *
+     * @param stopped whether to give up with a {@link java.util.concurrent.CancellationException}
+     */
+    default void load(BooleanSupplier stopped) {}
 
     /**
      * Makes the current state durable, and removes journal files that are no longer needed. A restart finds the state of

@@ -33,8 +33,8 @@ public interface StateInstall extends AutoCloseable {
     void complete(long slot, SortedMap<Long, Configuration> configurations);
 
     /**
-     * Like {@link #complete(long, SortedMap)}, for a caller that watches the space on the volume: an engine may write all
-     * versions once more.
+     * Like {@link #complete(long, SortedMap)}, for a running member. It watches the space on the volume, because an engine may
+     * write all versions once more. It calls {@link NodeStorage#load} itself, and can vote on later slots before that.
      *
      * @param beforeWrite gets the size of each version before that. Its exception abandons the installation and is passed on
      */

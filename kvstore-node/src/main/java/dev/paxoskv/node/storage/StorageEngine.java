@@ -22,6 +22,11 @@ public interface StorageEngine {
      */
     NodeStorage open(Path directory, StorageOptions options);
 
+    /** Opens a directory like {@link #open}, but may leave {@link NodeStorage#load} to the caller, which can vote before. */
+    default NodeStorage openUnloaded(Path directory, StorageOptions options) {
+        return open(directory, options);
+    }
+
     /**
      * Opens the Paxos state of a directory for reading, without changing any file.
      *

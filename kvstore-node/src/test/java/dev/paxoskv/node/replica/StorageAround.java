@@ -13,6 +13,7 @@ import dev.paxoskv.node.storage.StorageSpace;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
 import java.util.function.IntConsumer;
 
 /** A storage that forwards all calls to another one. Tests override some of them. */
@@ -81,6 +82,16 @@ public class StorageAround implements NodeStorage {
     @Override
     public StateStore state() {
         return delegate.state();
+    }
+
+    @Override
+    public boolean isLoaded() {
+        return delegate.isLoaded();
+    }
+
+    @Override
+    public void load(BooleanSupplier stopped) {
+        delegate.load(stopped);
     }
 
     @Override

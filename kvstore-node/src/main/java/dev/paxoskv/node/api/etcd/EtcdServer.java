@@ -145,12 +145,25 @@ public final class EtcdServer {
         return started.server.getPort();
     }
 
+    /** Whether {@link #prepare} has succeeded, and the server was neither started nor stopped. */
+    public synchronized boolean isPrepared() {
+        return prepared != null;
+    }
+
+    /** Like {@link #start}, but does nothing after a stop. */
+    public synchronized void startIfPrepared(String host, int port) throws IOException {
+        if (isPrepared()) {
+            start(host, port);
+        }
+    }
+
     /** The services with their limits, and the tracers that these need, so that another port can share them. */
     public record Served(List<ServerServiceDefinition> services, ServerStreamTracer.Factory tracers) {}
 
-    /** Returns what the started server serves. */
+    /** Returns what the prepared or started server serves. */
     public synchronized Served served() {
-        return Objects.requireNonNull(running, "the client gRPC server is not running").served;
+        return Objects.requireNonNull(running == null ? prepared : running, "the client gRPC server is not running")
+                .served;
     }
 
     /** Accepts no more connections, and tells all clients to use another node for their next calls. Active calls continue. */

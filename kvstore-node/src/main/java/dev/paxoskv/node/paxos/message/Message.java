@@ -101,9 +101,15 @@ public sealed interface Message {
      * @param chosenUpTo the sender's own chosen prefix
      * @param durableUpTo the part of it that the sender's disk has
      * @param writeMicros the usual duration of a write on the sender's disk, in microseconds; 0 if unknown
+     * @param loading whether the sender is loading its state, and cannot lead
      */
-    record HeartbeatAck(Ballot ballot, long round, long chosenUpTo, long durableUpTo, long writeMicros)
-            implements Message {}
+    record HeartbeatAck(Ballot ballot, long round, long chosenUpTo, long durableUpTo, long writeMicros, boolean loading)
+            implements Message {
+        /** Creates the response of a member that can lead. */
+        public HeartbeatAck(Ballot ballot, long round, long chosenUpTo, long durableUpTo, long writeMicros) {
+            this(ballot, round, chosenUpTo, durableUpTo, writeMicros, false);
+        }
+    }
 
     // ballot leader election: Ng, Haridi, Carbone, "Omni-Paxos: Breaking the Barriers of Partial Connectivity", section
     // 5

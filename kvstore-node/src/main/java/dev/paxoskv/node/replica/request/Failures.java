@@ -9,6 +9,9 @@ public final class Failures {
     /** Why a member with damaged data serves no reads and writes. */
     public static final String REPAIRING = "this member is repairing its damaged data from another member";
 
+    /** Why a member serves no linearizable requests after a start or a snapshot. */
+    public static final String LOADING = "this member is loading its data";
+
     /** The message of a member that needs truncated log entries, and so serves no linearizable requests. */
     public static final String LAGGING = "this member is lagging and copies the state of another member";
 

@@ -31,6 +31,13 @@ final class DamagedState {
         }
     }
 
+    /** Sets the current generation, which is damaged. */
+    synchronized void replacedByDamaged(long next, String damage) {
+        generation = next;
+        what = damage;
+        listener.stateDamaged(damage);
+    }
+
     /** The damaged part, or null. */
     @Nullable String what() {
         return what;

@@ -45,6 +45,18 @@ final class DataDirectory {
     /** Opens a directory for a node; formats it if it is empty. Closes the lock after a failure. */
     static MvNodeStorage open(
             Disk volume, AutoCloseable lock, StorageOptions options, StoreFile.FileStoreFactory factory) {
+        MvNodeStorage opened = openUnloaded(volume, lock, options, factory);
+        try {
+            opened.load(() -> false);
+            return opened;
+        } catch (RuntimeException e) {
+            throw closing(opened, e);
+        }
+    }
+
+    /** The same without the index of the state. */
+    static MvNodeStorage openUnloaded(
+            Disk volume, AutoCloseable lock, StorageOptions options, StoreFile.FileStoreFactory factory) {
         try {
             SpaceReserve reserve = new SpaceReserve(volume);
             WaitForSpaceDisk disk = new WaitForSpaceDisk(volume, reserve, FULL_DISK_PAUSE_NANOS);

@@ -6,6 +6,7 @@ import dev.paxoskv.node.paxos.model.Configuration;
 import dev.paxoskv.node.paxos.model.Genesis;
 import dev.paxoskv.node.paxos.model.LogRecord;
 import dev.paxoskv.node.paxos.model.MemberId;
+import dev.paxoskv.node.statemachine.store.DamagedStateException;
 import dev.paxoskv.node.statemachine.store.StateStore;
 import dev.paxoskv.node.storage.InstallChecks;
 import dev.paxoskv.node.storage.LogReader;
@@ -32,6 +33,7 @@ import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
 import java.util.function.IntConsumer;
 import org.h2.mvstore.MVStoreException;
 import org.jspecify.annotations.Nullable;
@@ -99,10 +101,12 @@ final class MvNodeStorage implements NodeStorage {
         this.damaged = new DamagedState(meta.generation(), listener);
         this.states =
                 new StateGenerations(maps, meta, options, damaged, failure, this::limitUnsavedState, checkpoints::pace);
-        states.open();
+        if (meta.stateFormat() < NodeMeta.FORMAT || meta.applied() == 0) {
+            states.load(() -> false); // for the conversion; a new state takes no time
+        }
         checkpoints.await();
         failure.check(); // a conversion can fill the volume
-        space.watch(states::current);
+        space.watch(states);
         // an unreadable state stays unchanged: the error may be temporary, and there may be no other copy
         if (meta.stateFormat() < NodeMeta.FORMAT && damaged.what() == null) {
             useMaps(this::convert);
@@ -125,6 +129,7 @@ final class MvNodeStorage implements NodeStorage {
             states.readFormat1(writer);
             states.write(generation, writer, _ -> {});
             states.replace(generation, writer.indexBytes());
+            loadIntact();
         }
         meta.stateConverted();
         join(commit(meta.applied()));
@@ -227,6 +232,25 @@ final class MvNodeStorage implements NodeStorage {
     }
 
     @Override
+    public boolean isLoaded() {
+        return states.isLoaded();
+    }
+
+    @Override
+    public void load(BooleanSupplier stopped) {
+        states.load(stopped);
+    }
+
+    /** Loads a state that was just written, for a caller that cannot repair it. */
+    void loadIntact() {
+        states.load(() -> false);
+        String what = damaged.what();
+        if (what != null) {
+            throw new DamagedStateException(what);
+        }
+    }
+
+    @Override
     public Optional<StateDamage> stateDamage() {
         return Optional.ofNullable(damaged.what()).map(what -> new StateDamage(what, meta.applied()));
     }
@@ -287,10 +311,12 @@ final class MvNodeStorage implements NodeStorage {
     /** Starts to write the current state, whose last slot is this one. */
     private CompletableFuture<Void> commit(long applied) {
         failure.check();
+        assert states.isLoaded() : "saves a state that is not loaded";
         assert log.firstSlot() <= applied + 1 : "saves slot " + applied + ", and the log starts at " + log.firstSlot();
         useMaps(() -> {
             states.removeUnused();
             states.current().save();
+            meta.indexBytes(states.indexBytes());
         });
         return write(applied);
     }
@@ -360,17 +386,18 @@ final class MvNodeStorage implements NodeStorage {
         useMaps(() -> states.write(generation, received, beforeWrite));
     }
 
-    /** Replaces the current state with the written one, in one commit. */
+    /** Replaces the stored state with the written one, in one commit. */
     void completeInstallation(
             long generation, long indexBytes, long slot, SortedMap<Long, Configuration> configurations) {
         useMaps(() -> {
+            states.removeUnused();
             states.replace(generation, indexBytes);
             installing = null;
             log.install(slot, configurations);
         });
-        join(commit(slot));
+        join(write(slot));
         // a second checkpoint, in case one of the two newest is damaged later
-        join(commit(slot));
+        join(write(slot));
     }
 
     private static void join(CompletableFuture<Void> checkpoint) {

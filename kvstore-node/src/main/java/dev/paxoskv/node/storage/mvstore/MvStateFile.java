@@ -2,6 +2,8 @@ package dev.paxoskv.node.storage.mvstore;
 
 import dev.paxoskv.node.statemachine.store.DamagedStateException;
 import dev.paxoskv.node.storage.versions.StateFile;
+import java.util.concurrent.CancellationException;
+import java.util.function.BooleanSupplier;
 import java.util.function.IntConsumer;
 import org.h2.mvstore.Cursor;
 import org.h2.mvstore.DataUtils;
@@ -19,6 +21,7 @@ final class MvStateFile implements StateFile {
     private final Failure failure;
     private final Runnable limitMemory;
     private final IntConsumer pace;
+    private volatile BooleanSupplier stopped = () -> false;
 
     /**
      * Creates a state file.
@@ -48,8 +51,16 @@ final class MvStateFile implements StateFile {
         this.pace = pace;
     }
 
+    /** Makes reads fail as soon as a condition holds, which ends the load of an index. */
+    void cancelReadsIf(BooleanSupplier condition) {
+        stopped = condition;
+    }
+
     @Override
     public byte @Nullable [] get(long block) {
+        if (stopped.getAsBoolean()) {
+            throw new CancellationException("the node is stopping");
+        }
         MVStore.TxCounter used = blocks.getStore().registerVersionUsage();
         try {
             return blocks.get(block);

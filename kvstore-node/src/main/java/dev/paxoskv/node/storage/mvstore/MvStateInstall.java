@@ -1,7 +1,6 @@
 package dev.paxoskv.node.storage.mvstore;
 
 import dev.paxoskv.node.paxos.model.Configuration;
-import dev.paxoskv.node.statemachine.store.DamagedStateException;
 import dev.paxoskv.node.statemachine.store.StateSink;
 import dev.paxoskv.node.storage.StateInstall;
 import dev.paxoskv.node.storage.versions.StateWriter;
@@ -30,6 +29,7 @@ final class MvStateInstall implements StateInstall {
     @Override
     public void complete(long slot, SortedMap<Long, Configuration> configurations) {
         complete(slot, configurations, _ -> {});
+        storage.loadIntact();
     }
 
     @Override
@@ -43,12 +43,7 @@ final class MvStateInstall implements StateInstall {
             throw stopped;
         }
         ended = true;
-        try {
-            storage.completeInstallation(generation, writer.indexBytes(), slot, configurations);
-        } catch (DamagedStateException unusable) {
-            storage.abandonInstallation(generation);
-            throw unusable;
-        }
+        storage.completeInstallation(generation, writer.indexBytes(), slot, configurations);
     }
 
     private void requireOpen() {

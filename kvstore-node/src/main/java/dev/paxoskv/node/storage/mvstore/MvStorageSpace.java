@@ -8,6 +8,7 @@ import dev.paxoskv.node.storage.mvstore.disk.WaitForSpaceDisk;
 import dev.paxoskv.node.storage.versions.VersionStore;
 import java.io.IOException;
 import java.util.Optional;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /** The space of an open data directory: on its volume, in the reserve, and inside the store file. */
@@ -26,6 +27,7 @@ final class MvStorageSpace implements StorageSpace {
     private final DiskFileStore file;
     private final FileCompaction compaction;
     private volatile Supplier<Optional<VersionStore>> state = Optional::empty;
+    private volatile LongSupplier indexBytes = () -> 0;
 
     MvStorageSpace(WaitForSpaceDisk disk, SpaceReserve reserve, StoreFile maps) {
         this.disk = disk;
@@ -49,13 +51,14 @@ final class MvStorageSpace implements StorageSpace {
     }
 
     /** Sets the source of the current state, once it is open. */
-    void watch(Supplier<VersionStore> current) {
-        state = () -> Optional.of(current.get());
+    void watch(StateGenerations states) {
+        state = () -> Optional.of(states.current());
+        indexBytes = states::indexBytes;
     }
 
     @Override
     public long indexBytes() {
-        return state.get().map(VersionStore::indexBytes).orElse(0L);
+        return indexBytes.getAsLong();
     }
 
     @Override

@@ -29,6 +29,13 @@ public final class MvStoreEngine implements StorageEngine {
     }
 
     @Override
+    public NodeStorage openUnloaded(Path directory, StorageOptions options) {
+        DirectoryLock lock = lock(directory);
+        return DataDirectory.openUnloaded(
+                new DirectoryDisk(directory.toAbsolutePath()), lock, options, SafeFileStore::new);
+    }
+
+    @Override
     public HeldDirectory hold(Path directory) {
         rejectRootForOtherUser(directory);
         return new HeldMvDirectory(directory.toAbsolutePath(), lock(directory));

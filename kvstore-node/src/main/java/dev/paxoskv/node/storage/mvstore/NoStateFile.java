@@ -2,10 +2,16 @@ package dev.paxoskv.node.storage.mvstore;
 
 import dev.paxoskv.node.statemachine.store.DamagedStateException;
 import dev.paxoskv.node.storage.versions.StateFile;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** An empty, read-only file that replaces a damaged one. */
+/** A read-only file without blocks, in place of one that is damaged or not loaded. */
 final class NoStateFile implements StateFile {
+    private final Function<String, byte @Nullable []> meta;
+
+    NoStateFile(Function<String, byte @Nullable []> meta) {
+        this.meta = meta;
+    }
 
     @Override
     public byte @Nullable [] get(long block) {
@@ -39,7 +45,7 @@ final class NoStateFile implements StateFile {
 
     @Override
     public byte @Nullable [] meta(String name) {
-        return null;
+        return meta.apply(name);
     }
 
     @Override
@@ -51,6 +57,6 @@ final class NoStateFile implements StateFile {
     public void limitMemory() {}
 
     private static IllegalStateException readOnly() {
-        return new IllegalStateException("the state is damaged and must be replaced first");
+        return new IllegalStateException("the state must be loaded or replaced first");
     }
 }

@@ -44,6 +44,7 @@ final class NodeMeta {
     private static final String KEY_UNAPPLIED = "node/unapplied";
     private static final String KEY_GENERATION = "node/generation";
     private static final String KEY_DAMAGE = "node/damage";
+    private static final String KEY_INDEX_BYTES = "node/index-bytes";
     private static final String KEY_SCRUBBED = "node/scrubbed";
     private static final String KEY_REVISION_AGES = "node/revision-ages";
 
@@ -150,6 +151,15 @@ final class NodeMeta {
 
     void damage(String what) {
         map.put(KEY_DAMAGE, what.getBytes(StandardCharsets.UTF_8));
+    }
+
+    /** The memory that the index of the saved state needs; 0 if it is unknown. */
+    long indexBytes() {
+        return map.containsKey(KEY_INDEX_BYTES) ? number(KEY_INDEX_BYTES) : 0;
+    }
+
+    void indexBytes(long size) {
+        map.put(KEY_INDEX_BYTES, bytes(size));
     }
 
     /** The time of the last scrub, in milliseconds since 1970; 0 if it is unknown. */

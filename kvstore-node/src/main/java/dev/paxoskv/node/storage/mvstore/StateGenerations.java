@@ -12,16 +12,19 @@ import dev.paxoskv.node.storage.versions.VersionStore;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import java.util.function.IntConsumer;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 import org.h2.mvstore.Cursor;
 import org.h2.mvstore.MVMap;
 import org.h2.mvstore.MVStoreException;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The states in a store file: the current one, one that is being installed, and replaced ones that are still being read. The
- * applier calls everything except {@link #current()}, which is thread-safe.
+ * applier calls everything except {@link #current()}, {@link #isLoaded()} and {@link #indexBytes()}, which are thread-safe.
  */
 final class StateGenerations {
     private final StoreFile file;
@@ -35,6 +38,14 @@ final class StateGenerations {
     private final List<Replaced> replaced = new ArrayList<>();
     private volatile VersionStore current;
 
+    /** The generation of the current state. That of the file is newer between an installation and its load. */
+    private long currentGeneration;
+
+    private volatile boolean loaded;
+
+    /** The expected size of the index that is not loaded yet. */
+    private volatile long unloadedBytes;
+
     /** The blocks of the current state and their heads; empty if they are too damaged to be opened. */
     private volatile List<MvStateFile> currentFiles = List.of();
 
@@ -42,7 +53,7 @@ final class StateGenerations {
     private record Replaced(long generation, VersionStore state, boolean damaged) {}
 
     /**
-     * Removes all states except the current one, which {@link #open()} opens.
+     * Removes all states except the current one, which {@link #load} opens.
      *
      * @param damaged receives damage
      * @param failure knows whether a checkpoint has failed
@@ -70,30 +81,71 @@ final class StateGenerations {
                 remove(other);
             }
         }
-        current = empty();
+        currentGeneration = meta.generation();
+        unloadedBytes = meta.indexBytes();
+        meta.damage().ifPresent(known -> damaged.found(currentGeneration, known));
+        loaded = damaged.what() != null;
+        String prefix = StateMaps.metaPrefix(currentGeneration);
+        current = withoutKeys(loaded ? _ -> null : name -> file.meta().get(prefix + name));
     }
 
-    private VersionStore empty() {
-        NoStateFile nothing = new NoStateFile();
+    private VersionStore withoutKeys(Function<String, byte @Nullable []> entries) {
+        NoStateFile nothing = new NoStateFile(entries);
         return new VersionStore(nothing, nothing, cacheBytes, BlockSizes.DEFAULT, nanoTime);
     }
 
-    /** Opens the current state. If it is damaged, it appears empty until it is replaced. */
-    void open() {
-        long generation = meta.generation();
-        meta.damage().ifPresent(known -> damaged.found(generation, known));
-        if (damaged.what() == null) {
-            try {
-                if (meta.stateFormat() < NodeMeta.HEADS) {
-                    addHeads(generation);
-                }
-                current = open(generation);
-            } catch (DamagedStateException found) {
-                damaged.found(generation, String.valueOf(found.getMessage()));
-            } catch (MVStoreException | AssertionError unreadable) {
-                damaged.found(generation, "cannot read its blocks: " + unreadable.getMessage());
-            }
+    boolean isLoaded() {
+        return loaded;
+    }
+
+    /** The memory of the index. It counts before it is loaded, so that a full member does not report room meanwhile. */
+    long indexBytes() {
+        return loaded ? current.indexBytes() : unloadedBytes;
+    }
+
+    /** Makes the state of the file the current one. If it is damaged, it appears empty until it is replaced. */
+    void load(BooleanSupplier stopped) {
+        if (loaded) {
+            return;
         }
+        long generation = meta.generation();
+        boolean replaces = generation != currentGeneration;
+        if (replaces && !hasRoomFor(unloadedBytes)) {
+            inMemory().forEach(VersionStore::discardIndex);
+        }
+        try {
+            if (meta.stateFormat() < NodeMeta.HEADS) {
+                addHeads(generation);
+            }
+            use(open(generation, stopped));
+            if (replaces) {
+                damaged.replacedBy(generation);
+            }
+        } catch (DamagedStateException found) {
+            giveUp(String.valueOf(found.getMessage()));
+        } catch (MVStoreException | AssertionError unreadable) {
+            giveUp("cannot read its blocks: " + unreadable.getMessage());
+        }
+        loaded = true;
+    }
+
+    private void giveUp(String damage) {
+        if (meta.generation() == currentGeneration) {
+            damaged.found(currentGeneration, damage);
+        } else {
+            damaged.replacedByDamaged(meta.generation(), damage);
+        }
+        currentFiles = List.of();
+        use(withoutKeys(_ -> null));
+    }
+
+    private void use(VersionStore next) {
+        if (meta.generation() != currentGeneration) {
+            current.retire();
+            replaced.add(new Replaced(currentGeneration, current, damaged.what() != null));
+            currentGeneration = meta.generation();
+        }
+        current = next;
     }
 
     /** Converts a state of an older version of PaxosKV. An earlier attempt may have left some heads. */
@@ -106,10 +158,12 @@ final class StateGenerations {
         return current;
     }
 
-    private VersionStore open(long generation) {
+    private VersionStore open(long generation, BooleanSupplier stopped) {
         MvStateFile blocks = blocks(generation);
         MvStateFile heads = heads(generation);
+        heads.cancelReadsIf(stopped);
         VersionStore opened = new VersionStore(blocks, heads, cacheBytes, BlockSizes.DEFAULT, nanoTime);
+        heads.cancelReadsIf(() -> false);
         currentFiles = List.of(blocks, heads);
         return opened;
     }
@@ -157,17 +211,15 @@ final class StateGenerations {
     }
 
     /**
-     * Makes a written state the current one. The caller makes a checkpoint.
+     * Makes a written state that of the file. The caller makes a checkpoint, and calls {@link #load}.
      *
      * @param indexBytes an upper limit for the size of its index
      */
     void replace(long generation, long indexBytes) {
-        VersionStore next = hasRoomFor(indexBytes) ? open(generation) : openInstead(generation);
-        current.retire();
-        replaced.add(new Replaced(meta.generation(), current, damaged.what() != null));
-        current = next;
         meta.generation(generation);
-        damaged.replacedBy(generation);
+        meta.indexBytes(indexBytes);
+        unloadedBytes = indexBytes;
+        loaded = false;
     }
 
     private boolean hasRoomFor(long indexBytes) {
@@ -177,18 +229,6 @@ final class StateGenerations {
 
     private Stream<VersionStore> inMemory() {
         return Stream.concat(Stream.of(current), replaced.stream().map(Replaced::state));
-    }
-
-    /** Opens a state whose index needs the memory of the other ones. */
-    private VersionStore openInstead(long generation) {
-        inMemory().forEach(VersionStore::discardIndex);
-        try {
-            return open(generation);
-        } catch (DamagedStateException unusable) {
-            // the current state has no index, so it needs a replacement too
-            damaged.found(meta.generation(), "cannot read the state that replaces it: " + unusable.getMessage());
-            throw unusable;
-        }
     }
 
     void remove(long generation) {

@@ -29,6 +29,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -53,6 +54,8 @@ final class Host {
     private boolean admitted;
     private boolean down;
     private boolean wasFull;
+    private boolean holdsLoads;
+    private boolean loading;
     private long appliedSlot;
 
     Host(Cluster cluster, SeededRandom dice, int index, FormedVolumes.Formed formed) {
@@ -224,6 +227,7 @@ final class Host {
         }
         process = null;
         replica = null;
+        loading = false;
         space = null;
         disk.restarted();
         cluster.linksOf(this).forEach(Link::reset);
@@ -276,6 +280,15 @@ final class Host {
         if (process != null) {
             process.resume();
         }
+    }
+
+    /** Sets whether loads of the index last until further notice. */
+    void holdLoads(boolean hold) {
+        holdsLoads = hold;
+    }
+
+    boolean isLoading() {
+        return loading;
     }
 
     /** Fills the volume except for this number of bytes. */
@@ -347,6 +360,18 @@ final class Host {
     private final class CheckedStorage extends StorageAround {
         CheckedStorage(NodeStorage delegate) {
             super(delegate);
+        }
+
+        /** Takes time, as the index of a large state does. */
+        @Override
+        public void load(BooleanSupplier stopped) {
+            loading = true;
+            scheduler.sleep(dice.skewed(1_000_000L, 500_000_000L));
+            while (holdsLoads && !stopped.getAsBoolean()) {
+                scheduler.sleep(10_000_000L);
+            }
+            super.load(stopped);
+            loading = false;
         }
 
         @Override

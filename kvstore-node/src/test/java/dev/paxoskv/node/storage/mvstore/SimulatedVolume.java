@@ -52,7 +52,7 @@ public final class SimulatedVolume {
     public NodeStorage open(StorageOptions options) {
         disk.setHook(new Hook(faults));
         disk.setCapacity(capacity);
-        return new StorageAround(DataDirectory.open(disk, () -> {}, options, inPiecesOf(PIECE_BYTES))) {
+        return new StorageAround(DataDirectory.openUnloaded(disk, () -> {}, options, inPiecesOf(PIECE_BYTES))) {
             @Override
             public CompletableFuture<Void> checkpoint(long appliedSlot) {
                 if (stateDamage().isEmpty()) {
