@@ -68,6 +68,7 @@ final class Election {
     private final Tuning tuning;
     private final Outbox outbox;
     private final BallotHistory history;
+    private final LeaderPauses pauses;
     private final Supplier<@Nullable Reason> ownReason;
     private final Map<MemberId, Peer> peers = new TreeMap<>();
     private final TreeMap<Long, Long> askedAt = new TreeMap<>();
@@ -114,6 +115,7 @@ final class Election {
         this.tuning = tuning;
         this.outbox = outbox;
         this.history = history;
+        this.pauses = new LeaderPauses(tuning);
         this.ownReason = ownReason;
     }
 
@@ -148,7 +150,11 @@ final class Election {
     void follow(Ballot ballot) {
         noteBallot(ballot);
         if (ballot.isAbove(leader)) {
-            history.replaced(ballot, reasonForChange());
+            Reason reason = reasonForChange();
+            if (reason == Reason.SILENCE) {
+                pauses.deposed(leader.member());
+            }
+            history.replaced(ballot, reason);
             leader = ballot;
             servedAt = now;
             quorumConnected = true;
@@ -211,6 +217,9 @@ final class Election {
         Peer before = peers.get(from);
         if (asked == null || (before != null && reply.round() < before.reply.round())) {
             return;
+        }
+        if (before != null) {
+            pauses.answered(from, from.equals(leader.member()), asked, before.heardAt, now);
         }
         peers.put(from, answered(before, reply, asked));
         follow(reply.leader());
@@ -303,7 +312,7 @@ final class Election {
     }
 
     private boolean hearsLeader() {
-        return now - servedAt <= patienceWithStalls(peers.get(leader.member()));
+        return now - servedAt <= Math.max(patienceWithStalls(peers.get(leader.member())), pauses.patience(now));
     }
 
     /** A new leader, or a leader with new voters, gets an election timeout to hear a majority. */

@@ -46,6 +46,24 @@ class BackoffTest {
     }
 
     @Test
+    void onlyAShortPauseOfADeposedLeaderExtendsTheTimeout() {
+        MemberId member = new MemberId(1);
+        LeaderPauses pauses = new LeaderPauses(TUNING);
+        pauses.answered(member, true, 5, 0, 30);
+        pauses.deposed(member);
+        pauses.answered(member, false, 105, 100, 300); // an outage
+        pauses.deposed(member);
+        pauses.answered(member, false, 429, 400, 430); // a restart
+        assertThat(pauses.patience(430)).isZero();
+
+        pauses.deposed(member);
+        pauses.answered(member, false, 505, 500, 530);
+        pauses.answered(new MemberId(2), true, 9_985, 9_980, 10_000);
+        assertThat(pauses.patience(25_000)).isEqualTo(60);
+        assertThat(pauses.patience(25_001)).isZero();
+    }
+
+    @Test
     void aLeaderResetsTheFailedBallots() {
         BallotHistory history = new BallotHistory(TUNING);
         for (int round = 1; round <= 3; round++) {

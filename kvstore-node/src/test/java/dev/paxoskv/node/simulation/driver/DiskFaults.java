@@ -3,6 +3,7 @@ package dev.paxoskv.node.simulation.driver;
 import dev.paxoskv.node.simulation.SeededRandom;
 import dev.paxoskv.node.storage.mvstore.SimulatedVolume;
 import dev.paxoskv.node.storage.mvstore.SimulatedVolume.Request;
+import dev.paxoskv.node.storage.mvstore.StoreFile;
 import java.io.IOException;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -17,6 +18,7 @@ final class DiskFaults implements SimulatedVolume.Faults {
     private final ThreadLocal<Boolean> undisturbed = ThreadLocal.withInitial(() -> false);
     private long slowNanos;
     private boolean hangs;
+    private long storeSyncNanos;
     private @Nullable Request failing;
     private @Nullable Runnable duringNextSync;
     private boolean hasFailed;
@@ -40,7 +42,9 @@ final class DiskFaults implements SimulatedVolume.Faults {
         }
         scheduler.preempt();
         if (request == Request.SYNC) {
-            sync(dice.between(usualNanos / 4, usualNanos) + slowNanos);
+            sync(dice.between(usualNanos / 4, usualNanos)
+                    + slowNanos
+                    + (file.equals(StoreFile.NAME) ? storeSyncNanos : 0));
         }
         while (hangs) {
             scheduler.sleep(POLL_NANOS);
@@ -83,6 +87,11 @@ final class DiskFaults implements SimulatedVolume.Faults {
     /** Delays each sync by this time. */
     void slow(long nanos) {
         slowNanos = nanos;
+    }
+
+    /** Delays each sync of the store file by this time, so that checkpoints take as long as large ones. */
+    void slowCheckpoints(long nanos) {
+        storeSyncNanos = nanos;
     }
 
     /** Blocks all requests. */

@@ -138,6 +138,28 @@ class DriverMutationTest {
                         1));
     }
 
+    /** Defects that show only with long checkpoints, loads or pauses. */
+    static Stream<Defect> housekeepingDefects() {
+        return Stream.of(
+                new Defect(
+                        "the applier waits for the previous checkpoint",
+                        new Patch("replica/Checkpointer.java", "storage.isCheckpointRunning()", "false"),
+                        5),
+                new Defect(
+                        "a loading member leads", new Patch("paxos/PaxosNode.java", "|| acceptor.isLoading()", ""), 1),
+                new Defect(
+                        "a member votes only when a snapshot is loaded",
+                        new Patch(
+                                "replica/Applier.java",
+                                "core.report(new Input.Installed(header.slot(), header.configurations()));",
+                                ""),
+                        2),
+                new Defect(
+                        "pauses of leaders are forgotten",
+                        new Patch("paxos/LeaderPauses.java", "MEMORY_TICKS = 15_000", "MEMORY_TICKS = 0"),
+                        4));
+    }
+
     @BeforeAll
     static void muteNodeLog() {
         NodeLog.mute();
@@ -164,6 +186,12 @@ class DriverMutationTest {
     @MethodSource("slowDefects")
     void findsDefectOnSlowHardware(Defect defect) {
         requireFound(defect, SlowRun.class);
+    }
+
+    @ParameterizedTest
+    @MethodSource("housekeepingDefects")
+    void findsDefectOfHousekeeping(Defect defect) {
+        requireFound(defect, HousekeepingRun.class);
     }
 
     private static void requireFound(Defect defect, Class<? extends BiFunction<Long, Boolean, Outcome>> kind) {

@@ -23,7 +23,8 @@ class DriverPatchesTest {
         assertThat(Stream.of(
                                 DriverMutationTest.defects(),
                                 DriverMutationTest.churnDefects(),
-                                DriverMutationTest.slowDefects())
+                                DriverMutationTest.slowDefects(),
+                                DriverMutationTest.housekeepingDefects())
                         .flatMap(defects -> defects))
                 .allSatisfy(defect -> assertThat(PatchedCore.patchedTexts(List.of(defect.patch())))
                         .isNotEmpty());
