@@ -1,6 +1,7 @@
 package dev.paxoskv.node.storage.mvstore;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import dev.paxoskv.node.simulation.Tier;
 import dev.paxoskv.node.statemachine.store.DamagedStateException;
@@ -11,10 +12,14 @@ import dev.paxoskv.node.storage.StateInstall;
 import dev.paxoskv.node.storage.StorageListener;
 import dev.paxoskv.node.storage.StorageOptions;
 import dev.paxoskv.node.storage.mvstore.chunk.SafeFileStore;
+import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
+import java.util.TreeMap;
+import java.util.concurrent.CancellationException;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -125,6 +130,45 @@ class DamagedStateTest {
     private void assertComplete(NodeStorage storage) {
         Workload.applyAll(storage); // the start may have taken an older checkpoint
         assertThat(States.differences(expected, storage.state())).isEmpty();
+    }
+
+    /** The installation is durable before its index is loaded, so the member cannot return to its old state. */
+    @Test
+    void anInstalledStateThatCannotBeLoadedIsReplacedAgain() {
+        try (NodeStorage storage = open(disk)) {
+            try (StateInstall install = storage.install()) {
+                for (int key = 1; key <= 200; key++) {
+                    install.state()
+                            .add(ByteBuffer.allocate(1_000).putInt(key).array(), Workload.version(key, new byte[1]));
+                }
+                install.complete(slots, new TreeMap<>(), _ -> {});
+            }
+            assertThatExceptionOfType(CancellationException.class).isThrownBy(() -> storage.load(() -> true));
+            assertThat(storage.isLoaded()).isFalse();
+            assertThat(States.differences(expected, storage.state())).isEmpty();
+
+            disk.setHook(new SimulatedDisk.Hook() {
+                @Override
+                public void before(SimulatedDisk.Operation operation, String file) {}
+
+                @Override
+                public void beforeRead(String file) throws IOException {
+                    throw new IOException("Input/output error");
+                }
+            });
+            storage.scrub(_ -> {}); // empties the cache
+            storage.load(() -> false);
+            disk.setHook((_, _) -> {});
+            assertThat(storage.stateDamage()).isPresent();
+
+            try (StateInstall install = storage.install()) {
+                Workload.install(slots, install);
+            }
+            assertThat(storage.stateDamage()).isEmpty();
+        }
+        try (NodeStorage storage = open(disk)) {
+            assertComplete(storage);
+        }
     }
 
     @Test
