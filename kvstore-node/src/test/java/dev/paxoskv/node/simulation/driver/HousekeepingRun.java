@@ -104,7 +104,7 @@ public final class HousekeepingRun implements BiFunction<Long, Boolean, Outcome>
             requireBallot(before);
         }
 
-        /** The loading member is needed for an election, and for each write. */
+        /** The loading member is needed for an election, and for each write. Two of them elect no leader. */
         private void loadAtStart() {
             Host loading = follower();
             loading.kill();
@@ -119,6 +119,11 @@ public final class HousekeepingRun implements BiFunction<Long, Boolean, Outcome>
             write(other, 3 * SECOND);
             writeMany(other, 50);
             requireOnlyVotes(loading, State.STARTING);
+            Ballot last = ballot();
+            other.kill();
+            startLoading(other);
+            pass(3 * SECOND);
+            requireBallot(last);
         }
 
         /** An acceptor without the snapshot would accept only four windows above its chosen prefix. */
