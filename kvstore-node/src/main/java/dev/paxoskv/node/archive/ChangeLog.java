@@ -36,7 +36,7 @@ public final class ChangeLog {
     public record Change(long millis, String user, String request, byte[] key, Version version) {}
 
     /**
-     * A change of users, roles or quotas. It creates no revision.
+     * A change of users, roles, quotas or classes. It creates no revision.
      *
      * @param revision the revision that the store had at that time
      */
@@ -122,7 +122,8 @@ public final class ChangeLog {
     private static boolean isAdministration(Operation operation, Reply reply) {
         return reply instanceof Reply.QuotaReply quota
                 ? quota.counted() || operation instanceof Operation.RemoveQuota
-                : reply instanceof Reply.AuthReply && !(operation instanceof Operation.AddTokenKey);
+                : reply instanceof Reply.ClassReply
+                        || (reply instanceof Reply.AuthReply && !(operation instanceof Operation.AddTokenKey));
     }
 
     private static String user(Operation operation) {
@@ -163,6 +164,7 @@ public final class ChangeLog {
                     Operation.Compact _,
                     Operation.OpenSession _,
                     Operation.QuotaOperation _,
+                    Operation.ClassOperation _,
                     Operation.AuthOperation _ ->
                 throw new IllegalStateException("changes no key: " + operation.getClass());
         };

@@ -22,7 +22,7 @@ import dev.paxoskv.node.statemachine.command.Principal;
 public final class OperationCodec {
 
     /** The newest version of the log's commands that this build writes and reads. */
-    public static final int VERSION = 4;
+    public static final int VERSION = 5;
 
     /** The version of log commands that every node reads. */
     private static final int FIRST_VERSION = 1;
@@ -35,6 +35,9 @@ public final class OperationCodec {
 
     /** The first version with quotas. */
     private static final int QUOTAS_VERSION = 4;
+
+    /** The first version with classes. */
+    private static final int CLASSES_VERSION = 5;
 
     private OperationCodec() {}
 
@@ -69,6 +72,8 @@ public final class OperationCodec {
             case Operation.AuthOperation auth -> out.setVersion(USERS_VERSION).setAuth(AuthCodec.encode(auth));
             case Operation.QuotaOperation quota ->
                 out.setVersion(QUOTAS_VERSION).setQuota(quota(quota));
+            case Operation.ClassOperation change ->
+                out.setVersion(CLASSES_VERSION).setRequestClass(ClassCodec.encode(change));
             case Operation.OnBehalf(Principal principal, Operation inner) -> {
                 LogCommand.Builder command = message(inner);
                 yield command.setVersion(Math.max(USERS_VERSION, command.getVersion()))
@@ -111,6 +116,7 @@ public final class OperationCodec {
             case LEASE -> LeaseCodec.decode(in.getLease());
             case AUTH -> AuthCodec.decode(in.getAuth());
             case QUOTA -> quota(in.getQuota());
+            case REQUEST_CLASS -> ClassCodec.decode(in.getRequestClass());
             case OPERATION_NOT_SET -> throw new MalformedException("a log command without an operation");
         };
     }

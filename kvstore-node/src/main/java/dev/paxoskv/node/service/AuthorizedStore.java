@@ -14,6 +14,7 @@ import dev.paxoskv.node.statemachine.command.Limits;
 import dev.paxoskv.node.statemachine.command.Operation;
 import dev.paxoskv.node.statemachine.command.Operation.AddUser;
 import dev.paxoskv.node.statemachine.command.Operation.AuthOperation;
+import dev.paxoskv.node.statemachine.command.Operation.ClassOperation;
 import dev.paxoskv.node.statemachine.command.Operation.Compact;
 import dev.paxoskv.node.statemachine.command.Operation.OnBehalf;
 import dev.paxoskv.node.statemachine.command.Operation.QuotaOperation;
@@ -115,7 +116,7 @@ final class AuthorizedStore implements KeyValueService {
     /** A client that has not logged in is rejected here, since its commands would only fill the log. */
     @Override
     public CompletableFuture<Reply> write(Operation operation) {
-        if (operation instanceof AuthOperation || operation instanceof QuotaOperation || operation instanceof Compact) {
+        if (isProtected(operation) || operation instanceof Compact) {
             request.audit().administers(OperationText.of(operation));
         }
         if (!protectsAdministration || !isProtected(operation)) {
@@ -129,7 +130,9 @@ final class AuthorizedStore implements KeyValueService {
 
     /** Compaction is not protected, because clients such as the API server of Kubernetes do it themselves. */
     private static boolean isProtected(Operation operation) {
-        return operation instanceof AuthOperation || operation instanceof QuotaOperation;
+        return operation instanceof AuthOperation
+                || operation instanceof QuotaOperation
+                || operation instanceof ClassOperation;
     }
 
     /** Always names a known user, because authentication may be enabled before the operation takes effect. */

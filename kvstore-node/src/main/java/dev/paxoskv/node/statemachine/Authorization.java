@@ -4,6 +4,7 @@ import dev.paxoskv.node.statemachine.command.ErrorCode;
 import dev.paxoskv.node.statemachine.command.Operation;
 import dev.paxoskv.node.statemachine.command.Operation.AddTokenKey;
 import dev.paxoskv.node.statemachine.command.Operation.AuthOperation;
+import dev.paxoskv.node.statemachine.command.Operation.ClassOperation;
 import dev.paxoskv.node.statemachine.command.Operation.Compact;
 import dev.paxoskv.node.statemachine.command.Operation.DeleteRange;
 import dev.paxoskv.node.statemachine.command.Operation.GrantLease;
@@ -59,7 +60,8 @@ public final class Authorization {
                     GrantLease _,
                     RevokeLease _,
                     AuthOperation _,
-                    QuotaOperation _ -> Principal.ANONYMOUS;
+                    QuotaOperation _,
+                    ClassOperation _ -> Principal.ANONYMOUS;
         };
     }
 
@@ -174,7 +176,7 @@ public final class Authorization {
             case GrantLease _ -> true;
             case RevokeLease(long id) -> writesKeysOf(user, id);
             case KeepLeases(List<Long> ids) -> ids.stream().allMatch(id -> writesKeysOf(user, id));
-            case Compact _, AuthOperation _, QuotaOperation _ -> user.isAdministrator();
+            case Compact _, AuthOperation _, QuotaOperation _, ClassOperation _ -> user.isAdministrator();
             case OnBehalf(Principal _, Operation inner) -> permits(user, inner);
             case OpenSession _, LeaseTime _ -> false; // only nodes do this
         };

@@ -48,7 +48,7 @@ public final class CapturedState implements AutoCloseable {
         return counters;
     }
 
-    /** The sessions, the leases, the users, the quotas and the times, in the form that {@link StateRestorer#complete} takes. */
+    /** The sessions, leases, users, quotas, classes and times, in the form that {@link StateRestorer#complete} takes. */
     public byte[] sessions() {
         return sessions;
     }

@@ -6,6 +6,7 @@ import dev.paxoskv.node.statemachine.command.KeyValue;
 import dev.paxoskv.node.statemachine.command.Limits;
 import dev.paxoskv.node.statemachine.command.Operation;
 import dev.paxoskv.node.statemachine.command.Operation.AuthOperation;
+import dev.paxoskv.node.statemachine.command.Operation.ClassOperation;
 import dev.paxoskv.node.statemachine.command.Operation.Compact;
 import dev.paxoskv.node.statemachine.command.Operation.DeleteRange;
 import dev.paxoskv.node.statemachine.command.Operation.LeaseOperation;
@@ -20,6 +21,7 @@ import dev.paxoskv.node.statemachine.command.OperationValidator;
 import dev.paxoskv.node.statemachine.command.Principal;
 import dev.paxoskv.node.statemachine.command.Reply;
 import dev.paxoskv.node.statemachine.command.Reply.AuthReply;
+import dev.paxoskv.node.statemachine.command.Reply.ClassReply;
 import dev.paxoskv.node.statemachine.command.Reply.CompactReply;
 import dev.paxoskv.node.statemachine.command.Reply.DeleteReply;
 import dev.paxoskv.node.statemachine.command.Reply.Failure;
@@ -48,6 +50,7 @@ final class CommandExecutor implements TxnPlan.Executor {
     private final LeaseCommands leaseCommands;
     private final AuthTable auth;
     private final QuotaTable quotas;
+    private final ClassTable classes;
     private final Limits limits;
     private int featureLevel;
     private Budget budget;
@@ -58,6 +61,7 @@ final class CommandExecutor implements TxnPlan.Executor {
             LeaseTable leases,
             AuthTable auth,
             QuotaTable quotas,
+            ClassTable classes,
             Limits limits) {
         this.store = store;
         this.revisions = revisions;
@@ -65,6 +69,7 @@ final class CommandExecutor implements TxnPlan.Executor {
         this.leaseCommands = new LeaseCommands(revisions, leases);
         this.auth = auth;
         this.quotas = quotas;
+        this.classes = classes;
         this.limits = limits;
         budget = limits.commandBudget(featureLevel);
     }
@@ -110,6 +115,7 @@ final class CommandExecutor implements TxnPlan.Executor {
             case LeaseOperation lease -> leaseCommands.execute(lease, featureLevel);
             case AuthOperation change -> change(change);
             case QuotaOperation change -> change(change);
+            case ClassOperation change -> change(change);
             case OnBehalf(Principal _, Operation inner) -> run(inner);
             case OpenSession _ -> throw new IllegalArgumentException("sessions are opened in the session table");
         };
@@ -123,6 +129,11 @@ final class CommandExecutor implements TxnPlan.Executor {
     private Reply change(QuotaOperation change) {
         ErrorCode error = quotas.execute(change, store);
         return error == null ? new QuotaReply(revisions.current(), quotas.isCounted(change.prefix())) : failure(error);
+    }
+
+    private Reply change(ClassOperation change) {
+        ErrorCode error = classes.execute(change);
+        return error == null ? new ClassReply(revisions.current()) : failure(error);
     }
 
     @Override

@@ -5,11 +5,12 @@ import dev.paxoskv.node.statemachine.session.SessionTable;
 import java.util.Collection;
 
 /**
- * The leases, users, roles and quotas of a captured state, for another system: the reverse of {@link ImportedState}.
+ * The leases, users, roles, quotas and classes of a captured state, for another system: the reverse of {@link ImportedState}.
  *
  * @param leases the leases, without their keys
  */
-public record ExportedState(Collection<Lease> leases, AuthState auth, Collection<Quota> quotas) {
+public record ExportedState(
+        Collection<Lease> leases, AuthState auth, Collection<Quota> quotas, RequestClasses classes) {
 
     /**
      * Decodes {@link CapturedState#sessions()}.
@@ -18,11 +19,13 @@ public record ExportedState(Collection<Lease> leases, AuthState auth, Collection
      */
     public static ExportedState of(byte[] tables) {
         QuotaTable quotas = new QuotaTable();
+        ClassTable classes = new ClassTable();
         AuthTable auth = new AuthTable();
         LeaseTable leases = new LeaseTable();
-        byte[] others = AuthTableCodec.decode(
-                QuotaTableCodec.decode(RevisionTimesCodec.decode(tables).others(), quotas), auth);
+        byte[] withoutClasses =
+                ClassTableCodec.decode(RevisionTimesCodec.decode(tables).others(), classes);
+        byte[] others = AuthTableCodec.decode(QuotaTableCodec.decode(withoutClasses, quotas), auth);
         LeaseTableCodec.decode(others, new SessionTable(Limits.DEFAULT), leases);
-        return new ExportedState(leases.all(), auth.state(), quotas.all());
+        return new ExportedState(leases.all(), auth.state(), quotas.all(), classes.state());
     }
 }

@@ -130,22 +130,13 @@ final class QuotaTable {
             return List.of();
         }
         List<Quota> found = new ArrayList<>(1);
-        // all of them are prefixes of the last quota that is not after the key, so each step leaves only shorter ones
-        Map.Entry<byte[], Quota> last = quotas.floorEntry(key);
-        while (last != null) {
-            int common = commonLength(last.getKey(), key);
-            if (common == last.getKey().length) {
-                found.add(last.getValue());
-                common--;
-            }
-            last = common < 0 ? null : quotas.floorEntry(Arrays.copyOf(key, common));
+        Map.Entry<byte[], Quota> next = Keys.longestPrefix(quotas, key);
+        while (next != null) {
+            found.add(next.getValue());
+            int shorter = next.getKey().length - 1;
+            next = shorter < 0 ? null : Keys.longestPrefix(quotas, Arrays.copyOf(key, shorter));
         }
         return found;
-    }
-
-    private static int commonLength(byte[] a, byte[] b) {
-        int mismatch = Arrays.mismatch(a, b);
-        return mismatch < 0 ? a.length : mismatch;
     }
 
     /** The changes so far are final. */

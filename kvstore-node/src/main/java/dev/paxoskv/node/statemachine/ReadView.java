@@ -35,6 +35,7 @@ public final class ReadView {
     private final LeaseTable leases;
     private final AuthState auth;
     private final QuotaTable quotas;
+    private final RequestClasses classes;
     private final Principal principal;
     private final Limits limits;
     private final long revision;
@@ -48,6 +49,7 @@ public final class ReadView {
             LeaseTable leases,
             AuthState auth,
             QuotaTable quotas,
+            RequestClasses classes,
             Principal principal,
             Limits limits,
             long revision,
@@ -59,6 +61,7 @@ public final class ReadView {
         this.leases = leases;
         this.auth = auth;
         this.quotas = quotas;
+        this.classes = classes;
         this.principal = principal;
         this.limits = limits;
         this.revision = revision;
@@ -79,6 +82,7 @@ public final class ReadView {
                         leases,
                         auth,
                         quotas,
+                        classes,
                         reader,
                         limits,
                         revision,
@@ -101,6 +105,7 @@ public final class ReadView {
                 leases,
                 auth,
                 quotas,
+                classes,
                 principal,
                 limits,
                 revision,
@@ -137,6 +142,11 @@ public final class ReadView {
                                         KeyRange.ofPrefix(quota.prefix()).to())
                         == null)
                 .toList();
+    }
+
+    /** The classes of requests. Callers that show them to clients ask {@link #authorization()} first. */
+    public RequestClasses classes() {
+        return classes;
     }
 
     /** The revision of the store. */

@@ -21,6 +21,7 @@ final class SavedState {
     private final LeaseTable leases;
     private final AuthTable auth;
     private final QuotaTable quotas;
+    private final ClassTable classes;
 
     SavedState(
             StateStore store,
@@ -29,7 +30,8 @@ final class SavedState {
             SessionTable sessions,
             LeaseTable leases,
             AuthTable auth,
-            QuotaTable quotas) {
+            QuotaTable quotas,
+            ClassTable classes) {
         this.store = store;
         this.revisions = revisions;
         this.chain = chain;
@@ -37,6 +39,7 @@ final class SavedState {
         this.leases = leases;
         this.auth = auth;
         this.quotas = quotas;
+        this.classes = classes;
     }
 
     void save(long appliedSlot) {
@@ -65,7 +68,7 @@ final class SavedState {
                 .toBytes();
     }
 
-    /** The sessions, the leases, the users, the quotas and the times of revisions, in bytes. */
+    /** The sessions, the leases, the users, the quotas, the classes and the times of revisions, in bytes. */
     byte[] tables() {
         return tables(LeaseTableCodec.encode(sessions, leases));
     }
@@ -76,9 +79,8 @@ final class SavedState {
     }
 
     private byte[] tables(BinaryWriter sessionsAndLeases) {
-        return RevisionTimesCodec.encode(
-                        revisions.times(),
-                        QuotaTableCodec.encode(quotas, AuthTableCodec.encode(auth.state(), sessionsAndLeases)))
+        BinaryWriter others = QuotaTableCodec.encode(quotas, AuthTableCodec.encode(auth.state(), sessionsAndLeases));
+        return RevisionTimesCodec.encode(revisions.times(), ClassTableCodec.encode(classes, others))
                 .toBytes();
     }
 
@@ -94,7 +96,7 @@ final class SavedState {
         RevisionTimesCodec.Decoded dated = RevisionTimesCodec.decode(table);
         revisions.restore(saved.revision, saved.compactRevision, dated.times());
         chain.reset(saved.chainHash);
-        byte[] withoutQuotas = QuotaTableCodec.decode(dated.others(), quotas);
+        byte[] withoutQuotas = QuotaTableCodec.decode(ClassTableCodec.decode(dated.others(), classes), quotas);
         LeaseTableCodec.decode(AuthTableCodec.decode(withoutQuotas, auth), sessions, leases);
         leases.attachAll(store);
         return saved.appliedSlot;

@@ -49,6 +49,7 @@ public final class StateMachine {
     private final LeaseTable leases = new LeaseTable();
     private final AuthTable auth = new AuthTable();
     private final QuotaTable quotas = new QuotaTable();
+    private final ClassTable classes = new ClassTable();
     private final SavedState saved;
     private volatile ReadView published;
 
@@ -62,9 +63,9 @@ public final class StateMachine {
         this.limits = limits;
         chain = new StateHash(limits.fingerprint());
         revisions = new Revisions(store, chain, leases, quotas);
-        executor = new CommandExecutor(store, revisions, leases, auth, quotas, limits);
+        executor = new CommandExecutor(store, revisions, leases, auth, quotas, classes, limits);
         sessions = new SessionTable(limits);
-        saved = new SavedState(store, revisions, chain, sessions, leases, auth, quotas);
+        saved = new SavedState(store, revisions, chain, sessions, leases, auth, quotas, classes);
         published = viewAt(saved.restore());
     }
 
@@ -200,6 +201,7 @@ public final class StateMachine {
                 leases,
                 auth.state(),
                 quotas,
+                classes.state(),
                 Principal.NODE,
                 limits,
                 revisions.current(),

@@ -53,17 +53,20 @@ public final class StateRestorer {
     }
 
     /**
-     * Returns the leases, users, quotas and times of {@link CapturedState#sessions()}, without the sessions. This is for a
+     * Returns the leases, users, quotas, classes and times of {@link CapturedState#sessions()}, without the sessions. This is for a
      * state that continues in another cluster. The members of the old cluster are not there, and the login tokens that
      * they issued are no longer valid.
      */
     public static byte[] withoutSessions(byte[] sessions) {
         QuotaTable quotas = new QuotaTable();
+        ClassTable classes = new ClassTable();
         AuthTable auth = new AuthTable();
         RevisionTimesCodec.Decoded dated = RevisionTimesCodec.decode(sessions);
-        byte[] others = AuthTableCodec.decode(QuotaTableCodec.decode(dated.others(), quotas), auth);
+        byte[] others = AuthTableCodec.decode(
+                QuotaTableCodec.decode(ClassTableCodec.decode(dated.others(), classes), quotas), auth);
         BinaryWriter tables = QuotaTableCodec.encode(
                 quotas, AuthTableCodec.withoutTokenKeys(auth.state(), LeaseTableCodec.withoutSessions(others)));
-        return RevisionTimesCodec.encode(dated.times(), tables).toBytes();
+        return RevisionTimesCodec.encode(dated.times(), ClassTableCodec.encode(classes, tables))
+                .toBytes();
     }
 }

@@ -18,7 +18,7 @@ public final class AddedData {
             case Operation.DeleteRange _, Operation.Range _, Operation.Compact _ -> false;
             case Operation.OnBehalf(Principal _, Operation inner) -> isIn(inner);
             case Operation.OpenSession _, Operation.LeaseOperation _ -> false;
-            case Operation.AuthOperation _, Operation.QuotaOperation _ -> false;
+            case Operation.AuthOperation _, Operation.QuotaOperation _, Operation.ClassOperation _ -> false;
         };
     }
 

@@ -42,6 +42,14 @@ public enum ErrorCode {
     QUOTAS_UNAVAILABLE(
             Status.FAILED_PRECONDITION,
             "quotas are not available until all members run a version with quotas: upgrade the other members"),
+    /** {@link RequestClass#problem()} has the cause. */
+    INVALID_CLASS(Status.INVALID_ARGUMENT, "invalid class"),
+    CLASS_NOT_FOUND(Status.NOT_FOUND, "there is no class with this name"),
+    TOO_MANY_CLASSES(Status.RESOURCE_EXHAUSTED, "too many classes: remove some, or let several users share one"),
+    /** A member of the cluster runs a version without classes. */
+    CLASSES_UNAVAILABLE(
+            Status.FAILED_PRECONDITION,
+            "classes are not available until all members run a version with classes: start or upgrade the other members"),
     /** The reply would exceed its limit; nothing was changed. */
     REPLY_TOO_LARGE(
             Status.RESOURCE_EXHAUSTED,

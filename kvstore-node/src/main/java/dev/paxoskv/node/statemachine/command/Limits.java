@@ -64,6 +64,9 @@ public record Limits(
     /** The first feature level with {@link #MAX_EXAMINED_BYTES}. */
     public static final int EXAMINED_BYTES_LEVEL = 10;
 
+    /** The first feature level with classes of requests. */
+    public static final int CLASSES_LEVEL = 12;
+
     /**
      * The total size of the stored values that the conditions and ranges of a command may examine. It is enough for 128
      * conditions on values of the largest size.

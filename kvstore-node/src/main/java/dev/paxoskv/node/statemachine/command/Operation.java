@@ -336,6 +336,25 @@ public sealed interface Operation {
         }
     }
 
+    /** Changes a {@link RequestClass}. Members know these from {@link Limits#CLASSES_LEVEL} on. */
+    sealed interface ClassOperation extends Operation permits SetClass, RemoveClass {
+
+        /** The name of the class. */
+        String name();
+    }
+
+    /** Creates a class, or replaces the one with its name. */
+    record SetClass(RequestClass rule) implements ClassOperation {
+
+        @Override
+        public String name() {
+            return rule.name();
+        }
+    }
+
+    /** Removes a class. */
+    record RemoveClass(String name) implements ClassOperation {}
+
     /**
      * An operation on users and roles. Members of builds without users do not know these operations: see
      * {@link Limits#AUTH_LEVEL}.

@@ -42,6 +42,8 @@ public final class OperationText {
             case Operation.SetQuota set ->
                 "set quota of " + text(set.prefix()) + " to " + set.maxKeys() + " keys, " + set.maxBytes() + " bytes";
             case Operation.RemoveQuota(byte[] prefix) -> "remove quota of " + text(prefix);
+            case Operation.SetClass(RequestClass rule) -> "set class " + rule.name() + " to " + text(rule);
+            case Operation.RemoveClass(String name) -> "remove class " + name;
             case Operation.OpenSession open ->
                 "open session of member " + Long.toHexString(open.memberId()) + ", incarnation " + open.incarnation();
         };
@@ -53,6 +55,12 @@ public final class OperationText {
 
     private static String bytes(byte[] value) {
         return " (" + value.length + " bytes)";
+    }
+
+    private static String text(RequestClass rule) {
+        return "users " + rule.users() + ", roles " + rule.roles() + ", prefixes "
+                + rule.prefixes().stream().map(OperationText::text).toList() + ", weight " + rule.weight() + ", "
+                + rule.maxRequestsPerSecond() + " requests/s, " + rule.maxBytesPerSecond() + " bytes/s";
     }
 
     /** Quotes a key; bytes that are not printable ASCII become {@code \xNN}. */

@@ -5,6 +5,7 @@ import dev.paxoskv.node.statemachine.command.Operation.AddTokenKey;
 import dev.paxoskv.node.statemachine.command.Operation.AddUser;
 import dev.paxoskv.node.statemachine.command.Operation.AuthOperation;
 import dev.paxoskv.node.statemachine.command.Operation.ChangePassword;
+import dev.paxoskv.node.statemachine.command.Operation.ClassOperation;
 import dev.paxoskv.node.statemachine.command.Operation.Compact;
 import dev.paxoskv.node.statemachine.command.Operation.DeleteRange;
 import dev.paxoskv.node.statemachine.command.Operation.DeleteRole;
@@ -18,9 +19,11 @@ import dev.paxoskv.node.statemachine.command.Operation.OpenSession;
 import dev.paxoskv.node.statemachine.command.Operation.Put;
 import dev.paxoskv.node.statemachine.command.Operation.QuotaOperation;
 import dev.paxoskv.node.statemachine.command.Operation.Range;
+import dev.paxoskv.node.statemachine.command.Operation.RemoveClass;
 import dev.paxoskv.node.statemachine.command.Operation.RemoveQuota;
 import dev.paxoskv.node.statemachine.command.Operation.RevokePermission;
 import dev.paxoskv.node.statemachine.command.Operation.RevokeRole;
+import dev.paxoskv.node.statemachine.command.Operation.SetClass;
 import dev.paxoskv.node.statemachine.command.Operation.SetQuota;
 import dev.paxoskv.node.statemachine.command.Operation.SwitchAuth;
 import dev.paxoskv.node.statemachine.command.Operation.TokenWrite;
@@ -58,6 +61,8 @@ public final class OperationValidator {
             case OnBehalf(Principal _, Operation inner) -> check(inner, limits);
             case AuthOperation auth -> checkNames(auth);
             case QuotaOperation quota -> check(quota);
+            case SetClass(RequestClass rule) -> rule.problem() == null ? null : ErrorCode.INVALID_CLASS;
+            case RemoveClass(String name) -> isShort(name) ? null : ErrorCode.CLASS_NOT_FOUND;
             case Compact _, OpenSession _, LeaseOperation _ -> null;
         };
     }
@@ -78,8 +83,9 @@ public final class OperationValidator {
      */
     public static @Nullable ErrorCode checkLevel(Operation operation, int featureLevel) {
         return switch (operation) {
-            case QuotaOperation _ when featureLevel < Limits.QUOTA_LEVEL -> ErrorCode.QUOTAS_UNAVAILABLE;
-            case OnBehalf(Principal _, QuotaOperation _)
+            case ClassOperation _, OnBehalf(Principal _, ClassOperation _)
+            when featureLevel < Limits.CLASSES_LEVEL -> ErrorCode.CLASSES_UNAVAILABLE;
+            case QuotaOperation _, OnBehalf(Principal _, QuotaOperation _)
             when featureLevel < Limits.QUOTA_LEVEL -> ErrorCode.QUOTAS_UNAVAILABLE;
             case LeaseOperation _ when featureLevel < Limits.LEASES_LEVEL -> ErrorCode.LEASES_UNAVAILABLE;
             case AuthOperation _, OnBehalf _ when featureLevel < Limits.AUTH_LEVEL -> ErrorCode.AUTH_UNAVAILABLE;

@@ -93,6 +93,9 @@ public sealed interface Reply {
      */
     record QuotaReply(long revision, boolean counted) implements Reply {}
 
+    /** A class was set or removed. */
+    record ClassReply(long revision) implements Reply {}
+
     /** The error of a command that changed nothing. */
     record Failure(ErrorCode code, long revision) implements Reply {}
 }

@@ -2,6 +2,7 @@ package dev.paxoskv.node.statemachine.command;
 
 import dev.paxoskv.node.statemachine.command.Operation.Txn;
 import dev.paxoskv.node.statemachine.command.Reply.AuthReply;
+import dev.paxoskv.node.statemachine.command.Reply.ClassReply;
 import dev.paxoskv.node.statemachine.command.Reply.CompactReply;
 import dev.paxoskv.node.statemachine.command.Reply.DeleteReply;
 import dev.paxoskv.node.statemachine.command.Reply.Failure;
@@ -36,6 +37,7 @@ public final class ReplyCodec {
     private static final int LEASE = 9;
     private static final int AUTH = 10;
     private static final int QUOTA = 11;
+    private static final int CLASS = 12;
 
     private ReplyCodec() {}
 
@@ -73,6 +75,7 @@ public final class ReplyCodec {
                 out.putByte(AUTH).putVarint(revision).putVarint(authRevision);
             case QuotaReply(long revision, boolean counted) ->
                 out.putByte(QUOTA).putVarint(revision).putByte(counted ? 1 : 0);
+            case ClassReply(long revision) -> out.putByte(CLASS).putVarint(revision);
             case Failure(ErrorCode code, long revision) ->
                 out.putByte(FAILURE).putVarint(revision).putBytes(nameOf(code));
         }
@@ -100,6 +103,7 @@ public final class ReplyCodec {
             case LEASE -> new LeaseReply(revision, readTtls(in));
             case AUTH -> new AuthReply(revision, in.getVarint());
             case QUOTA -> new QuotaReply(revision, in.getByte() == 1);
+            case CLASS -> new ClassReply(revision);
             case FAILURE -> new Failure(readCode(in), revision);
             default -> throw in.damaged("a reply of the unknown kind " + kind);
         };

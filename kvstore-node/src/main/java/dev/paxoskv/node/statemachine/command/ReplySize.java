@@ -1,6 +1,7 @@
 package dev.paxoskv.node.statemachine.command;
 
 import dev.paxoskv.node.statemachine.command.Reply.AuthReply;
+import dev.paxoskv.node.statemachine.command.Reply.ClassReply;
 import dev.paxoskv.node.statemachine.command.Reply.CompactReply;
 import dev.paxoskv.node.statemachine.command.Reply.DeleteReply;
 import dev.paxoskv.node.statemachine.command.Reply.Failure;
@@ -29,7 +30,8 @@ public final class ReplySize {
             case TxnReply txn -> REPLY_BYTES + ofAll(txn.responses());
             case LeaseReply lease ->
                 REPLY_BYTES + (long) Long.BYTES * lease.ttls().size();
-            case CompactReply _, AuthReply _, QuotaReply _, TokenReply _, SessionReply _, Failure _ -> REPLY_BYTES;
+            case CompactReply _, AuthReply _, QuotaReply _, ClassReply _, TokenReply _, SessionReply _, Failure _ ->
+                REPLY_BYTES;
         };
     }
 

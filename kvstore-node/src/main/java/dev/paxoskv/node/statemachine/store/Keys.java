@@ -2,6 +2,8 @@ package dev.paxoskv.node.statemachine.store;
 
 import java.util.Arrays;
 import java.util.Comparator;
+import java.util.Map;
+import java.util.NavigableMap;
 import org.jspecify.annotations.Nullable;
 
 /** The order of keys: by unsigned bytes; a prefix is before longer keys. */
@@ -43,6 +45,20 @@ public final class Keys {
             }
         }
         return new byte[1];
+    }
+
+    /** Returns the entry with the longest prefix of a key, from a map in {@link #ORDER}; null if there is none. */
+    public static <V> Map.@Nullable Entry<byte[], V> longestPrefix(NavigableMap<byte[], V> byPrefix, byte[] key) {
+        // it is also a prefix of the last entry that is not after the key, so each step leaves only shorter ones
+        Map.Entry<byte[], V> last = byPrefix.floorEntry(key);
+        while (last != null) {
+            int common = Arrays.mismatch(last.getKey(), key);
+            if (common < 0 || common == last.getKey().length) {
+                return last;
+            }
+            last = byPrefix.floorEntry(Arrays.copyOf(key, common));
+        }
+        return null;
     }
 
     /** Formats a key for messages: printable ASCII unchanged, other bytes as {@code \xNN}. Long keys are truncated. */

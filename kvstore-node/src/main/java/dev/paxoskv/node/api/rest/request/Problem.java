@@ -165,8 +165,10 @@ public record Problem(int status, String code, String detail, Effect effect) {
             case QUOTA_EXCEEDED -> none(507, name, code.message());
             case INVALID_QUOTA -> none(400, name, "give max_keys, max_bytes or both, each of 1 or more");
             case QUOTA_NOT_FOUND -> none(404, name, "this prefix has no quota");
-            case TOO_MANY_QUOTAS -> none(409, name, code.message());
-            case QUOTAS_UNAVAILABLE -> none(503, name, code.message());
+            case INVALID_CLASS -> none(400, name, code.message());
+            case CLASS_NOT_FOUND -> none(404, name, code.message());
+            case TOO_MANY_QUOTAS, TOO_MANY_CLASSES -> none(409, name, code.message());
+            case QUOTAS_UNAVAILABLE, CLASSES_UNAVAILABLE -> none(503, name, code.message());
             case TOO_MANY_REQUESTS -> none(429, name, "this node has too many unfinished writes; try again later");
             case REPLY_TOO_LARGE, TOO_MANY_KEYS -> none(400, name, code.message());
             case TOKEN_CONFLICT -> none(409, name, code.message());
