@@ -2226,6 +2226,74 @@ paths:
           $ref: '#/components/responses/Unavailable'
         '504':
           $ref: '#/components/responses/Unknown'
+  /api/v1/admin/classes:
+    get:
+      tags:
+        - Admin
+      operationId: listClasses
+      summary: List all classes of requests
+      responses:
+        '200':
+          description: The classes, ordered by name
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/RequestClassList'
+        '403':
+          $ref: '#/components/responses/Forbidden'
+        '503':
+          $ref: '#/components/responses/Unavailable'
+  /api/v1/admin/classes/{name}:
+    put:
+      tags:
+        - Admin
+      operationId: setClass
+      summary: Create or replace a class of requests
+      parameters:
+        - $ref: '#/components/parameters/ClassName'
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              $ref: '#/components/schemas/RequestClass'
+      responses:
+        '200':
+          description: The class is in force
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/ClassChange'
+        '400':
+          $ref: '#/components/responses/BadRequest'
+        '403':
+          $ref: '#/components/responses/Forbidden'
+        '503':
+          $ref: '#/components/responses/Unavailable'
+        '504':
+          $ref: '#/components/responses/Unknown'
+    delete:
+      tags:
+        - Admin
+      operationId: removeClass
+      summary: Remove a class of requests
+      parameters:
+        - $ref: '#/components/parameters/ClassName'
+      responses:
+        '200':
+          description: The class was removed
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/ClassChange'
+        '403':
+          $ref: '#/components/responses/Forbidden'
+        '404':
+          $ref: '#/components/responses/NotFound'
+        '503':
+          $ref: '#/components/responses/Unavailable'
+        '504':
+          $ref: '#/components/responses/Unknown'
   /api/v1/admin/hash:
     get:
       tags:
@@ -2550,6 +2618,13 @@ components:
       description: Only keys that start with this text
       schema:
         type: string
+    ClassName:
+      name: name
+      in: path
+      required: true
+      description: Up to 63 lowercase letters, digits and hyphens
+      schema:
+        type: string
     QuotaPrefix:
       name: prefix
       in: query
@@ -2842,6 +2917,59 @@ components:
         auth_revision:
           type: string
           description: The number of changes of users and roles
+    ClassChange:
+      type: object
+      required:
+        - revision
+      properties:
+        revision:
+          type: string
+          description: The current revision, which the change does not raise
+    RequestClassList:
+      type: object
+      required:
+        - classes
+      properties:
+        classes:
+          type: array
+          items:
+            $ref: '#/components/schemas/RequestClass'
+    RequestClass:
+      type: object
+      description: Needs at least one user, role or prefix
+      properties:
+        name:
+          type: string
+          description: Optional in a request
+        users:
+          type: array
+          items:
+            type: string
+          description: Without users and roles, the class matches every client
+        roles:
+          type: array
+          items:
+            type: string
+          description: Matches the users that have one of them
+        prefixes:
+          type: array
+          items:
+            type: string
+          description: Without prefixes, the class matches every key
+        prefixes_base64:
+          type: array
+          items:
+            type: string
+          description: The prefixes that are not UTF-8
+        weight:
+          type: integer
+          description: The share under overload, from 1 to 1000. The default is 10
+        max_requests_per_second:
+          type: string
+          description: The limit on each node; 0 for none
+        max_bytes_per_second:
+          type: string
+          description: The limit on each node; 0 for none
     QuotaChange:
       type: object
       required:

@@ -38,6 +38,7 @@ import dev.paxoskv.node.cli.shell.CompleteCommand;
 import dev.paxoskv.node.cli.shell.CompletionCommand;
 import dev.paxoskv.node.cli.shell.ShellCommand;
 import dev.paxoskv.node.cli.users.AuthCommand;
+import dev.paxoskv.node.cli.users.ClassCommand;
 import dev.paxoskv.node.cli.users.LoginCommand;
 import dev.paxoskv.node.cli.users.QuotaCommand;
 import dev.paxoskv.node.cli.users.RoleCommand;
@@ -80,6 +81,7 @@ final class Subcommands {
             "user",
             "role",
             "quota",
+            "class",
             "auth",
             "login",
             "whoami",
@@ -141,6 +143,7 @@ final class Subcommands {
             case "user" -> new UserCommand(console);
             case "role" -> new RoleCommand(console);
             case "quota" -> new QuotaCommand(console);
+            case "class" -> new ClassCommand(console);
             case "auth" -> new AuthCommand(console);
             case "login" -> new LoginCommand(console);
             case "whoami" -> new WhoamiCommand(console);

@@ -74,7 +74,7 @@ final class ClusterCreator implements SnapshotSink, AutoCloseable {
     /** Begins with a state from another system, whose revision is not known yet. */
     StateSink beginImport() {
         addedRevisions = bump.addedTo(0);
-        return begin(DEFAULT_ALPHA, 1, Envelope.PROTOCOL_VERSION);
+        return begin(DEFAULT_ALPHA, 1, Envelope.AUTOMATIC_LEVEL);
     }
 
     private StateSink begin(int alpha, long epoch, int featureLevel) {

@@ -26,6 +26,7 @@ public final class Services implements AutoCloseable {
     private final Users users;
     private final Quotas quotas;
     private final Members members;
+    private final Classes classes;
     private final Maintenance maintenance;
     private final PointsInTime pointsInTime;
     private final LogPages logPages;
@@ -60,6 +61,7 @@ public final class Services implements AutoCloseable {
         overview = new Overview(access, backend.cluster(), backend.watches());
         holders = new Holders(access, backend.leases());
         members = new Members(access, backend.cluster(), backend.node());
+        classes = new Classes(access, members);
         pointsInTime = new PointsInTime(access, backend.log());
         reverts = new Reverts(access, pointsInTime);
         logPages = new LogPages(access, backend.log());
@@ -117,6 +119,10 @@ public final class Services implements AutoCloseable {
 
     public Quotas quotas() {
         return quotas;
+    }
+
+    public Classes classes() {
+        return classes;
     }
 
     public Members members() {

@@ -122,6 +122,11 @@ public final class LocalKeyValueService implements KeyValueService, SnapshotServ
         finish();
     }
 
+    /** Sets the feature level until the next reset. */
+    public synchronized void featureLevel(int level) {
+        machine.featureLevel(level);
+    }
+
     /**
      * Removes the superseded versions below the compacted revision, after all earlier views have expired. A view that a
      * request still holds prevents that.

@@ -175,10 +175,10 @@ class UpgradeIT {
     /** The cluster uses new features only when all nodes support them. */
     private static void awaitFeatureLevel(TestCluster cluster) {
         Await.until(
-                "all nodes are at feature level " + Envelope.PROTOCOL_VERSION,
+                "all nodes are at feature level " + Envelope.AUTOMATIC_LEVEL,
                 TestCluster.PATIENCE,
                 () -> cluster.members().stream()
                         .allMatch(member ->
-                                member.http().status().path("feature_level").asInt() == Envelope.PROTOCOL_VERSION));
+                                member.http().status().path("feature_level").asInt() == Envelope.AUTOMATIC_LEVEL));
     }
 }

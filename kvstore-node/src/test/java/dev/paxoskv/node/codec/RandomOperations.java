@@ -4,6 +4,7 @@ import dev.paxoskv.node.statemachine.command.Compare;
 import dev.paxoskv.node.statemachine.command.Operation;
 import dev.paxoskv.node.statemachine.command.Permission;
 import dev.paxoskv.node.statemachine.command.Principal;
+import dev.paxoskv.node.statemachine.command.RequestClass;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -13,7 +14,7 @@ import java.util.function.Supplier;
 final class RandomOperations {
 
     /** The number of operation kinds, without the sealed interface for transactions. */
-    static final int KINDS = 25;
+    static final int KINDS = 27;
 
     private static final int TXN_KINDS = 4;
     private static final int TXN_DEPTH = 3;
@@ -49,6 +50,16 @@ final class RandomOperations {
             case 22 -> new Operation.OnBehalf(new Principal(text(), number()), next(random.nextInt(22)));
             case 23 -> new Operation.SetQuota(bytes(), number(), number());
             case 24 -> new Operation.RemoveQuota(bytes());
+            case 25 ->
+                new Operation.SetClass(new RequestClass(
+                        text(),
+                        listOf(this::text),
+                        listOf(this::text),
+                        listOf(this::bytes),
+                        random.nextInt(),
+                        number(),
+                        number()));
+            case 26 -> new Operation.RemoveClass(text());
             default -> inTxn(kind, TXN_DEPTH);
         };
     }

@@ -3,6 +3,7 @@ package dev.paxoskv.node.paxos;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.paxoskv.node.paxos.message.Envelope;
+import dev.paxoskv.node.paxos.model.Change;
 import dev.paxoskv.node.paxos.model.ClusterId;
 import dev.paxoskv.node.paxos.model.Configuration;
 import dev.paxoskv.node.paxos.model.Genesis;
@@ -13,6 +14,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests how the leader of a new cluster raises the feature level, on a network that delivers each message immediately. */
 class FeatureLevelTest {
@@ -27,6 +30,9 @@ class FeatureLevelTest {
     /** The feature levels that the first member has seen. */
     private final List<Integer> levels = new ArrayList<>();
 
+    /** The version of the second member. */
+    private int older;
+
     private record Arrival(int node, Input input) {}
 
     private static MemberId id(int node) {
@@ -39,9 +45,33 @@ class FeatureLevelTest {
 
     @Test
     void risesInOneStepToNewestLevelOfAllMembers() {
-        int older = Envelope.PROTOCOL_VERSION - 1;
+        start(Envelope.AUTOMATIC_LEVEL - 1);
+        assertThat(levels).containsExactly(Configuration.BASE_LEVEL, older);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {Envelope.AUTOMATIC_LEVEL, Envelope.PROTOCOL_VERSION})
+    void risesFurtherOnlyOnRequestAndIfAllMembersSupportIt(int version) {
+        start(version);
+        assertThat(levels).containsExactly(Configuration.BASE_LEVEL, Envelope.AUTOMATIC_LEVEL);
+
+        for (int node = 0; node < nodes.size(); node++) {
+            arrivals.add(new Arrival(
+                    node, new Input.ChangeMembers(1, 2, new Change.RaiseFeatures(Envelope.PROTOCOL_VERSION))));
+        }
+        run();
+
+        assertThat(levels.getLast()).isEqualTo(version);
+    }
+
+    private void start(int versionOfSecond) {
+        older = versionOfSecond;
         nodes.add(new PaxosNode(TUNING, GENESIS, id(0), Envelope.PROTOCOL_VERSION, Recovered.nothing()));
         nodes.add(new PaxosNode(TUNING, GENESIS, id(1), older, Recovered.nothing()));
+        run();
+    }
+
+    private void run() {
         for (int tick = 0; tick < 10 * TUNING.electionTicks(); tick++) {
             arrivals.add(new Arrival(0, new Input.Tick()));
             arrivals.add(new Arrival(1, new Input.Tick()));
@@ -50,7 +80,6 @@ class FeatureLevelTest {
                 nodes.get(next.node()).step(next.input()).forEach(effect -> execute(next.node(), effect));
             }
         }
-        assertThat(levels).containsExactly(Configuration.BASE_LEVEL, older);
     }
 
     private void execute(int node, Effect effect) {
@@ -66,8 +95,7 @@ class FeatureLevelTest {
 
     /** A stream between two members uses the newest version that both support. */
     private void deliver(Envelope sent) {
-        Envelope received =
-                new Envelope(CLUSTER, sent.from(), sent.to(), Envelope.PROTOCOL_VERSION - 1, sent.message());
+        Envelope received = new Envelope(CLUSTER, sent.from(), sent.to(), older, sent.message());
         arrivals.add(new Arrival((int) sent.to().value() - 1, new Input.Received(received)));
     }
 }

@@ -54,6 +54,7 @@ class SavedStateTest {
             new LeaseReply(9, List.of(0L, 60L, 9_000_000_000L)),
             new LeaseReply(9, List.of()),
             new QuotaReply(9, true),
+            new Reply.ClassReply(9),
             new Failure(ErrorCode.COMPACTED, 11),
             new TxnReply(12, true, List.of(new PutReply(12, ENTRY), new TxnReply(12, false, List.of()))));
 

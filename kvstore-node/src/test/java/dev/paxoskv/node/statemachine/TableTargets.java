@@ -18,6 +18,7 @@ import dev.paxoskv.node.statemachine.command.Operation.Txn;
 import dev.paxoskv.node.statemachine.command.Outcome;
 import dev.paxoskv.node.statemachine.command.Permission;
 import dev.paxoskv.node.statemachine.command.Reply;
+import dev.paxoskv.node.statemachine.command.RequestClass;
 import dev.paxoskv.node.statemachine.session.SessionTable;
 import dev.paxoskv.node.storage.memory.MemoryStateStore;
 import java.util.List;
@@ -34,7 +35,10 @@ public final class TableTargets {
                 List.of(tables(false), tables(true)),
                 Set.of(IllegalStateException.class),
                 input -> LeaseTableCodec.decode(
-                        AuthTableCodec.decode(QuotaTableCodec.decode(input, new QuotaTable()), new AuthTable()),
+                        AuthTableCodec.decode(
+                                QuotaTableCodec.decode(
+                                        ClassTableCodec.decode(input, new ClassTable()), new QuotaTable()),
+                                new AuthTable()),
                         new SessionTable(Limits.DEFAULT),
                         new LeaseTable())));
     }
@@ -42,7 +46,7 @@ public final class TableTargets {
     /** The format differs if there are quotas. */
     private static byte[] tables(boolean withQuota) {
         StateMachine machine = new StateMachine(new MemoryStateStore(), Limits.DEFAULT);
-        machine.featureLevel(Limits.QUOTA_LEVEL);
+        machine.featureLevel(Limits.CLASSES_LEVEL);
         byte[] key = "key".getBytes(UTF_8);
         Put put = new Put(key, key, 0, true, false, false);
         List<Operation> operations = List.of(
@@ -60,6 +64,10 @@ public final class TableTargets {
         }
         if (withQuota) {
             apply(machine, operations.size() - 1, new SetQuota(key, 10, 1000));
+            apply(
+                    machine,
+                    operations.size(),
+                    new Operation.SetClass(new RequestClass("a", List.of("alice"), List.of(), List.of(), 1, 2, 3)));
         }
         machine.finishSlot(1);
         return machine.capture().sessions();

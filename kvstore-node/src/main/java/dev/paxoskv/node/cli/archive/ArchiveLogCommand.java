@@ -62,7 +62,7 @@ final class ArchiveLogCommand implements Callable<Integer> {
     @Option(names = "--to", paramLabel = "POINT", description = "End at this point (default: the newest).")
     private @Nullable String to;
 
-    @Option(names = "--admin", description = "Also print the changes of users, roles and quotas.")
+    @Option(names = "--admin", description = "Also print the changes of users, roles, quotas and classes.")
     private boolean admin;
 
     @Mixin
@@ -88,7 +88,7 @@ final class ArchiveLogCommand implements Callable<Integer> {
             archive.changes(prefix.getBytes(UTF_8), start, end, now, work.path(), printer);
             if (printer.hidden > 0) {
                 console.err()
-                        .println("changes of users, roles and quotas: " + printer.hidden
+                        .println("changes of users, roles, quotas and classes: " + printer.hidden
                                 + "; add --admin to print them");
             }
             console.err()
@@ -119,8 +119,13 @@ final class ArchiveLogCommand implements Callable<Integer> {
                 hidden++;
                 return;
             }
+            String request = switch (change.operation()) {
+                case Operation.QuotaOperation _ -> "quota";
+                case Operation.ClassOperation _ -> "class";
+                case Operation _ -> "auth";
+            };
             ObjectNode json = json(change.millis(), change.revision(), change.user())
-                    .put("request", change.operation() instanceof Operation.QuotaOperation ? "quota" : "auth")
+                    .put("request", request)
                     .put("type", "admin")
                     .put("change", OperationText.of(change.operation()));
             String line = line(change.millis(), json, "change");

@@ -1,6 +1,7 @@
 package dev.paxoskv.node.cli.client;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import java.util.StringJoiner;
 
 /**
  * Prints keys and values on one line: escapes control characters and backslashes, and encodes bytes that are not UTF-8 in
@@ -14,6 +15,14 @@ public final class OneLine {
         return item.has(name)
                 ? escaped(item.path(name).asText())
                 : "\\base64:" + item.path(name + "_base64").asText();
+    }
+
+    /** The same for arrays: each element in quotes, or a dash if there is none. */
+    public static String ofAll(JsonNode item, String name) {
+        StringJoiner all = new StringJoiner("' '", "'", "'").setEmptyValue("-");
+        item.path(name).forEach(text -> all.add(escaped(text.asText())));
+        item.path(name + "_base64").forEach(encoded -> all.add("\\base64:" + encoded.asText()));
+        return all.toString();
     }
 
     /** Returns the revision of the last write, the version and the lease of a key, each after a tab. */

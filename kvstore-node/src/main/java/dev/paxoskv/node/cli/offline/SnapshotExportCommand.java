@@ -36,8 +36,8 @@ import picocli.CommandLine.Parameters;
         description = "Convert a snapshot into one that 'etcdutl snapshot restore' accepts.",
         footer = {
             "",
-            "Keys, revisions, history, leases, users and roles are kept. Passwords that were set in PaxosKV, and prefix",
-            "quotas, are not: the command lists them. It needs temporary space of the size of FILE beside OUT.",
+            "Keys, revisions, history, leases, users and roles are kept. Passwords that were set in PaxosKV, classes and",
+            "quotas are not: the command lists them. It needs temporary space of the size of FILE beside OUT.",
             "",
             "Examples:",
             "  paxoskv snapshot export backup.snapshot --format etcd --to etcd.db"
@@ -167,7 +167,8 @@ public final class SnapshotExportCommand implements Callable<Integer> {
         ObjectNode json = EtcdReport.json(result.summary());
         ArrayNode users = json.putArray("lost_passwords");
         result.lostPasswords().forEach(users::add);
-        return json.put("lost_quotas", Integer.toString(result.lostQuotas()));
+        return json.put("lost_quotas", Integer.toString(result.lostQuotas()))
+                .put("lost_classes", Integer.toString(result.lostClasses()));
     }
 
     private static List<String> warnings(EtcdExport.Result result) {
@@ -182,6 +183,9 @@ public final class SnapshotExportCommand implements Callable<Integer> {
         }
         if (result.lostQuotas() > 0) {
             warnings.add("etcd has no prefix quotas; omitted quotas: " + result.lostQuotas());
+        }
+        if (result.lostClasses() > 0) {
+            warnings.add("etcd has no classes of requests; omitted classes: " + result.lostClasses());
         }
         if (result.summary().bytes() > ETCD_QUOTA_BYTES) {
             warnings.add(

@@ -9,7 +9,7 @@ import dev.paxoskv.node.cli.client.RestPaths;
 import dev.paxoskv.node.cli.console.Console;
 import dev.paxoskv.node.cli.console.ExitCode;
 
-/** Users, roles, logins and quotas over REST. Each call has a connection of its own. */
+/** Users, roles, logins, quotas and classes over REST. Each call has a connection of its own. */
 record AuthClient(Console console) {
     static final String AUTH = "/api/v1/auth";
 

@@ -89,7 +89,7 @@ public final class QuotaCommand {
         return table;
     }
 
-    private static String limit(JsonNode quota, String name) {
+    static String limit(JsonNode quota, String name) {
         String limit = quota.path(name).asText();
         return limit.equals("0") ? "-" : limit;
     }

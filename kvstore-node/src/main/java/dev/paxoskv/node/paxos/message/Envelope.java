@@ -16,7 +16,13 @@ import dev.paxoskv.node.paxos.model.MemberId;
 public record Envelope(ClusterId cluster, MemberId from, MemberId to, int version, Message message) {
 
     /** The protocol version of this build. */
-    public static final int PROTOCOL_VERSION = 11;
+    public static final int PROTOCOL_VERSION = 12;
+
+    /**
+     * The feature level that a cluster reaches by itself. A higher one starts with the first use of its feature, so that older
+     * versions can read the snapshots and the log until then.
+     */
+    public static final int AUTOMATIC_LEVEL = 11;
 
     /** The oldest supported protocol version. */
     public static final int OLDEST_VERSION = 1;

@@ -7,8 +7,9 @@ package dev.paxoskv.node.service.auth;
 public final class ProtectedAdministrationException extends IllegalStateException {
     /** Creates the rejection. */
     public ProtectedAdministrationException() {
-        super("changes of the members, the leader, the users and the quotas need a client certificate with the common"
-                + " name root (--cert, --key). To permit them to all clients, set paxoskv.tls.protect-administration to"
-                + " false on all nodes");
+        super(
+                "changes of the members, the leader, the users, quotas and classes need a client certificate with the common"
+                        + " name root (--cert, --key). To permit them to all clients, set paxoskv.tls.protect-administration to"
+                        + " false on all nodes");
     }
 }

@@ -76,6 +76,16 @@ public final class MemberChanges {
                 awaitsCatchUp));
     }
 
+    /** Raises the feature level, unless the cluster has reached it. */
+    public CompletableFuture<ClusterView> requireLevel(int level) {
+        return attempt(
+                new Wanted(
+                        view -> membership.raiseFeatures(view.epoch(), level),
+                        view -> view.featureLevel() >= level,
+                        false),
+                true);
+    }
+
     /** Removes a member. */
     public CompletableFuture<ClusterView> remove(MemberId member) {
         return make(new Wanted(view -> membership.remove(view.epoch(), member), view -> !has(view, member), false));

@@ -147,6 +147,11 @@ public final class Membership {
         return admin.change(expectedEpoch, new Change.Promote(member));
     }
 
+    /** Raises the feature level, if all members are reachable and support it. */
+    CompletableFuture<ChangeOutcome> raiseFeatures(long expectedEpoch, int level) {
+        return admin.change(expectedEpoch, new Change.RaiseFeatures(level));
+    }
+
     /** Removes a member permanently. If it leads, transfers the leadership first. */
     public CompletableFuture<ChangeOutcome> remove(long expectedEpoch, MemberId member) {
         return remove(expectedEpoch, member, TRANSFERS);

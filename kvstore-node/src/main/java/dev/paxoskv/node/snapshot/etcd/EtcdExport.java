@@ -51,8 +51,9 @@ public final class EtcdExport implements SnapshotSink, Closeable {
      *
      * @param lostPasswords the users whose hash etcd cannot read
      * @param lostQuotas the number of prefix quotas, which etcd does not have
+     * @param lostClasses the same for classes of requests
      */
-    public record Result(EtcdSummary summary, List<String> lostPasswords, int lostQuotas) {}
+    public record Result(EtcdSummary summary, List<String> lostPasswords, int lostQuotas, int lostClasses) {}
 
     /** Creates an export with its temporary files in a directory. */
     public EtcdExport(Path directory) throws IOException {
@@ -122,7 +123,11 @@ public final class EtcdExport implements SnapshotSink, Closeable {
                 auth.isEnabled(),
                 bytes + sha256.length,
                 HexFormat.of().formatHex(sha256));
-        return new Result(summary, users.lostPasswords(), state.quotas().size());
+        return new Result(
+                summary,
+                users.lostPasswords(),
+                state.quotas().size(),
+                state.classes().all().size());
     }
 
     private ExportedState state() {

@@ -2,8 +2,6 @@ package dev.paxoskv.node.statemachine.command;
 
 import java.nio.ByteBuffer;
 import java.util.List;
-import java.util.Set;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -35,9 +33,9 @@ public record RequestClass(
     public static final long MAX_RATE = 1_000_000_000_000L;
 
     /** The names with which metrics label requests without a class. */
-    private static final Set<String> RESERVED_NAMES = Set.of("default", "reserved");
+    private static final List<String> RESERVED_NAMES = List.of("default", "reserved");
 
-    private static final Pattern NAME = Pattern.compile("[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?");
+    private static final String NAME = "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?";
     private static final int MAX_SELECTORS = 16;
     private static final int MAX_LENGTH = 1024;
 
@@ -49,7 +47,7 @@ public record RequestClass(
 
     /** Why the class is not valid, for its author; null if it is valid. */
     public @Nullable String problem() {
-        if (!NAME.matcher(name).matches()) {
+        if (!name.matches(NAME)) {
             return "the name must have 1 to 63 lowercase letters, digits and inner hyphens, such as team-a";
         }
         if (RESERVED_NAMES.contains(name)) {

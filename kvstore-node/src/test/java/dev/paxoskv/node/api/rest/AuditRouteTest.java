@@ -68,6 +68,12 @@ class AuditRouteTest extends HttpTestBase {
         request().body("secret").put("/api/v1/kv/a");
         request().put("/api/v1/admin/quotas?prefix=a&max_keys=5");
         assertNext(Map.of("event", "administration", "change", "set quota of \"a\" to 5 keys, 0 bytes"));
+        request().contentType("application/json").body("{\"users\":[\"u\"]}").put("/api/v1/admin/classes/a");
+        assertNext(Map.of(
+                "event",
+                "administration",
+                "change",
+                "set class a to users [u], roles [], prefixes [], weight 10, 0 requests/s, 0 bytes/s"));
         request().delete("/api/v1/cluster/members/77?expected_epoch=1");
         assertNext(Map.of("event", "administration", "change", "remove member 77"));
         request().header("Origin", "http://evil.example").body("secret").put("/api/v1/kv/a");

@@ -67,6 +67,17 @@ class InsightTest extends HttpTestBase {
         put("top", "");
     }
 
+    @Test
+    void onlyAdministratorsSeeAndChangeClasses() {
+        enableUsers();
+        String classes = V1 + "/admin/classes";
+        as("root").get(classes).then().statusCode(200);
+        assertProblem(as("alice").get(classes), 403, "permission_denied");
+        assertProblem(as("alice").body("{\"users\":[\"alice\"]}").put(classes + "/a"), 403, "permission_denied");
+        assertProblem(as("alice").delete(classes + "/a"), 403, "permission_denied");
+        assertThat(cluster.requests()).isEmpty();
+    }
+
     private static void contend(String name, int lease) {
         jsonRequest().body("{\"ttl\":\"300\",\"id\":\"" + lease + "\"}").post(V1 + "/leases");
         jsonRequest()

@@ -18,6 +18,7 @@ import dev.paxoskv.node.statemachine.command.KeyValue;
 import dev.paxoskv.node.statemachine.command.Limits;
 import dev.paxoskv.node.statemachine.command.Operation;
 import dev.paxoskv.node.statemachine.command.Principal;
+import dev.paxoskv.node.statemachine.command.RequestClass;
 import dev.paxoskv.node.storage.NodeStorage;
 import dev.paxoskv.node.storage.StorageEngines;
 import dev.paxoskv.node.storage.StorageOptions;
@@ -47,6 +48,7 @@ class ArchiveCommandsTest {
                     new Operation.GrantLease(5, 60),
                     new Operation.Put(bytes("a/leased"), bytes("x"), 5, false, false, false),
                     new Operation.SetQuota(bytes("a/"), 10, 0),
+                    new Operation.SetClass(new RequestClass("a", List.of("alice"), List.of(), List.of(), 1, 2, 3)),
                     new Operation.AddUser("alice", new byte[0]));
             archiving.write(new Operation.OnBehalf(
                     Principal.ofCertificate("alice"), new Operation.DeleteRange(bytes("a/1"), bytes("a/3"), false)));
@@ -140,6 +142,7 @@ class ArchiveCommandsTest {
             assertThat(view.get(bytes("a/leased"))).extracting(KeyValue::lease).isEqualTo(5L);
             assertThat(view.leases().size()).isEqualTo(1);
             assertThat(view.quotas()).hasSize(1);
+            assertThat(view.classes().all()).extracting(RequestClass::name).containsExactly("a");
             assertThat(view.auth().user("alice")).isNotNull();
         }
     }
@@ -164,7 +167,7 @@ class ArchiveCommandsTest {
     @Test
     void verifyFailsForATruncatedSegment() throws IOException {
         CommandLineRun intact = run("verify");
-        assertThat(intact.text()).as(intact.errors()).contains("replayed    10 commands", "hashes      4 equal");
+        assertThat(intact.text()).as(intact.errors()).contains("replayed    11 commands", "hashes      4 equal");
         assertThat(intact.exitCode()).isEqualTo(ExitCode.OK);
 
         try (Stream<Path> segments = Files.list(directory.resolve("archive/0000000000000001/log"))) {
@@ -196,10 +199,12 @@ class ArchiveCommandsTest {
 
     @Test
     void logHasTheChangesOfUsersAndQuotas() {
-        assertThat(run("log").errors()).contains("users, roles and quotas: 2; add --admin");
+        assertThat(run("log").errors()).contains("users, roles, quotas and classes: 3; add --admin");
         assertThat(run("log", "--admin", "--prefix", "none", "--to", "5").text().lines())
                 .containsExactly(
                         local(2) + "\t5\t-\tquota\tadmin\tset quota of \"a/\" to 10 keys, 0 bytes",
+                        local(2)
+                                + "\t5\t-\tclass\tadmin\tset class a to users [alice], roles [], prefixes [], weight 1, 2 requests/s, 3 bytes/s",
                         local(2) + "\t5\t-\tauth\tadmin\tadd user alice");
         assertThat(run("log", "--admin", "--from", "5").text()).doesNotContain("admin");
     }

@@ -8,6 +8,7 @@ import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,7 +19,7 @@ public final class JsonFields {
     private static final String BASE64 = "_base64";
 
     /** The fields with bytes, which may end with {@link #BASE64}. */
-    private static final Set<String> BYTES = Set.of("key", "value", "prefix", "start", "end");
+    private static final Set<String> BYTES = Set.of("key", "value", "prefix", "prefixes", "start", "end");
 
     private final JsonNode object;
     private final String path;
@@ -57,6 +58,23 @@ public final class JsonFields {
             objects.add(new JsonFields(element, at(name) + "[" + objects.size() + "]", Arrays.asList(known)));
         }
         return objects;
+    }
+
+    /** Returns the strings in an array; none if the field is missing. */
+    public List<String> texts(String name) {
+        JsonNode array = object.path(name);
+        if (!array.isMissingNode() && !(array.isArray() && array.valueStream().allMatch(JsonNode::isTextual))) {
+            throw Problem.invalid("invalid " + at(name) + ": expected an array of strings");
+        }
+        return array.valueStream().map(JsonNode::textValue).toList();
+    }
+
+    /** Returns the bytes of the texts under a name, and then those in base64 under the name with {@code _base64}. */
+    public List<byte[]> byteStrings(String name) {
+        return Stream.concat(
+                        texts(name).stream().map(text -> text.getBytes(UTF_8)),
+                        texts(name + BASE64).stream().map(encoded -> Parameters.base64(at(name + BASE64), encoded)))
+                .toList();
     }
 
     public JsonFields object(String name, String... known) {

@@ -57,6 +57,11 @@ public record Problem(int status, String code, String detail, Effect effect) {
         return new ProblemException(badRequest(detail));
     }
 
+    /** The exception for a class that is not valid. */
+    public static ProblemException invalidClass(String name, String cause) {
+        return new ProblemException(none(400, "invalid_class", "invalid class '" + name + "': " + cause));
+    }
+
     public static Problem noKey() {
         return none(404, "key_not_found", "the key does not exist");
     }
