@@ -49,6 +49,11 @@ public interface KeyValueService {
     /** The users and roles as this node knows them; never waits. */
     AuthState auth();
 
+    /** The newest state of this node, only to schedule requests, because it may be damaged; null if it has none. Never waits. */
+    default @Nullable ReadView applied() {
+        return null;
+    }
+
     /** Returns the current status of this node, without waiting. */
     NodeStatus status();
 

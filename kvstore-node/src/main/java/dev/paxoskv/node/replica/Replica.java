@@ -129,7 +129,7 @@ public final class Replica implements KeyValueService, ClusterAdmin, SnapshotSer
             return CompletableFuture.completedFuture(
                     new Reply.Failure(ErrorCode.NO_SPACE, threads.state().revision()));
         }
-        RequestFuture<Reply> reply = new RequestFuture<>();
+        RequestFuture<Reply> reply = new WriteFuture();
         submit(new CoreInput.Write(OperationCodec.encode(operation), reply), reply);
         return reply;
     }
@@ -147,6 +147,11 @@ public final class Replica implements KeyValueService, ClusterAdmin, SnapshotSer
     @Override
     public AuthState auth() {
         return threads.state().auth();
+    }
+
+    @Override
+    public ReadView applied() {
+        return threads.state();
     }
 
     private CompletableFuture<ReadView> staleView(Principal reader) {
@@ -182,9 +187,7 @@ public final class Replica implements KeyValueService, ClusterAdmin, SnapshotSer
             future.completeExceptionally(Failures.notServing(now.detail()));
         } else if (around.space().isStalled() && !(request instanceof CoreInput.Transfer)) {
             future.completeExceptionally(Failures.notServing(NO_SPACE));
-        } else if (!(ofClient
-                ? threads.core().requestOfClient(request)
-                : threads.core().request(request))) {
+        } else if (!threads.core().request(request)) {
             around.listener().overloaded();
             future.completeExceptionally(Failures.overloaded());
         }

@@ -9,6 +9,7 @@ import dev.paxoskv.node.replica.KeyValueService.Consistency;
 import dev.paxoskv.node.replica.lease.LeaseKeeper;
 import dev.paxoskv.node.replica.peers.TokenUses;
 import dev.paxoskv.node.service.Services;
+import dev.paxoskv.node.service.Turns;
 import dev.paxoskv.node.service.audit.AuditLog;
 import dev.paxoskv.node.service.auth.Authenticator;
 import dev.paxoskv.node.service.metrics.EtcdMetrics;
@@ -90,8 +91,11 @@ public final class Server {
         endpoint.shareTokenUses(new TokenUses(authenticator::recentTokens, authenticator::tokensUsedElsewhere));
         this.audit = audit;
         knownHosts = new KnownHosts(config.hostNames(), tls::isCertifiedFor);
+        Turns turns = new Turns(service, config.replica());
+        new FairnessMetrics(registry, metrics).follow(turns);
         services = new Services(
                 new Services.Backend(service, service, service, service, service, watches, leases),
+                turns,
                 authenticator,
                 tls,
                 audit);

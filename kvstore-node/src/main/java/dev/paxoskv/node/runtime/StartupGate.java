@@ -107,6 +107,12 @@ public final class StartupGate implements KeyValueService, ClusterAdmin, NodeAdm
     }
 
     @Override
+    public @Nullable ReadView applied() {
+        Replica running = replica;
+        return running == null ? null : running.applied();
+    }
+
+    @Override
     public AuthState auth() {
         Replica running = replica;
         return running == null ? AuthState.INITIAL : running.auth();

@@ -5,6 +5,8 @@ import java.util.function.LongSupplier;
 
 /** A limit for something that clients share, such as bytes or calls. Only a {@link Scope} can take from it. Thread-safe. */
 public class Budget {
+    private static final long ALWAYS_LITTLE = 4 << 10;
+
     private final LongSupplier limit;
     private final AtomicLong used = new AtomicLong();
 
@@ -28,6 +30,16 @@ public class Budget {
     /** Negative if the limit has fallen below what is used. */
     public final long left() {
         return limit() - used();
+    }
+
+    /**
+     * The most that one connection may hold of some memory. The last eighth is for connections that hold little, so that a flood
+     * is rejected before it has taken all.
+     *
+     * @param left what is free before the connection takes {@code amount}
+     */
+    public static long shareOfConnection(long limit, long left, long amount) {
+        return left - amount >= limit / 8 ? Long.MAX_VALUE : Math.max(ALWAYS_LITTLE, left / 16);
     }
 
     final boolean take(long amount) {

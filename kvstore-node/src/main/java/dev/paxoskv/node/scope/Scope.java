@@ -106,6 +106,29 @@ public final class Scope {
         }
     }
 
+    /** Like {@link #take}, but only within the {@linkplain Budget#shareOfConnection share} of the whole tree. */
+    public boolean takeBytes(Budget budget, long amount) {
+        long limit = budget.limit();
+        long share = Budget.shareOfConnection(limit, limit - budget.used(), amount);
+        synchronized (lock) {
+            return (share == Long.MAX_VALUE || root().held(budget) + amount <= share) && take(budget, amount);
+        }
+    }
+
+    /** The scope of the connection. */
+    public Scope root() {
+        return parent == null ? this : parent.root();
+    }
+
+    private long held(Budget budget) {
+        Share own = shareOf(budget);
+        long held = own == null ? 0 : own.amount;
+        for (Scope child = newestChild; child != null; child = child.older) {
+            held += child.held(budget);
+        }
+        return held;
+    }
+
     /** Gives back early, but never more than this scope holds. */
     public void giveBack(Budget budget, long amount) {
         synchronized (lock) {

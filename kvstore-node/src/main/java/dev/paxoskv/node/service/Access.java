@@ -6,29 +6,36 @@ import dev.paxoskv.node.service.lock.StoreException;
 import dev.paxoskv.node.statemachine.ReadView;
 import dev.paxoskv.node.statemachine.command.Operation;
 import dev.paxoskv.node.statemachine.command.Reply;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
-/** How services reach the store: with the rights of a request, and on the right thread. */
+/** How services reach the store: with the rights of a request, in its turn, and on the right thread. */
 final class Access {
     private final KeyValueService node;
     private final boolean protectsAdministration;
     private final Meter meter;
-    private final ReadPool reads =
-            new ReadPool("client-read-", Math.clamp(Runtime.getRuntime().availableProcessors(), 2, 4));
+    private final Turns turns;
+    private final ReadPool reads = new ReadPool("client-read-", Turns.LIST_THREADS);
 
     /** A hash reads the whole store, and must not delay other reads. */
     private final ReadPool hashes = new ReadPool("client-hash-", 1);
 
-    Access(KeyValueService node, boolean protectsAdministration) {
+    Access(KeyValueService node, Turns turns, boolean protectsAdministration) {
+        this.turns = turns;
         this.node = node;
-        meter = new Meter(node);
+        meter = new Meter(node, turns);
         this.protectsAdministration = protectsAdministration;
     }
 
     /** The store with all rights. */
     KeyValueService node() {
         return node;
+    }
+
+    Turns turns() {
+        return turns;
     }
 
     Meter meter() {
@@ -49,7 +56,7 @@ final class Access {
     }
 
     AuthorizedStore store(RequestContext request) {
-        return new AuthorizedStore(node, request, protectsAdministration);
+        return new AuthorizedStore(node, turns, request, protectsAdministration);
     }
 
     /** Executes an operation, and continues on the thread of the request. */
@@ -60,14 +67,29 @@ final class Access {
                 .thenApplyAsync(reply -> StoreException.unlessFailed(reply, type), request.thread());
     }
 
-    /** Runs a read of a few keys on the thread of the request. */
-    <T> CompletableFuture<T> read(RequestContext request, Consistency consistency, Function<ReadView, T> reader) {
+    /** Prepares an answer in {@link Parts}, each of which takes a turn. */
+    <T> CompletableFuture<T> open(RequestContext request, Consistency consistency, Function<ReadView, T> reader) {
         return store(request).read(consistency).thenApplyAsync(reader, request.thread());
+    }
+
+    /** Runs a short read on the thread of the request. Only one that {@linkplain #counts reads keys} needs a turn. */
+    <T> CompletableFuture<T> read(RequestContext request, Consistency consistency, Function<ReadView, T> reader) {
+        CompletableFuture<ReadView> state = store(request).read(consistency);
+        return request.operation() == null
+                ? state.thenApplyAsync(reader, request.thread())
+                : state.thenCompose(view -> ReadTurn.ofKey(turns, request, () -> reader.apply(view)));
     }
 
     /** Runs a read of many keys on the threads for long reads. */
     <T> CompletableFuture<T> readLong(RequestContext request, Consistency consistency, Function<ReadView, T> reader) {
-        return store(request).read(consistency).thenCompose(view -> reads.run(request, () -> reader.apply(view)));
+        return store(request)
+                .read(consistency)
+                .thenCompose(view -> list(request, OptionalLong.empty(), false, () -> reader.apply(view)));
+    }
+
+    /** See {@link ReadTurn#ofKeys}. */
+    <T> CompletableFuture<T> list(RequestContext request, OptionalLong keys, boolean continues, Supplier<T> read) {
+        return ReadTurn.ofKeys(turns, request, keys, continues, reads.forTurns(), read);
     }
 
     void close() {

@@ -27,14 +27,16 @@ import java.util.concurrent.CompletableFuture;
 /** The store with the rights of one request. What it waits for is canceled with the request. Thread-safe; no call blocks. */
 final class AuthorizedStore implements KeyValueService {
     private final KeyValueService node;
+    private final Turns turns;
     private final RequestContext request;
     private final Principal client;
 
     /** Whether administration needs the certificate of the user root even while authentication is disabled. */
     private final boolean protectsAdministration;
 
-    AuthorizedStore(KeyValueService node, RequestContext request, boolean protectsAdministration) {
+    AuthorizedStore(KeyValueService node, Turns turns, RequestContext request, boolean protectsAdministration) {
         this.node = node;
+        this.turns = turns;
         this.request = request;
         this.client = request.principal();
         this.protectsAdministration = protectsAdministration;
@@ -138,12 +140,10 @@ final class AuthorizedStore implements KeyValueService {
     /** Always names a known user, because authentication may be enabled before the operation takes effect. */
     private CompletableFuture<Reply> writeAsClient(Operation operation) {
         if (!client.user().isEmpty()) {
-            return request.await(node.write(new OnBehalf(client, operation)));
+            return turns.write(request, new OnBehalf(client, operation));
         }
         if (!node.auth().isEnabled()) {
-            return client.equals(Principal.UNCHECKED)
-                    ? writeUnchecked(operation)
-                    : request.await(node.write(operation));
+            return client.equals(Principal.UNCHECKED) ? writeUnchecked(operation) : turns.write(request, operation);
         }
         if (client.equals(Principal.UNCHECKED)) {
             return CompletableFuture.failedFuture(enabledMeanwhile());
@@ -157,9 +157,9 @@ final class AuthorizedStore implements KeyValueService {
     /** The store rejects the operation if authentication is enabled before the operation takes effect. */
     private CompletableFuture<Reply> writeUnchecked(Operation operation) {
         if (operation instanceof AddUser add && add.name().isEmpty()) {
-            return request.await(node.write(operation)); // has the same error for another reason
+            return turns.write(request, operation); // has the same error for another reason
         }
-        return request.await(node.write(operation)).thenApply(reply -> {
+        return turns.write(request, operation).thenApply(reply -> {
             if (reply instanceof Reply.Failure failure && failure.code() == ErrorCode.USER_NAME_EMPTY) {
                 throw enabledMeanwhile();
             }

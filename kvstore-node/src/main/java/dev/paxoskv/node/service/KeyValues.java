@@ -62,9 +62,9 @@ public final class KeyValues {
     public CompletableFuture<Parts<RangePart>> stream(RequestContext request, Range range, Consistency consistency) {
         validate(range);
         access.counts(request, range);
-        return access.read(request, consistency, view -> {
+        return access.open(request, consistency, view -> {
             RangeParts parts = new RangeParts(request, view, range);
-            return new Parts<>(access.reads(), request, parts::next, parts::close);
+            return new Parts<>(access, request, parts::next, parts::close);
         });
     }
 
@@ -96,9 +96,7 @@ public final class KeyValues {
 
     private <T> CompletableFuture<T> readMany(
             RequestContext request, Operation operation, ReadView view, Function<ReadView, T> reader) {
-        return view.examinesAtMost(operation, ReadPool.SHORT_READ_KEYS)
-                ? access.reads().runShort(request, () -> reader.apply(view))
-                : access.reads().run(request, () -> reader.apply(view));
+        return access.list(request, view.examinedKeys(operation), false, () -> reader.apply(view));
     }
 
     /** Rejects a read that cannot succeed before it waits for a state. The replica checks writes. */

@@ -117,11 +117,11 @@ public final class Listings {
     /** Reads all keys in order, at one revision. Do not ask for a part after the last one. */
     public CompletableFuture<Parts<SomeKeys>> allKeys(RequestContext request) {
         access.counts(request, Range.of(FIRST_KEY, Keys.prefixEnd(FIRST_KEY)));
-        return access.read(request, Consistency.LINEARIZABLE, view -> {
+        return access.open(request, Consistency.LINEARIZABLE, view -> {
             view.authorization().requireRead(FIRST_KEY, null); // before the hold, which only the parts can close
             ReadView.Hold hold = view.hold();
             VersionCursor cursor = view.cursor(FIRST_KEY, null);
-            return new Parts<>(access.reads(), request, () -> Optional.of(someKeys(request, cursor)), hold::close);
+            return new Parts<>(access, request, () -> Optional.of(someKeys(request, cursor)), hold::close);
         });
     }
 

@@ -74,8 +74,7 @@ public final class Maintenance {
                     return new Snapshot(
                             handle.header().genesis().cluster(),
                             handle.header().revision(),
-                            new Parts<>(
-                                    access.reads(), request, () -> Optional.ofNullable(stream.next()), handle::close));
+                            new Parts<>(access, request, () -> Optional.ofNullable(stream.next()), handle::close));
                 });
     }
 

@@ -1,5 +1,6 @@
 package dev.paxoskv.node.service;
 
+import dev.paxoskv.node.insight.FlowLoad;
 import dev.paxoskv.node.insight.Traffic;
 import dev.paxoskv.node.insight.Usage;
 import dev.paxoskv.node.insight.Vitals;
@@ -26,6 +27,7 @@ final class Meter {
     private static final int MAX_WATCHERS = 20_000;
 
     private final KeyValueService node;
+    private final Turns turns;
     private final Vitals vitals = new Vitals(System::nanoTime);
     private final Traffic traffic = newTraffic();
 
@@ -34,8 +36,9 @@ final class Meter {
 
     private final Set<Subscription<?>> streams = ConcurrentHashMap.newKeySet();
 
-    Meter(KeyValueService node) {
+    Meter(KeyValueService node, Turns turns) {
         this.node = node;
+        this.turns = turns;
     }
 
     private static Traffic newTraffic() {
@@ -45,6 +48,11 @@ final class Meter {
 
     Vitals vitals() {
         return vitals;
+    }
+
+    /** The flows that were delayed or rejected lately, the worst first. */
+    List<FlowLoad> flows() {
+        return turns.flows();
     }
 
     /** The open streams. */
@@ -135,6 +143,7 @@ final class Meter {
                     + change.version().value().length
                     + (previous == null ? 0 : previous.value().length);
         }
+        stream.sent(bytes);
         long now = System.nanoTime();
         int weight = events.weigh(now, bytes);
         if (weight > 0) {

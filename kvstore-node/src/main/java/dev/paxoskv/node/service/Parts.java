@@ -1,6 +1,7 @@
 package dev.paxoskv.node.service;
 
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
@@ -12,7 +13,7 @@ import java.util.function.Supplier;
  * @param <T> the type of a part
  */
 public final class Parts<T> implements AutoCloseable {
-    private final ReadPool threads;
+    private final Access access;
     private final RequestContext request;
     private final Supplier<Optional<T>> source;
     private final Runnable release;
@@ -26,8 +27,8 @@ public final class Parts<T> implements AutoCloseable {
      * @param source returns the next part, and nothing after the last one
      * @param release frees the state; runs once, and never at the same time as the source
      */
-    Parts(ReadPool threads, RequestContext request, Supplier<Optional<T>> source, Runnable release) {
-        this.threads = threads;
+    Parts(Access access, RequestContext request, Supplier<Optional<T>> source, Runnable release) {
+        this.access = access;
         this.request = request;
         this.source = source;
         this.release = release;
@@ -36,10 +37,9 @@ public final class Parts<T> implements AutoCloseable {
 
     /** Reads the next part on the threads for long reads; empty after the last one. One call at a time. */
     public CompletableFuture<Optional<T>> next() {
-        // an answer that has begun is not rejected because others wait
         boolean admitted = begun;
         begun = true;
-        return admitted ? threads.runShort(request, this::read) : threads.run(request, this::read);
+        return access.list(request, OptionalLong.empty(), admitted, this::read);
     }
 
     private Optional<T> read() {

@@ -10,16 +10,9 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
-/**
- * A few threads for reads of several keys, which end when they are not used. Few long reads may wait. Many short ones may,
- * because clients send them in bursts and do not retry them.
- */
+/** A few threads for long work, which end when they are not used. */
 final class ReadPool implements Executor {
-    /** A short read examines at most this number of keys. */
-    static final int SHORT_READ_KEYS = 256;
-
-    static final int QUEUED_LONG = 256;
-    private static final int QUEUED = 16_384;
+    private static final int QUEUED_LONG = 256;
 
     private final ThreadPoolExecutor threads;
     private final Semaphore longPlaces = new Semaphore(QUEUED_LONG);
@@ -30,29 +23,20 @@ final class ReadPool implements Executor {
                 count,
                 1,
                 TimeUnit.MINUTES,
-                new ArrayBlockingQueue<>(QUEUED),
+                new ArrayBlockingQueue<>(QUEUED_LONG + count),
                 Thread.ofPlatform().daemon().name(name, 0).factory());
         threads.allowCoreThreadTimeOut(true);
     }
 
     /** Runs a long read, unless its client has given up by then. Fails if the queue is full. */
     <T> CompletableFuture<T> run(RequestContext request, Supplier<T> read) {
-        return run(request, read, this);
-    }
-
-    /** The same for a read of at most {@link #SHORT_READ_KEYS} keys. */
-    <T> CompletableFuture<T> runShort(RequestContext request, Supplier<T> read) {
-        return run(request, read, threads);
-    }
-
-    private <T> CompletableFuture<T> run(RequestContext request, Supplier<T> read, Executor executor) {
         try {
             return CompletableFuture.supplyAsync(
                     () -> {
                         request.requireClient();
                         return read.get();
                     },
-                    executor);
+                    this);
         } catch (RejectedExecutionException _) {
             return CompletableFuture.failedFuture(new RequestException(
                     threads.isShutdown() ? RequestException.Kind.NOT_SERVING : RequestException.Kind.OVERLOADED,
@@ -79,6 +63,11 @@ final class ReadPool implements Executor {
             longPlaces.release();
             throw full;
         }
+    }
+
+    /** For the reads that {@link Turns} has started, which are never more than the threads. */
+    Executor forTurns() {
+        return threads;
     }
 
     /** Accepts no more reads; current reads continue. */

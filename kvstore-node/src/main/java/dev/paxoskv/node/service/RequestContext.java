@@ -1,5 +1,6 @@
 package dev.paxoskv.node.service;
 
+import dev.paxoskv.node.fairness.FlowId;
 import dev.paxoskv.node.insight.Client;
 import dev.paxoskv.node.replica.KeyValueService;
 import dev.paxoskv.node.scope.Scope;
@@ -8,12 +9,14 @@ import dev.paxoskv.node.service.metrics.RequestMetrics.Outcome;
 import dev.paxoskv.node.service.metrics.RequestMetrics.Recorder;
 import dev.paxoskv.node.statemachine.command.Operation;
 import dev.paxoskv.node.statemachine.command.Principal;
+import dev.paxoskv.node.statemachine.command.RequestClass;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,6 +27,7 @@ public final class RequestContext {
     private final AuditedRequest audit;
     private volatile Principal principal = Principal.ANONYMOUS;
     private volatile Executor thread = Runnable::run;
+    private @Nullable Executor queue;
     private volatile @Nullable Recorder recorder;
     private volatile long started;
     private volatile long timeoutNanos = Long.MAX_VALUE;
@@ -32,12 +36,14 @@ public final class RequestContext {
     private volatile @Nullable Scope scope;
     private volatile @Nullable BooleanSupplier tokenExpired;
 
-    // Only for statistics. They are set before the work starts whose end reads them.
+    // For statistics and turns. They are set before the work starts whose end reads them.
     private @Nullable Object address;
+    private @Nullable Predicate<Runnable> pace;
     private @Nullable Meter meter;
     private @Nullable Operation operation;
     private boolean write;
     private long sentBytes;
+    private long waitedNanos;
 
     /** A request without an entry in the audit log. See {@link Logins#begin}. */
     public RequestContext() {
@@ -53,6 +59,7 @@ public final class RequestContext {
         RequestContext next = new RequestContext(audit).on(thread);
         next.principal = principal;
         next.address = address;
+        next.queue = queue;
         next.scope = scope;
         return next;
     }
@@ -83,10 +90,21 @@ public final class RequestContext {
         return this;
     }
 
+    /** The same for an executor that runs the tasks of its own thread at once, with one that always queues them. */
+    public RequestContext on(Executor executor, Executor queuing) {
+        queue = queuing;
+        return on(executor);
+    }
+
     /** Sets the address of the client, whose text is {@code HOST:PORT}. It is only converted if the statistics need it. */
     public RequestContext from(@Nullable Object client) {
         address = client;
         return this;
+    }
+
+    /** Makes a list wait until the connection can take its answer. See {@link #isDeferred}. */
+    public void pacedBy(Predicate<Runnable> connection) {
+        pace = connection;
     }
 
     /** Starts the timer of the request. */
@@ -168,7 +186,31 @@ public final class RequestContext {
     }
 
     String stages() {
-        return KeyValueService.stages(awaited);
+        String stages = KeyValueService.stages(awaited);
+        long millis = waitedNanos / 1_000_000;
+        return millis == 0 ? stages : "waited for its turn " + millis + " ms" + (stages.isEmpty() ? "" : ", " + stages);
+    }
+
+    /** Whether the connection has too many unread answers. If so, it runs the task later. */
+    boolean isDeferred(Runnable retry) {
+        return pace != null && !canceled && pace.test(retry);
+    }
+
+    void waited(long nanos) {
+        waitedNanos += nanos;
+    }
+
+    @Nullable Operation operation() {
+        return operation;
+    }
+
+    FlowId flow(@Nullable RequestClass rule) {
+        return FlowId.of(rule, principal.user(), address);
+    }
+
+    /** The thread of the request, after what it has to do already. */
+    Executor queue() {
+        return Objects.requireNonNullElse(queue, thread);
     }
 
     Principal principal() {

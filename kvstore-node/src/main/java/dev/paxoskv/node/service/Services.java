@@ -5,6 +5,7 @@ import dev.paxoskv.node.replica.KeyValueService;
 import dev.paxoskv.node.replica.LogService;
 import dev.paxoskv.node.replica.NodeAdmin;
 import dev.paxoskv.node.replica.NodeStatus;
+import dev.paxoskv.node.replica.ReplicaOptions;
 import dev.paxoskv.node.replica.SnapshotService;
 import dev.paxoskv.node.replica.lease.LeaseKeeper;
 import dev.paxoskv.node.service.audit.AuditLog;
@@ -45,9 +46,14 @@ public final class Services implements AutoCloseable {
             Watches watches,
             LeaseKeeper leases) {}
 
-    /** Creates the services. They start threads only when they need them. */
+    /** Creates the services of a replica with the default options. */
     public Services(Backend backend, Authenticator authenticator, NodeTls tls, AuditLog audit) {
-        access = new Access(backend.store(), tls.protectsAdministration());
+        this(backend, new Turns(backend.store(), ReplicaOptions.defaults()), authenticator, tls, audit);
+    }
+
+    /** Creates the services. They start threads only when they need them. */
+    public Services(Backend backend, Turns turns, Authenticator authenticator, NodeTls tls, AuditLog audit) {
+        access = new Access(backend.store(), turns, tls.protectsAdministration());
         logins = new Logins(backend.store(), authenticator, tls, audit);
         keyValues = new KeyValues(access);
         entries = new Entries(access);

@@ -1,5 +1,8 @@
 package dev.paxoskv.node.service;
 
+import dev.paxoskv.node.fairness.Cost;
+import dev.paxoskv.node.fairness.Lane;
+import dev.paxoskv.node.fairness.Work;
 import dev.paxoskv.node.insight.Usage;
 import dev.paxoskv.node.statemachine.command.ErrorCode;
 import dev.paxoskv.node.watch.Change;
@@ -11,10 +14,15 @@ import dev.paxoskv.node.watch.WatchRequest;
 import dev.paxoskv.node.watch.Watcher;
 import dev.paxoskv.node.watch.Watches;
 import java.time.Instant;
+import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -25,7 +33,11 @@ import org.jspecify.annotations.Nullable;
  * @param <M> the adapter's own messages
  */
 public final class Subscription<M> implements AutoCloseable {
+    /** A stream yields its thread after this cost. */
+    private static final long TURN_COST = 64 << 10;
+
     private final Watches watches;
+    private final Turns turns;
     private final AuthorizedStore store;
     private final RequestContext context;
     private final Meter meter;
@@ -40,6 +52,12 @@ public final class Subscription<M> implements AutoCloseable {
     /** The item that the client is getting at this moment. */
     private @Nullable Item<M> sending;
 
+    private final AtomicReference<@Nullable Delivery> asked = new AtomicReference<>();
+
+    /** Selects the class of the next turn: the first key of a watcher. */
+    private volatile byte[] key = {};
+
+    private long chargedBytes;
     private boolean reading;
     private boolean closed;
 
@@ -72,12 +90,13 @@ public final class Subscription<M> implements AutoCloseable {
 
     Subscription(Access access, Watches watches, RequestContext context, Executor thread, Client<M> client) {
         this.watches = watches;
+        this.turns = access.turns();
         this.store = access.store(context);
         this.context = context;
         this.meter = access.meter();
         this.thread = thread;
         this.client = client;
-        outbox = watches.open(() -> thread.execute(this::send));
+        outbox = watches.open(this::send);
     }
 
     /** The newest revision that watchers can know. */
@@ -141,9 +160,79 @@ public final class Subscription<M> implements AutoCloseable {
         outbox.add(message);
     }
 
-    /** Passes on what is waiting, while the client is ready. */
+    /** Asks for a turn to pass on what is waiting. Any thread may call. */
     public void send() {
-        while (!closed && !reading && client.isReady()) {
+        if (asked.get() == null) {
+            Delivery turn = new Delivery();
+            if (asked.compareAndSet(null, turn)) {
+                turns.take(turn);
+            }
+        }
+    }
+
+    /** A turn of this stream. */
+    private final class Delivery extends Turn implements Runnable {
+        private long items;
+        private boolean yields;
+
+        Delivery() {
+            super(
+                    Subscription.this.turns,
+                    Work.EVENTS,
+                    context,
+                    Subscription.this.turns.classOf(context, key),
+                    Cost.REQUEST);
+        }
+
+        @Override
+        void start() {
+            try {
+                thread.execute(this);
+            } catch (RejectedExecutionException stopped) {
+                turns.end(this, Lane.FAILED, 0);
+            }
+        }
+
+        @Override
+        public void run() {
+            asked.set(null);
+            try {
+                deliver(this);
+            } finally {
+                long extra = Math.max(0, used() - cost);
+                long bytes = context.sentBytes() - chargedBytes;
+                chargedBytes += bytes;
+                turns.end(this, extra, bytes);
+            }
+            if (yields) {
+                send();
+            }
+        }
+
+        private long used() {
+            return items * Cost.REQUEST + context.sentBytes() - chargedBytes;
+        }
+
+        /** Counts the next item, unless the turn is used up or the item belongs to another class. */
+        boolean takesNext() {
+            Watcher next = large == null ? outbox.nextWatcher() : null;
+            if (next != null && !Arrays.equals(key, next.request().from())) {
+                key = next.request().from();
+                yields = !Objects.equals(rule, turns.classOf(context, key));
+            }
+            yields |= used() >= TURN_COST;
+            items += next == null || yields ? 0 : 1;
+            return !yields;
+        }
+
+        @Override
+        @Nullable CompletableFuture<?> answer() {
+            return null;
+        }
+    }
+
+    private void deliver(Delivery turn) {
+        while (!closed && !reading && client.isReady() && turn.takesNext()) {
             if (large != null) {
                 readPart(large);
                 return;
@@ -203,6 +292,10 @@ public final class Subscription<M> implements AutoCloseable {
             closed = true;
             watchers.forEach(watches::cancel);
             watches.close(outbox);
+            Delivery waiting = asked.get();
+            if (waiting != null) {
+                turns.cancel(waiting);
+            }
             meter.streams().remove(this);
         }
     }

@@ -9,12 +9,12 @@ import dev.paxoskv.node.statemachine.store.KeyRange;
 import dev.paxoskv.node.statemachine.store.StateView;
 import java.util.List;
 
-/** Estimates the number of keys that a read examines, from the index alone. */
+/** Estimates the number of keys that an operation examines, from the index alone. */
 final class ReadCost {
     /** Each range costs a search in the index, so a transaction with more parts is not estimated. */
     private static final int MAX_PARTS = 16;
 
-    private static final long UNKNOWN = Integer.MAX_VALUE;
+    static final long UNKNOWN = Integer.MAX_VALUE;
 
     private ReadCost() {}
 
@@ -22,6 +22,8 @@ final class ReadCost {
         return switch (read) {
             case Range range -> keys(view, range);
             case Txn txn -> keys(view, txn);
+            case Operation.DeleteRange delete -> count(view, delete.key(), delete.rangeEnd());
+            case Operation.Put _ -> 1;
             default -> UNKNOWN;
         };
     }
@@ -39,7 +41,7 @@ final class ReadCost {
 
     private static long keys(StateView view, List<TxnOperation> branch) {
         return branch.stream()
-                .mapToLong(operation -> operation instanceof Range range ? keys(view, range) : UNKNOWN)
+                .mapToLong(operation -> operation instanceof Txn ? UNKNOWN : keys(view, operation))
                 .sum();
     }
 

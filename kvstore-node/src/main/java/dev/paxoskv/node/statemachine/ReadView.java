@@ -19,6 +19,7 @@ import dev.paxoskv.node.statemachine.store.Version;
 import dev.paxoskv.node.statemachine.store.VersionCursor;
 import java.util.Collection;
 import java.util.List;
+import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -267,12 +268,13 @@ public final class ReadView {
     }
 
     /**
-     * Returns whether a read is known to examine no more than a number of keys. It reads no values and checks no
-     * permissions, so use it only to schedule the read.
+     * Returns the most keys that an operation examines; empty if that is unknown. It reads no values and checks no
+     * permissions, so use it only to schedule the operation.
      */
-    public boolean examinesAtMost(Operation read, int keys) {
+    public OptionalLong examinedKeys(Operation operation) {
         try (Hold _ = hold()) {
-            return ReadCost.keys(view, read) <= keys;
+            long keys = ReadCost.keys(view, operation);
+            return keys < ReadCost.UNKNOWN ? OptionalLong.of(keys) : OptionalLong.empty();
         }
     }
 

@@ -121,6 +121,17 @@ public final class Outbox<M> {
         return first;
     }
 
+    /** The watcher whose events come next; null if there is no item, or one of another kind. */
+    public synchronized @Nullable Watcher nextWatcher() {
+        Entry<M> next = entries.peek();
+        return switch (next == null ? null : next.item) {
+            case Item.Events<M> events -> events.watcher();
+            case Item.Large<M>(LargeRevision large) -> large.watcher();
+            case null -> null;
+            case Item<M> _ -> null;
+        };
+    }
+
     /** Returns the next item. After null, {@code wake} is called when there is one. */
     public @Nullable Item<M> take() {
         Entry<M> next;

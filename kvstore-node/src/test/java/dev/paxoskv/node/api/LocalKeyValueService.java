@@ -269,6 +269,11 @@ public final class LocalKeyValueService implements KeyValueService, SnapshotServ
     }
 
     @Override
+    public ReadView applied() {
+        return machine.view();
+    }
+
+    @Override
     public synchronized NodeStatus status() {
         Ballot leader = led ? new Ballot(ROUND, MEMBER) : Ballot.ZERO;
         return new NodeStatus(

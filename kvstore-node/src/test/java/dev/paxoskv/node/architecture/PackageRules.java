@@ -118,7 +118,8 @@ final class PackageRules {
      */
     ArchRule theCoreAndTheStateMachineArePure() {
         return classes()
-                .that(resideInAnyPackage(table.root() + ".paxos..", table.root() + ".statemachine.."))
+                .that(resideInAnyPackage(
+                        table.root() + ".paxos..", table.root() + ".statemachine..", table.root() + ".fairness.."))
                 .should(new ArchCondition<>("be pure") {
                     @Override
                     public void check(JavaClass user, ConditionEvents events) {

@@ -50,6 +50,7 @@ final class PackageTable {
             entry("watch", Set.of("statemachine", "memory")),
             entry("codec", Set.of("paxos.model", "paxos.message", "paxos.formation", "statemachine")),
             entry("insight", Set.of("input", "service.metrics", "browse", "paxos.model", "replica", "statemachine")),
+            entry("fairness", Set.of("statemachine")),
             entry("browse", Set.of("statemachine")),
             entry("revert", Set.of("statemachine")),
             entry("input", Set.of()),
@@ -94,6 +95,7 @@ final class PackageTable {
             entry(
                     "service",
                     Set.of(
+                            "fairness",
                             "scope",
                             "revert",
                             "replica.peers",
@@ -176,6 +178,7 @@ final class PackageTable {
             entry(
                     "runtime",
                     Set.of(
+                            "fairness",
                             "codec",
                             "insight",
                             "service",

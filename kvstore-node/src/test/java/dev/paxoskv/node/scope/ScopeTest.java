@@ -103,4 +103,16 @@ class ScopeTest {
         assertThat(releases).hasValue(200 * 500);
         assertThat(budget.used()).isZero();
     }
+
+    @Test
+    void aFloodLeavesBytesForAnotherConnection() {
+        Budget bytes = new Budget(8_000_000);
+        Scope flood = new Scope();
+        for (int i = 0; i < 1000; i++) {
+            var _ = flood.child().takeBytes(bytes, 10_000);
+        }
+
+        assertThat(bytes.used()).isEqualTo(7_000_000);
+        assertThat(new Scope().child().takeBytes(bytes, 50_000)).isTrue();
+    }
 }

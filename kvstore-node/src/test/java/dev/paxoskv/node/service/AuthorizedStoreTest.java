@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.paxoskv.node.api.LocalKeyValueService;
 import dev.paxoskv.node.replica.KeyValueService.Consistency;
+import dev.paxoskv.node.replica.ReplicaOptions;
 import dev.paxoskv.node.replica.request.RequestException;
 import dev.paxoskv.node.service.auth.ProtectedAdministrationException;
 import dev.paxoskv.node.statemachine.command.ErrorCode;
@@ -81,7 +82,7 @@ class AuthorizedStoreTest {
     private AuthorizedStore store(Principal caller, boolean protectsAdministration) {
         RequestContext request = new RequestContext();
         request.identify(caller);
-        return new AuthorizedStore(node, request, protectsAdministration);
+        return new AuthorizedStore(node, new Turns(node, ReplicaOptions.defaults()), request, protectsAdministration);
     }
 
     private static void assertCanBeRepeated(CompletableFuture<?> answer) {

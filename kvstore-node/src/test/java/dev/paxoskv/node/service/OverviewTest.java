@@ -11,6 +11,7 @@ import dev.paxoskv.node.insight.Usage;
 import dev.paxoskv.node.paxos.model.Change;
 import dev.paxoskv.node.paxos.model.Member;
 import dev.paxoskv.node.paxos.model.MemberId;
+import dev.paxoskv.node.replica.ReplicaOptions;
 import dev.paxoskv.node.replica.peers.PeerReports;
 import dev.paxoskv.node.revert.Comparison;
 import dev.paxoskv.node.revert.PagedRevert;
@@ -37,7 +38,8 @@ class OverviewTest {
     private final LocalKeyValueService ownStore = new LocalKeyValueService();
     private final LocalKeyValueService peerStore = new LocalKeyValueService();
     private final LocalClusterAdmin cluster = new LocalClusterAdmin(ownStore);
-    private final Overview overview = new Overview(new Access(ownStore, false), cluster, ownStore.watches());
+    private final Overview overview = new Overview(
+            new Access(ownStore, new Turns(ownStore, ReplicaOptions.defaults()), false), cluster, ownStore.watches());
     private final Services peer = LocalServices.of(peerStore);
 
     @BeforeEach

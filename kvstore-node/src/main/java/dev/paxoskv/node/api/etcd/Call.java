@@ -26,7 +26,7 @@ final class Call<T> {
     Call(StreamObserver<T> observer, Recorder recorder, EventLoop loop) {
         this.observer = (ServerCallStreamObserver<T>) observer;
         this.loop = loop;
-        request = Callers.request().on(loop).measuredBy(recorder);
+        request = Callers.request().on(loop, loop.timer()).measuredBy(recorder);
         this.observer.setOnCancelHandler(this::canceled);
     }
 

@@ -1,5 +1,6 @@
 package dev.paxoskv.node.api.etcd;
 
+import dev.paxoskv.node.api.etcd.http.CallAttributes;
 import dev.paxoskv.node.api.etcd.limits.CallLimits;
 import dev.paxoskv.node.service.Logins;
 import dev.paxoskv.node.service.RequestContext;
@@ -42,6 +43,7 @@ final class Callers implements ServerInterceptor {
         String token = named == null ? metadata.get(AUTHORIZATION) : named;
         SSLSession session = call.getAttributes().get(Grpc.TRANSPORT_ATTR_SSL_SESSION);
         RequestContext request = request().from(call.getAttributes().get(Grpc.TRANSPORT_ATTR_REMOTE_ADDR));
+        request.pacedBy(CallAttributes.connectionOf(call).congestion());
         if (token != null) {
             logins.byToken(request, token.startsWith(BEARER) ? token.substring(BEARER.length()) : token);
         } else if (session != null) {

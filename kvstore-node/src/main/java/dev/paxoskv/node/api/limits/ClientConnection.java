@@ -26,6 +26,7 @@ public final class ClientConnection {
     private final Budget watchStreams = new Budget(Long.MAX_VALUE);
     private final Budget watchers = new Budget(Long.MAX_VALUE);
     private final CredentialCheck credentials = new CredentialCheck(this);
+    private final Congestion congestion = new Congestion();
     private long firstStreamLimit = Integer.MAX_VALUE;
     private long addedStreams;
 
@@ -61,6 +62,10 @@ public final class ClientConnection {
 
     public EventLoop loop() {
         return channel.eventLoop();
+    }
+
+    public Congestion congestion() {
+        return congestion;
     }
 
     public CredentialCheck credentials() {

@@ -84,7 +84,7 @@ public final class HeadLimit extends ChannelInboundHandlerAdapter {
         }
         if (received > SMALL) {
             long more = received - taken;
-            if (head(context).take(memory, more)) {
+            if (head(context).takeBytes(memory, more)) {
                 taken += more;
             } else {
                 close(context);

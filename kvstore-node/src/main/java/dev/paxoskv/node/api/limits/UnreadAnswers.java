@@ -1,10 +1,13 @@
 package dev.paxoskv.node.api.limits;
 
 import dev.paxoskv.node.memory.MemoryPlan;
+import dev.paxoskv.node.scope.Budget;
 import dev.paxoskv.node.scope.Scope;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.SequencedSet;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
@@ -26,6 +29,7 @@ public final class UnreadAnswers {
     private final long limit;
     private final LongSupplier clock;
     private final SequencedSet<Answer> answers = new LinkedHashSet<>();
+    private final Map<Scope, Long> ofConnections = new HashMap<>();
     private long bytes;
 
     /** The limit for a port of this node. */
@@ -60,16 +64,16 @@ public final class UnreadAnswers {
             return null;
         }
         List<Answer> stalled = new ArrayList<>(0);
-        Answer added = add(size, disconnect, stalled);
+        Answer added = add(owner.root(), size, disconnect, stalled);
         Scope unread = added == null ? null : owner.onEnd(() -> remove(added));
         // not while this is locked: the end of a connection releases its answers, which have locks of their own
         stalled.forEach(answer -> answer.disconnect.run());
         return unread;
     }
 
-    private synchronized @Nullable Answer add(long size, Runnable disconnect, List<Answer> stalled) {
+    private synchronized @Nullable Answer add(Scope connection, long size, Runnable disconnect, List<Answer> stalled) {
         long now = clock.getAsLong();
-        while (bytes + size > limit && !answers.isEmpty()) {
+        while (!fits(connection, size) && !answers.isEmpty()) {
             Answer oldest = answers.getFirst();
             if (now - oldest.since < PATIENCE_NANOS) {
                 return null;
@@ -77,10 +81,17 @@ public final class UnreadAnswers {
             remove(oldest);
             stalled.add(oldest);
         }
-        Answer added = new Answer(size, now, disconnect);
+        Answer added = new Answer(connection, size, now, disconnect);
         answers.add(added);
         bytes += size;
+        ofConnections.merge(connection, size, Long::sum);
         return added;
+    }
+
+    private boolean fits(Scope connection, long size) {
+        return bytes + size <= limit
+                && ofConnections.getOrDefault(connection, 0L) + size
+                        <= Budget.shareOfConnection(limit, limit - bytes, size);
     }
 
     long limit() {
@@ -95,16 +106,20 @@ public final class UnreadAnswers {
     private synchronized void remove(Answer answer) {
         if (answers.remove(answer)) {
             bytes -= answer.size;
+            ofConnections.computeIfPresent(
+                    answer.connection, (_, held) -> held == answer.size ? null : held - answer.size);
         }
     }
 
     /** An answer that its client has not read yet. */
     private static final class Answer {
+        private final Scope connection;
         private final long size;
         private final long since;
         private final Runnable disconnect;
 
-        private Answer(long size, long since, Runnable disconnect) {
+        private Answer(Scope connection, long size, long since, Runnable disconnect) {
+            this.connection = connection;
             this.size = size;
             this.since = since;
             this.disconnect = disconnect;

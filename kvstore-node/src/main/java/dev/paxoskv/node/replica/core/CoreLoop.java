@@ -48,7 +48,6 @@ public final class CoreLoop implements Worker.Task {
     private final TickSchedule ticks;
     private final int deadlineTicks;
     private final OpenRequests requests;
-    private final QueueDelay queueDelay = new QueueDelay();
     private final List<Effect.Persist> persists = new ArrayList<>();
     private final List<Effect.ServePage> pages = new ArrayList<>();
     private final List<ChosenQueue.Chosen> chosen = new ArrayList<>();
@@ -197,12 +196,7 @@ public final class CoreLoop implements Worker.Task {
         return drained;
     }
 
-    /** Passes on a client's request; returns false if the queue is full or too slow. */
-    public boolean requestOfClient(CoreInput input) {
-        return !queueDelay.isTooLong(nanoTime.getAsLong()) && mailbox.offer(input);
-    }
-
-    /** Passes on an administrator's request; returns false if the queue is full. */
+    /** Passes on the request of a client or an administrator; returns false if the queue is full. */
     public boolean request(CoreInput input) {
         return mailbox.offer(input);
     }
@@ -316,8 +310,7 @@ public final class CoreLoop implements Worker.Task {
      * Whether the client still waits. Under overload, many clients have given up, and skipping their requests saves time for
      * others.
      */
-    private boolean isWanted(RequestFuture<?> request, long now) {
-        queueDelay.took(now - request.submitted(), now);
+    private static boolean isWanted(RequestFuture<?> request, long now) {
         request.taken(now);
         return !request.isDone();
     }

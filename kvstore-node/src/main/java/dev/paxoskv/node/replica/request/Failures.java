@@ -31,6 +31,10 @@ public final class Failures {
         };
     }
 
+    public static RequestException noLeader() {
+        return notDone(Failure.NO_LEADER);
+    }
+
     public static RequestException overloaded() {
         return new RequestException(
                 Kind.OVERLOADED, "too many requests are pending, so nothing was done. Retry after a pause");

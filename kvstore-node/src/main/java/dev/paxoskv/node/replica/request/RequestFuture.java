@@ -23,8 +23,8 @@ public class RequestFuture<T> extends CompletableFuture<T> {
         this.submitted = submitted;
     }
 
-    public long submitted() {
-        return submitted;
+    protected final boolean isTaken() {
+        return taken != 0;
     }
 
     /** The core's thread has started the request. */

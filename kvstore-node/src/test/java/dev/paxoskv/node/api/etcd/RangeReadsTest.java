@@ -44,7 +44,7 @@ class RangeReadsTest {
 
     @Test
     void aBurstOfShortReadsWaitsForTheThreads() throws Exception {
-        int calls = 512; // twice the queue of long reads
+        int calls = 512;
         CountDownLatch disk = new CountDownLatch(1);
         try (LocalEtcd etcd = new LocalEtcd(0);
                 EtcdConnection connection = new EtcdConnection(etcd.port)) {
@@ -69,21 +69,18 @@ class RangeReadsTest {
     }
 
     @Test
-    void aReadIsShortIfItsRangeOrItsLimitIsSmall() {
+    void theIndexTellsHowManyKeysAReadExamines() {
         LocalKeyValueService store = new LocalKeyValueService();
         fill(store, 5);
         ReadView view = store.read(Consistency.STALE).join();
         Range all = Range.of(new byte[] {'k'}, new byte[] {'l'});
-        assertThat(view.examinesAtMost(all, 5)).isTrue();
-        assertThat(view.examinesAtMost(all, 4)).isFalse();
-        assertThat(view.examinesAtMost(all.withLimit(2), 4)).isTrue();
-        assertThat(view.examinesAtMost(all.withLimit(2).withBounds(new Bounds(0, 0, 9, 0)), 4))
-                .isFalse();
-        assertThat(view.examinesAtMost(all.withRevision(2), 5)).isFalse();
+        assertThat(view.examinedKeys(all)).hasValue(5);
+        assertThat(view.examinedKeys(all.withLimit(2)).orElseThrow()).isLessThanOrEqualTo(4);
+        assertThat(view.examinedKeys(all.withLimit(2).withBounds(new Bounds(0, 0, 9, 0))))
+                .hasValue(5);
+        assertThat(view.examinedKeys(all.withRevision(2))).isEmpty();
         Txn twice = new Txn(List.of(), List.of(all, all), List.of());
-        assertThat(view.examinesAtMost(twice, 10)).isTrue();
-        assertThat(view.examinesAtMost(twice, 9)).isFalse();
-        store.watches().close();
+        assertThat(view.examinedKeys(twice)).hasValue(10);
     }
 
     @Test

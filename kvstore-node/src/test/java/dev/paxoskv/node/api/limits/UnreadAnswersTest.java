@@ -34,4 +34,16 @@ class UnreadAnswersTest {
         assertThat(answers.add(call, 4, () -> {})).isNull();
         assertThat(answers.bytes()).isZero();
     }
+
+    @Test
+    void aFloodLeavesRoomForTheAnswersOfAnotherConnection() {
+        UnreadAnswers answers = new UnreadAnswers(8_000_000, () -> 0);
+        Scope flood = new Scope();
+        for (int i = 0; i < 1000; i++) {
+            var _ = answers.add(flood.child(), 10_000, () -> {});
+        }
+
+        assertThat(answers.bytes()).isEqualTo(7_000_000);
+        assertThat(answers.add(new Scope().child(), 50_000, () -> {})).isNotNull();
+    }
 }

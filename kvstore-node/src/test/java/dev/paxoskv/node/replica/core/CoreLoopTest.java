@@ -90,21 +90,6 @@ class CoreLoopTest {
         assertThat(outlets.payloads).containsExactly("", "wanted", "also wanted");
     }
 
-    @Test
-    void requestsAreRejectedEarlyWhileTheCoreIsFarBehind() {
-        runTicks(20);
-        for (int i = 0; i < 2; i++) {
-            var _ = write("late " + i);
-            now += 60 * TICK;
-            loop.runOnce(0);
-        }
-        assertThat(loop.requestOfClient(new CoreInput.Write(new byte[0], new RequestFuture<>())))
-                .isFalse();
-        assertThat(loop.request(new CoreInput.Transfer(MemberId.NONE, new RequestFuture<>())))
-                .as("administrative requests are accepted")
-                .isTrue();
-    }
-
     /** A read that arrives together with the response to the last request shares the next one with those that waited. */
     @Test
     void readsOfAFollowerShareRequestsToTheLeader() {
@@ -155,7 +140,7 @@ class CoreLoopTest {
 
     private RequestFuture<ReadView> read(CoreLoop node) {
         RequestFuture<ReadView> view = new RequestFuture<>(now);
-        assertThat(node.requestOfClient(new CoreInput.Read(view))).isTrue();
+        assertThat(node.request(new CoreInput.Read(view))).isTrue();
         return view;
     }
 
@@ -221,7 +206,7 @@ class CoreLoopTest {
 
     private RequestFuture<Reply> write(String payload) {
         RequestFuture<Reply> reply = new RequestFuture<>(now);
-        assertThat(loop.requestOfClient(new CoreInput.Write(payload.getBytes(UTF_8), reply)))
+        assertThat(loop.request(new CoreInput.Write(payload.getBytes(UTF_8), reply)))
                 .isTrue();
         return reply;
     }

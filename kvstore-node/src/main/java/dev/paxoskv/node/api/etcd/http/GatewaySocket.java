@@ -140,7 +140,7 @@ final class GatewaySocket extends SimpleChannelInboundHandler<WebSocketFrame> im
 
     private void enqueue(byte[] message) {
         int bytes = message.length + OBJECT_BYTES;
-        if (waitingBytes + bytes > HttpConnection.MAX_BODY_BYTES || !scope.take(budget, bytes)) {
+        if (waitingBytes + bytes > HttpConnection.MAX_BODY_BYTES || !scope.takeBytes(budget, bytes)) {
             close(WebSocketCloseStatus.TRY_AGAIN_LATER);
             return;
         }

@@ -117,7 +117,7 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
         received += length;
         if (rejection == 0 && received > MAX_BODY_BYTES) {
             reject(413);
-        } else if (rejection == 0 && !arriving.take(budget, length)) {
+        } else if (rejection == 0 && !arriving.takeBytes(budget, length)) {
             reject(429);
         }
         if (received > MAX_DISCARDED_BYTES) {

@@ -56,7 +56,7 @@ final class IncomingRequest extends ServerStreamTracer {
             return;
         }
         long more = arrived - taken;
-        if (!its.scope().take(limits.requests(), more)) {
+        if (!its.scope().takeBytes(limits.requests(), more)) {
             its.reject(Status.RESOURCE_EXHAUSTED.withDescription("etcdserver: too many requests"));
             release();
             return;

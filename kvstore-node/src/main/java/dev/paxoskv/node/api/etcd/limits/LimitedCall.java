@@ -133,6 +133,9 @@ final class LimitedCall<Q, A> extends SimpleForwardingServerCall<Q, A> {
         if (answer == null) {
             return false;
         }
+        if (oneAnswer) {
+            connection.congestion().add(answer, size, connection.loop());
+        }
         synchronized (unread) {
             unread.add(answer);
         }

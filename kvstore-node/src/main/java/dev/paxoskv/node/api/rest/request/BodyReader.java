@@ -129,7 +129,7 @@ public final class BodyReader {
     private void take(Buffer chunk) {
         if (seen > limit) {
             discard(Problem.bodyTooLarge(limit));
-        } else if (scope.take(budget, chunk.length())) {
+        } else if (scope.takeBytes(budget, chunk.length())) {
             body.appendBuffer(chunk);
         } else {
             discard(Problem.overloaded("too many bodies arrive at once; try again later, or at another node"));

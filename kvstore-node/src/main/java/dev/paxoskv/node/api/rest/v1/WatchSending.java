@@ -62,7 +62,7 @@ final class WatchSending implements Subscription.Client<Void> {
                 .putHeader(HttpHeaderNames.CACHE_CONTROL, "no-store")
                 .putHeader("X-Accel-Buffering", "no") // nginx would hold events back
                 .putHeader("X-KV-Revision", Long.toString(storeRevision))
-                .drainHandler(_ -> exchange.onEventLoop(subscription::send));
+                .drainHandler(_ -> subscription.send());
         Watcher watcher = subscription.watch(request, 0);
         Vertx vertx = exchange.routing().vertx();
         long timer = vertx.setPeriodic(QUIET_MILLIS, _ -> reportIfQuiet(watcher));

@@ -1,0 +1,146 @@
+package dev.paxoskv.node.fairness;
+
+/**
+ * Limits the cost of a node's writes between admission and apply by the delay that they cause. Like congestion control, it sees
+ * each queue on the way, also those at the leader, and needs no messages.
+ *
+ * <p>The goal for the latency is a multiple of the <em>base</em>, which is the latency without a queue. So slow disks and long
+ * round trips get a large window. A busy node cannot see the base, so it <em>probes</em>: it lets its writes drain, and measures
+ * the next one. Members probe at multiples of a power of two of their clocks, so that they drain together.
+ */
+final class DelayWindow implements Window {
+    private static final long LEAST = 256 << 10;
+    private static final int PASSES_OF_ROUND = 16;
+    private static final long WHILE_PROBING = 32 << 10;
+
+    /** Added in each round, so that the windows of busy members become equal. */
+    private static final long STEP = 16 << 10;
+
+    /** Without a queue, a write can still wait for the leader's last sync, a follower's last sync, and its own. */
+    private static final int BASES_IN_GOAL = 3;
+
+    private static final long QUEUE_NANOS = 10_000_000;
+    private static final int BASES_BETWEEN_PROBES = 64;
+    private static final long SHORTEST_PERIOD = 1L << 30;
+    private static final long LONGEST_PERIOD = 1L << 34;
+
+    private final long most;
+    private long limit = LEAST;
+    private long inFlight;
+
+    private long base;
+    private long lastBase;
+    private long latency;
+
+    // A round lasts until a write ends that has started in it.
+    private long roundStart;
+    private long peak;
+    private long latencies;
+    private int samples;
+
+    private int passes;
+
+    private boolean probing;
+    private boolean hasDrained;
+    private long probeEnd;
+    private long lastEnded;
+
+    DelayWindow(long most, long now) {
+        this.most = Math.max(LEAST, most);
+        roundStart = now;
+        lastEnded = now;
+    }
+
+    long limit() {
+        return limit;
+    }
+
+    @Override
+    public boolean hasRoom(long now) {
+        probing &= probeEnd - now > 0; // a lost write must not hold up the others
+        return inFlight < (probing ? WHILE_PROBING : limit);
+    }
+
+    @Override
+    public boolean letsSmallPass() {
+        return passes < PASSES_OF_ROUND;
+    }
+
+    @Override
+    public void started(long cost, long now) {
+        passes += hasRoom(now) ? 0 : 1;
+        inFlight += cost;
+        peak = Math.max(peak, inFlight);
+    }
+
+    @Override
+    public void ended(long cost, long extra, long started, long now) {
+        inFlight -= cost;
+        assert inFlight >= 0 : "more writes have ended than started";
+        if (extra < 0) {
+            return;
+        }
+        boolean isBusy = peak >= LEAST;
+        latencies += now - started;
+        samples++;
+        if (started - roundStart >= 0) {
+            endRound(isBusy, now - started);
+            startRound(now);
+        }
+        long period = Math.clamp(Long.highestOneBit(BASES_BETWEEN_PROBES * base), SHORTEST_PERIOD, LONGEST_PERIOD);
+        if (isBusy
+                && !probing
+                && latency > 2 * QUEUE_NANOS
+                && started / period != now / period
+                && lastEnded / period != now / period) {
+            probing = true;
+            hasDrained = false;
+            probeEnd = now + 6 * latency;
+            startRound(now);
+        }
+        lastEnded = now;
+    }
+
+    private void endRound(boolean isBusy, long lastLatency) {
+        if (probing) {
+            probed(lastLatency);
+            return;
+        }
+        latency = Math.max(1, latencies / samples);
+        if (!isBusy || base == 0) {
+            measuredBase(latency);
+        } else if (latency < base) {
+            base = (base + latency) / 2;
+        }
+        // The root damps the change, because the latency shows it only a round later.
+        double ratio = Math.clamp((double) (BASES_IN_GOAL * base + QUEUE_NANOS) / latency, 0.25, 4);
+        if (ratio < 1 || peak >= limit) {
+            limit = Math.clamp(
+                    (long) (limit * (ratio > 2 ? 2 : Math.sqrt(ratio))) + (peak >= limit ? STEP : 0), LEAST, most);
+        }
+    }
+
+    /** The first write of a probe can still wait behind those of other members. Unless it confirms the base, the next one counts. */
+    private void probed(long nanos) {
+        probing = !hasDrained && nanos > base;
+        hasDrained = true;
+        if (!probing) {
+            lastBase = limit == LEAST ? 0 : lastBase; // slower hardware must not wait for another probe
+            measuredBase(nanos);
+        }
+    }
+
+    /** One slow measurement can be a pause or an election. */
+    private void measuredBase(long nanos) {
+        base = lastBase == 0 ? nanos : Math.min(nanos, lastBase);
+        lastBase = nanos;
+    }
+
+    private void startRound(long now) {
+        roundStart = now;
+        peak = inFlight;
+        latencies = 0;
+        samples = 0;
+        passes = 0;
+    }
+}

@@ -1,0 +1,43 @@
+package dev.paxoskv.node.fairness;
+
+/** Counts the delays and rejections of a flow or a class. Other threads may read it. */
+@SuppressWarnings("NonAtomicVolatileUpdate") // one thread at a time writes
+public final class Waits {
+    private volatile long waiting;
+    private volatile long delayed;
+    private volatile long micros;
+    private volatile long rejected;
+
+    public long waiting() {
+        return waiting;
+    }
+
+    public long delayed() {
+        return delayed;
+    }
+
+    /** The sum of the delays, in microseconds. */
+    public long micros() {
+        return micros;
+    }
+
+    public long rejected() {
+        return rejected;
+    }
+
+    void entered() {
+        waiting++;
+    }
+
+    /** A wait below a millisecond is no delay that an operator looks for. */
+    void left(long nanos, boolean isRejected) {
+        waiting--;
+        if (nanos >= 1_000_000) {
+            delayed++;
+            micros += nanos / 1000;
+        }
+        if (isRejected) {
+            rejected++;
+        }
+    }
+}

@@ -1,0 +1,70 @@
+package dev.paxoskv.node.service;
+
+import dev.paxoskv.node.fairness.Ticket;
+import dev.paxoskv.node.fairness.Work;
+import dev.paxoskv.node.replica.request.RequestException;
+import dev.paxoskv.node.statemachine.command.RequestClass;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+
+/** A piece of a client's work that {@link Turns} starts or rejects. */
+abstract class Turn {
+    final Turns turns;
+    final Work work;
+    final RequestContext request;
+    final @Nullable RequestClass rule;
+    final long cost;
+
+    /** Null if it did not have to queue. */
+    volatile @Nullable Ticket<Turn> ticket;
+
+    long since;
+    long started;
+
+    Turn(Turns turns, Work work, RequestContext request, @Nullable RequestClass rule, long cost) {
+        this.turns = turns;
+        this.work = work;
+        this.request = request;
+        this.rule = rule;
+        this.cost = cost;
+    }
+
+    /** Begins the work, and sees to it that {@link Turns#end} is called once. On any thread; must not block or throw. */
+    abstract void start();
+
+    /** What the client waits for; null if the turn continues a stream. */
+    abstract @Nullable CompletableFuture<?> answer();
+
+    /** The size of the keys and values of the request. */
+    long bytes() {
+        return 0;
+    }
+
+    final boolean isRequest() {
+        return answer() != null;
+    }
+
+    final boolean isLimited() {
+        return rule != null && (rule.maxRequestsPerSecond() > 0 || rule.maxBytesPerSecond() > 0);
+    }
+
+    /** Creates the ticket, which leaves its queue when the client gives up. */
+    final Ticket<Turn> queued() {
+        Ticket<Turn> created = new Ticket<>(this, cost, bytes(), isRequest());
+        ticket = created;
+        CompletableFuture<?> answer = answer();
+        if (answer != null) {
+            var _ = request.await(answer).whenComplete((_, _) -> {
+                if (answer.isCancelled()) {
+                    turns.cancel(this);
+                }
+            });
+        }
+        return created;
+    }
+
+    final void reject(RequestException reason) {
+        Objects.requireNonNull(answer()).completeExceptionally(reason);
+    }
+}

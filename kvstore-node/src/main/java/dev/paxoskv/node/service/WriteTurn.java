@@ -1,0 +1,133 @@
+package dev.paxoskv.node.service;
+
+import dev.paxoskv.node.fairness.Cost;
+import dev.paxoskv.node.fairness.Lane;
+import dev.paxoskv.node.fairness.Work;
+import dev.paxoskv.node.replica.KeyValueService;
+import dev.paxoskv.node.statemachine.ReadView;
+import dev.paxoskv.node.statemachine.command.Operation;
+import dev.paxoskv.node.statemachine.command.Operation.DeleteRange;
+import dev.paxoskv.node.statemachine.command.Operation.GrantLease;
+import dev.paxoskv.node.statemachine.command.Operation.OnBehalf;
+import dev.paxoskv.node.statemachine.command.Operation.TokenWrite;
+import dev.paxoskv.node.statemachine.command.Operation.Txn;
+import dev.paxoskv.node.statemachine.command.Operation.TxnOperation;
+import dev.paxoskv.node.statemachine.command.Reply;
+import dev.paxoskv.node.statemachine.command.ReplySize;
+import dev.paxoskv.node.statemachine.command.RequestClass;
+import dev.paxoskv.node.statemachine.store.DamagedStateException;
+import java.util.HexFormat;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BiConsumer;
+import org.jspecify.annotations.Nullable;
+
+/** A write of a client, from its arrival until this node has applied it. */
+final class WriteTurn extends Turn implements BiConsumer<@Nullable Reply, @Nullable Throwable> {
+    /** Further commands of a client wait with its writes, so that a burst is not limited to the narrow lane. */
+    private static final int RESERVED_OF_CLIENT = 16;
+
+    private static final int LEASE_DIGITS = 16;
+
+    /** The charge for ranges that the index cannot count. */
+    private static final long UNKNOWN_KEYS = 256;
+
+    private final KeyValueService node;
+    private final Operation command;
+    private final CompletableFuture<Reply> answer = new CompletableFuture<>();
+
+    private WriteTurn(
+            Turns turns,
+            Work work,
+            RequestContext request,
+            @Nullable RequestClass rule,
+            long cost,
+            KeyValueService node,
+            Operation command) {
+        super(turns, work, request, rule, cost);
+        this.node = node;
+        this.command = command;
+    }
+
+    static CompletableFuture<Reply> take(Turns turns, KeyValueService node, RequestContext request, Operation command) {
+        Operation operation = unwrapped(command);
+        long cost = Cost.of(Cost.bytes(operation), Cost.hasRange(operation) ? keys(node.applied(), operation) : 0);
+        boolean isReserved = cost <= Cost.SMALL
+                && isUrgent(node, operation)
+                && turns.waiting(Work.RESERVED, request.flow(null)) < RESERVED_OF_CLIENT;
+        RequestClass rule = isReserved ? null : turns.classOf(request, Cost.firstKey(operation));
+        WriteTurn turn =
+                new WriteTurn(turns, isReserved ? Work.RESERVED : Work.WRITES, request, rule, cost, node, command);
+        turns.take(turn);
+        return turn.answer;
+    }
+
+    private static Operation unwrapped(Operation command) {
+        return command instanceof OnBehalf named ? named.operation() : command;
+    }
+
+    private static long keys(@Nullable ReadView state, Operation operation) {
+        try {
+            return state == null ? UNKNOWN_KEYS : state.examinedKeys(operation).orElse(UNKNOWN_KEYS);
+        } catch (ReadView.ExpiredException | DamagedStateException unreadable) {
+            return UNKNOWN_KEYS;
+        }
+    }
+
+    /** Whether an operation administers the cluster, or ends a lease or a claim to a lock. */
+    private static boolean isUrgent(KeyValueService node, Operation operation) {
+        return switch (operation) {
+            case DeleteRange delete -> delete.rangeEnd().length == 0 && isClaim(node.applied(), delete.key());
+            case Txn txn ->
+                txn.success().size() == 1
+                        && txn.failure().isEmpty()
+                        && isUrgent(node, txn.success().getFirst());
+            case TxnOperation _, TokenWrite _, GrantLease _ -> false;
+            case Operation _ -> true;
+        };
+    }
+
+    /** etcd's libraries release a lock with a plain delete, of a key that ends with a slash and a lease in hexadecimal. */
+    private static boolean isClaim(@Nullable ReadView state, byte[] key) {
+        long lease = 0;
+        int at = key.length - 1;
+        for (int digits = 0; at > 0 && digits < LEASE_DIGITS && HexFormat.isHexDigit(key[at]); digits++) {
+            lease |= (long) HexFormat.fromHexDigit(key[at--]) << (4 * digits);
+        }
+        return lease != 0 && key[at] == '/' && state != null && state.leases().find(lease) != null;
+    }
+
+    @Override
+    void start() {
+        CompletableFuture<Reply> reply;
+        try {
+            request.requireClient();
+            request.waited(started - since);
+            reply = request.await(node.write(command));
+        } catch (RuntimeException | Error failure) {
+            reply = CompletableFuture.failedFuture(failure);
+        }
+        var _ = reply.whenComplete(this);
+    }
+
+    /** A failure of the store is no measurement, because the replica answers invalid commands without the log. */
+    @Override
+    public void accept(@Nullable Reply reply, @Nullable Throwable failure) {
+        long bytes = reply == null || ticket == null ? 0 : ReplySize.of(reply);
+        turns.end(this, reply == null || reply instanceof Reply.Failure ? Lane.FAILED : bytes, bytes);
+        if (failure == null) {
+            answer.complete(reply);
+        } else {
+            answer.completeExceptionally(failure);
+        }
+    }
+
+    @Override
+    CompletableFuture<?> answer() {
+        return answer;
+    }
+
+    @Override
+    long bytes() {
+        return Cost.bytes(unwrapped(command));
+    }
+}

@@ -1,0 +1,277 @@
+package dev.paxoskv.node.service;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.paxoskv.node.api.LocalKeyValueService;
+import dev.paxoskv.node.api.limits.Congestion;
+import dev.paxoskv.node.cluster.Await;
+import dev.paxoskv.node.insight.FlowLoad;
+import dev.paxoskv.node.replica.KeyValueService;
+import dev.paxoskv.node.replica.ReplicaOptions;
+import dev.paxoskv.node.replica.request.RequestException;
+import dev.paxoskv.node.scope.Scope;
+import dev.paxoskv.node.statemachine.command.Limits;
+import dev.paxoskv.node.statemachine.command.Operation;
+import dev.paxoskv.node.statemachine.command.Operation.DeleteRange;
+import dev.paxoskv.node.statemachine.command.Principal;
+import dev.paxoskv.node.statemachine.command.Reply;
+import dev.paxoskv.node.statemachine.command.RequestClass;
+import dev.paxoskv.node.watch.Change;
+import dev.paxoskv.node.watch.WatchRequest;
+import dev.paxoskv.node.watch.Watcher;
+import io.netty.channel.embedded.EmbeddedChannel;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The services with their scheduler, a clock and an event loop that the test runs. */
+@Timeout(300)
+class TurnsTest {
+    private final LocalKeyValueService store = new LocalKeyValueService();
+    private final Queue<Runnable> ticks = new ConcurrentLinkedQueue<>();
+    private final BlockingQueue<Runnable> loop = new LinkedBlockingQueue<>();
+    private final AtomicLong clock = new AtomicLong();
+    private final Turns turns = new Turns(store, ReplicaOptions.defaults(), clock::get, ticks::add);
+    private final Access access = new Access(store, turns, false);
+
+    @AfterEach
+    void stop() {
+        access.close();
+        store.watches().close();
+    }
+
+    @Test
+    void moreConnectionsBuyAUserNoLargerShare() {
+        flood(100);
+        List<CompletableFuture<Reply>> quiet = IntStream.range(0, 10)
+                .mapToObj(_ -> turns.write(request("quiet", 0), put("q", 100_000)))
+                .toList();
+        long before = store.status().revision();
+
+        store.answer();
+
+        assertThat(quiet.getLast().join().revision() - before).isLessThanOrEqualTo(20);
+    }
+
+    @Test
+    void releasesAndAdministrationPassTheQueueOfTheirOwnClient() {
+        store.write(new Operation.GrantLease(0xab12, 60)).join();
+        flood(20);
+        for (Operation urgent : List.of(
+                DeleteRange.of(bytes("lock/ab12")), new Operation.Compact(1), new Operation.RevokeLease(0xab12))) {
+            var _ = turns.write(request("flood", 0), urgent);
+            var _ = turns.write(request("flood", 0), DeleteRange.of(bytes("data/ab13")));
+            assertThat(store.lastWrite()).isEqualTo(urgent);
+        }
+    }
+
+    @Test
+    void theReservedLaneIsNarrowAndABurstOverflowsIntoTheWrites() {
+        flood(4);
+        var revokes = IntStream.range(1, 20_000)
+                .mapToObj(i -> turns.write(request("flood", i), new Operation.RevokeLease(i)))
+                .toList();
+        assertThat(store.heldAnswers()).isEqualTo(3 + 32);
+
+        store.answer();
+
+        assertThat(revokes).allMatch(revoke -> revoke.isDone() && !revoke.isCompletedExceptionally());
+    }
+
+    @Test
+    void aWriteThatIsGivenUpNeverReachesTheStore() {
+        flood(3);
+        long before = store.status().revision();
+        RequestContext request = request("", 1);
+        var late = turns.write(request, put("late", 10_000));
+
+        request.cancel();
+        assertThat(turns.flows()).isEmpty();
+        store.answer();
+
+        assertThat(late).isCancelled();
+        assertThat(store.status().revision()).isEqualTo(before);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, OVERLOADED", "false, NO_LEADER"})
+    void aWriteWithoutATurnIsRejectedAndReported(boolean hasLeader, RequestException.Kind kind) {
+        flood(3);
+        store.lead(hasLeader);
+        long before = store.status().revision();
+        var write = turns.write(request("", 7), put("k", 10_000));
+        pass(4);
+        assertThat(write).isNotDone();
+
+        pass(1);
+        store.answer();
+
+        assertThat(((RequestException) write.exceptionNow()).kind()).isEqualTo(kind);
+        assertThat(store.status().revision()).isEqualTo(before);
+        assertThat(access.meter().flows()).containsExactly(new FlowLoad("", "", "host:7", "writes", 0, 1, 5000, 1));
+        assertThat(ticks).isEmpty();
+    }
+
+    @Test
+    void aSmallReadOvertakesAFloodOfLargeOnes() {
+        store.write(put("large", 100_000)).join();
+        IntStream.range(0, 50).forEach(_ -> {
+            var _ = get("large", 1);
+            runLoop();
+        });
+        var flood = IntStream.range(0, 500).mapToObj(_ -> get("large", 1)).toList();
+        var quiet = get("small", 2);
+
+        while (!quiet.isDone()) {
+            loop.remove().run();
+        }
+
+        assertThat(flood.stream().filter(CompletableFuture::isDone).count()).isLessThan(12);
+    }
+
+    @Test
+    void theBytesOfAnswersCountAgainstTheLimitOfAClass() {
+        limitBytes("a");
+        store.write(put("a", 2500)).join();
+        var first = get("a", 1);
+        runLoop();
+        var second = get("a", 2);
+        var other = get("b", 2);
+        pass(1);
+        assertThat(List.of(first.isDone(), second.isDone(), other.isDone())).containsExactly(true, false, true);
+
+        pass(1);
+
+        assertThat(second).isCompletedWithValue(1L);
+    }
+
+    @Test
+    void theEventsOfALimitedClassAreDelayedAndNotLost() throws InterruptedException {
+        limitBytes("a");
+        Received client = new Received(new ArrayList<>());
+        long first = store.write(put("a", 20_000)).join().revision();
+        new Subscriptions(access, store.watches())
+                .open(request("", 1), loop::add, client)
+                .watch(WatchRequest.ofKey(bytes("a"), first), 0);
+        while (client.changes.isEmpty()) {
+            loop.take().run();
+        }
+        store.write(put("a", 1)).join();
+        while (turns.flows().isEmpty()) {
+            Await.nextCheck();
+        }
+        pass(15);
+        assertThat(client.changes).hasSize(1);
+
+        pass(5);
+        while (client.changes.size() < 2) {
+            loop.take().run();
+        }
+
+        assertThat(turns.flows()).containsExactly(new FlowLoad("limited", "", "", "events", 0, 1, 20_000, 0));
+    }
+
+    @Test
+    void aListWaitsUntilItsConnectionHasReadEarlierAnswers() throws InterruptedException {
+        Congestion congestion = new Congestion();
+        Scope unread = new Scope();
+        congestion.add(unread, 3 << 20, new EmbeddedChannel().eventLoop());
+        BlockingQueue<Boolean> deferred = new LinkedBlockingQueue<>();
+        RequestContext slow = request("", 1);
+        slow.pacedBy(retry -> {
+            boolean waits = congestion.test(retry);
+            deferred.add(waits);
+            return waits;
+        });
+        var list = access.readLong(slow, KeyValueService.Consistency.STALE, _ -> "keys");
+        assertThat(deferred.take()).isTrue();
+        assertThat(list).isNotDone();
+
+        unread.end();
+
+        assertThat(list.join()).isEqualTo("keys");
+    }
+
+    private record Received(List<Change> changes) implements Subscription.Client<Void> {
+        @Override
+        public boolean isReady() {
+            return true;
+        }
+
+        @Override
+        public void events(Watcher watcher, List<Change> more, long revision) {
+            changes.addAll(more);
+        }
+
+        @Override
+        public void part(Watcher watcher, List<Change> more, long revision, boolean last) {}
+
+        @Override
+        public void canceled(Watcher watcher, long compactRevision, String reason) {}
+
+        @Override
+        public void stopped() {}
+    }
+
+    private void limitBytes(String prefix) {
+        store.featureLevel(Limits.CLASSES_LEVEL);
+        RequestClass rule = new RequestClass("limited", List.of(), List.of(), List.of(bytes(prefix)), 10, 0, 1000);
+        assertThat(store.write(new Operation.SetClass(rule)).join()).isNotInstanceOf(Reply.Failure.class);
+    }
+
+    /** Sends large writes of one user, each over its own connection. Three of them fill the window. */
+    private void flood(int writes) {
+        store.holdAnswers();
+        for (int i = 0; i < writes; i++) {
+            var _ = turns.write(request("flood", i), put("f", 100_000));
+        }
+    }
+
+    private CompletableFuture<Long> get(String key, int port) {
+        return new KeyValues(access)
+                .range(
+                        request("", port),
+                        Operation.Range.of(bytes(key)),
+                        KeyValueService.Consistency.STALE,
+                        Reply.RangeReply::count);
+    }
+
+    private RequestContext request(String user, int port) {
+        RequestContext request = new RequestContext().on(loop::add).from("host:" + port);
+        request.identify(Principal.ofCertificate(user));
+        return request;
+    }
+
+    private void pass(int seconds) {
+        clock.addAndGet(TimeUnit.SECONDS.toNanos(seconds));
+        ticks.remove().run();
+        runLoop();
+    }
+
+    private void runLoop() {
+        while (!loop.isEmpty()) {
+            loop.remove().run();
+        }
+    }
+
+    private static Operation put(String key, int size) {
+        return Operation.Put.of(bytes(key), new byte[size]);
+    }
+
+    private static byte[] bytes(String text) {
+        return text.getBytes(StandardCharsets.UTF_8);
+    }
+}
