@@ -10,7 +10,7 @@ package dev.paxoskv.node.fairness;
  */
 final class DelayWindow implements Window {
     private static final long LEAST = 256 << 10;
-    private static final int PASSES_OF_ROUND = 16;
+    private static final long PASSING_IN_ROUND = 32 << 10;
     private static final long WHILE_PROBING = 32 << 10;
 
     /** Added in each round, so that the windows of busy members become equal. */
@@ -19,8 +19,9 @@ final class DelayWindow implements Window {
     /** Without a queue, a write can still wait for the leader's last sync, a follower's last sync, and its own. */
     private static final int BASES_IN_GOAL = 3;
 
-    private static final long QUEUE_NANOS = 10_000_000;
+    private static final long QUEUE_NANOS = 15_000_000;
     private static final int BASES_BETWEEN_PROBES = 64;
+    private static final int LEAST_ROUNDS = 3;
     private static final long SHORTEST_PERIOD = 1L << 30;
     private static final long LONGEST_PERIOD = 1L << 34;
 
@@ -38,10 +39,11 @@ final class DelayWindow implements Window {
     private long latencies;
     private int samples;
 
-    private int passes;
+    private long passed;
 
     private boolean probing;
     private boolean hasDrained;
+    private long roundsSinceProbe = LEAST_ROUNDS;
     private long probeEnd;
     private long lastEnded;
 
@@ -63,12 +65,12 @@ final class DelayWindow implements Window {
 
     @Override
     public boolean letsSmallPass() {
-        return passes < PASSES_OF_ROUND;
+        return passed < PASSING_IN_ROUND;
     }
 
     @Override
     public void started(long cost, long now) {
-        passes += hasRoom(now) ? 0 : 1;
+        passed += hasRoom(now) ? 0 : cost;
         inFlight += cost;
         peak = Math.max(peak, inFlight);
     }
@@ -89,13 +91,14 @@ final class DelayWindow implements Window {
         }
         long period = Math.clamp(Long.highestOneBit(BASES_BETWEEN_PROBES * base), SHORTEST_PERIOD, LONGEST_PERIOD);
         if (isBusy
-                && !probing
+                && roundsSinceProbe >= LEAST_ROUNDS
                 && latency > 2 * QUEUE_NANOS
                 && started / period != now / period
                 && lastEnded / period != now / period) {
             probing = true;
             hasDrained = false;
-            probeEnd = now + 6 * latency;
+            roundsSinceProbe = 0;
+            probeEnd = now + 8 * Math.max(latency, now - started);
             startRound(now);
         }
         lastEnded = now;
@@ -106,6 +109,9 @@ final class DelayWindow implements Window {
             probed(lastLatency);
             return;
         }
+        if (++roundsSinceProbe < LEAST_ROUNDS && limit > LEAST) {
+            return; // the queue is still filling, so the latency would suggest a larger window
+        }
         latency = Math.max(1, latencies / samples);
         if (!isBusy || base == 0) {
             measuredBase(latency);
@@ -113,21 +119,26 @@ final class DelayWindow implements Window {
             base = (base + latency) / 2;
         }
         // The root damps the change, because the latency shows it only a round later.
-        double ratio = Math.clamp((double) (BASES_IN_GOAL * base + QUEUE_NANOS) / latency, 0.25, 4);
+        double ratio = Math.clamp((double) goal() / latency, 0.25, 4);
         if (ratio < 1 || peak >= limit) {
             limit = Math.clamp(
                     (long) (limit * (ratio > 2 ? 2 : Math.sqrt(ratio))) + (peak >= limit ? STEP : 0), LEAST, most);
         }
     }
 
-    /** The first write of a probe can still wait behind those of other members. Unless it confirms the base, the next one counts. */
+    /** The first write of a probe can still wait behind those of other members, so the next one counts. */
     private void probed(long nanos) {
-        probing = !hasDrained && nanos > base;
+        probing = !hasDrained;
         hasDrained = true;
         if (!probing) {
-            lastBase = limit == LEAST ? 0 : lastBase; // slower hardware must not wait for another probe
+            // no queue of other members explains this, so slower hardware need not wait for another probe
+            lastBase = Math.min(nanos, latency) > 3 * goal() ? 0 : lastBase;
             measuredBase(nanos);
         }
+    }
+
+    private long goal() {
+        return BASES_IN_GOAL * base + QUEUE_NANOS;
     }
 
     /** One slow measurement can be a pause or an election. */
@@ -141,6 +152,6 @@ final class DelayWindow implements Window {
         peak = inFlight;
         latencies = 0;
         samples = 0;
-        passes = 0;
+        passed = 0;
     }
 }

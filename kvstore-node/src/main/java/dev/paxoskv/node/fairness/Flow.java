@@ -7,7 +7,6 @@ import java.util.SequencedSet;
 final class Flow<T> {
     private static final long NEWEST_FIRST_NANOS = 250_000_000;
     private static final int SOME_GIVEN_UP = 4;
-    private static final int MANY_GIVEN_UP = 64;
 
     final FlowId id;
     final Lane<T> lane;
@@ -26,7 +25,6 @@ final class Flow<T> {
 
     private long newestFirstUntil;
     private int givenUp;
-    private long lastWait;
 
     Flow(FlowId id, Lane<T> lane, long number, Waits ofClass, long now) {
         this.id = id;
@@ -45,17 +43,6 @@ final class Flow<T> {
         return oldest.isRequest && givenUp >= SOME_GIVEN_UP && newestFirstUntil - now > 0 ? tickets.getLast() : oldest;
     }
 
-    /**
-     * Whether to reject a ticket early, because many before it have waited in vain. It holds a stream of HTTP/2, and the client's
-     * next requests use up their deadlines while they wait for one.
-     */
-    boolean isHopeless(Ticket<T> ticket, long now) {
-        return givenUp == MANY_GIVEN_UP
-                && newestFirstUntil - now > 0
-                && ticket.isRequest
-                && now - ticket.since > lastWait / 4;
-    }
-
     boolean isSmall() {
         return tickets.size() == 1 && tickets.getFirst().cost <= Cost.SMALL;
     }
@@ -63,8 +50,7 @@ final class Flow<T> {
     /** A ticket is about to leave without having started. */
     void givesUp(Ticket<T> ticket, long now) {
         if (ticket.isRequest && tickets.size() > 1 && ticket.equals(tickets.getFirst())) {
-            givenUp = newestFirstUntil - now > 0 ? Math.min(MANY_GIVEN_UP, givenUp + 1) : 1;
-            lastWait = now - ticket.since;
+            givenUp = newestFirstUntil - now > 0 ? Math.min(SOME_GIVEN_UP, givenUp + 1) : 1;
             newestFirstUntil = now + NEWEST_FIRST_NANOS;
         }
     }

@@ -33,6 +33,7 @@ public final class Lane<T> {
     /** Flows without tickets, the oldest first. They keep their debts and their counts. */
     private final LinkedHashMap<FlowId, Flow<T>> idle = new LinkedHashMap<>();
 
+    private @Nullable Flow<T> lastSmall;
     private long memory;
     private long flows;
 
@@ -65,11 +66,7 @@ public final class Lane<T> {
         flow.ofClass.entered();
         if (flow.tickets.size() == 1) {
             scheduler.allowance(id).admit(flow, false, now);
-        }
-        while (flow.isHopeless(flow.tickets.getFirst(), now)) {
-            Ticket<T> oldest = flow.tickets.getFirst();
-            remove(flow, oldest, true, now);
-            rejected.accept(oldest.task());
+            lastSmall = flow.isSmall() ? flow : lastSmall;
         }
         while (memory > mostMemory) {
             Flow<T> greedy = greediest(flow);
@@ -110,17 +107,27 @@ public final class Lane<T> {
 
     /** Whether {@link #next} would return a ticket. */
     public boolean hasNext(long now) {
-        return !rotation.isEmpty()
-                && (window.hasRoom(now)
-                        || (window.letsSmallPass() && rotation.first().isSmall()));
+        return nextFlow(now) != null;
+    }
+
+    private @Nullable Flow<T> nextFlow(long now) {
+        if (rotation.isEmpty()) {
+            return null;
+        }
+        if (window.hasRoom(now)) {
+            return rotation.first();
+        }
+        Flow<T> small = lastSmall;
+        return small != null && small.isSmall() && window.letsSmallPass() && rotation.isDue(small) ? small : null;
     }
 
     /** Starts the work whose turn it is; null if none can start. */
     public @Nullable Ticket<T> next(long now) {
-        if (!hasNext(now)) {
+        Flow<T> flow = nextFlow(now);
+        if (flow == null) {
             return null;
         }
-        Flow<T> flow = rotation.take(now);
+        rotation.take(flow, now);
         Ticket<T> ticket = flow.head(now);
         remove(flow, ticket, false, now);
         window.started(ticket.cost, now);

@@ -64,14 +64,17 @@ final class Rotation<T> {
         return due.getFirst();
     }
 
-    /** Removes the first flow, and charges it for the ticket that it starts now. */
-    Flow<T> take(long now) {
-        Flow<T> flow = first();
-        due.removeFirst();
+    /** Whether a flow has a place, and has not had more than its share. */
+    boolean isDue(Flow<T> flow) {
+        return due.contains(flow);
+    }
+
+    /** Removes a flow that is due, and charges it for the ticket that it starts now. */
+    void take(Flow<T> flow, long now) {
+        due.remove(flow);
         long cost = flow.head(now).cost * SCALE;
         flow.finish = flow.start + cost / flow.weight;
         time += Math.clamp(flow.finish - time, 0, Math.ceilDiv(cost, weights));
         weights -= flow.weight;
-        return flow;
     }
 }

@@ -6,7 +6,7 @@ interface Window {
     /** Whether more work may start, whatever its cost. */
     boolean hasRoom(long now);
 
-    /** Whether a small request may start in its turn although the window is full, if its client has no other one waiting. */
+    /** Whether a small request may start although the window is full, if its client has no other one waiting. */
     default boolean letsSmallPass() {
         return false;
     }

@@ -15,8 +15,8 @@ import java.util.Objects;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.function.BiPredicate;
 import java.util.function.BooleanSupplier;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,7 +38,7 @@ public final class RequestContext {
 
     // For statistics and turns. They are set before the work starts whose end reads them.
     private @Nullable Object address;
-    private @Nullable Predicate<Runnable> pace;
+    private @Nullable BiPredicate<Long, Runnable> pace;
     private @Nullable Meter meter;
     private @Nullable Operation operation;
     private boolean write;
@@ -103,7 +103,7 @@ public final class RequestContext {
     }
 
     /** Makes a list wait until the connection can take its answer. See {@link #isDeferred}. */
-    public void pacedBy(Predicate<Runnable> connection) {
+    public void pacedBy(BiPredicate<Long, Runnable> connection) {
         pace = connection;
     }
 
@@ -193,7 +193,7 @@ public final class RequestContext {
 
     /** Whether the connection has too many unread answers. If so, it runs the task later. */
     boolean isDeferred(Runnable retry) {
-        return pace != null && !canceled && pace.test(retry);
+        return pace != null && !canceled && pace.test(started, retry);
     }
 
     void waited(long nanos) {

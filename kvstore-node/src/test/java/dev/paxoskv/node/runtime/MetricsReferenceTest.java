@@ -4,9 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.paxoskv.node.api.LocalKeyValueService;
 import dev.paxoskv.node.paxos.model.MemberId;
+import dev.paxoskv.node.replica.ReplicaOptions;
 import dev.paxoskv.node.replica.lease.LeaseKeeper;
 import dev.paxoskv.node.replica.peers.RenewalBackup;
 import dev.paxoskv.node.replica.space.DataMemory;
+import dev.paxoskv.node.service.Turns;
 import dev.paxoskv.node.service.metrics.RequestMetrics;
 import dev.paxoskv.node.tls.TestCertificates;
 import dev.paxoskv.node.transport.Exclusion;
@@ -66,6 +68,7 @@ class MetricsReferenceTest {
         }));
         metrics.leases(new LeaseKeeper(new LocalKeyValueService(), RenewalBackup.NONE, System::nanoTime));
         metrics.data(new LocalKeyValueService(), () -> new DataMemory(0, 0, 0));
+        new FairnessMetrics(registry, metrics).follow(new Turns(new LocalKeyValueService(), ReplicaOptions.defaults()));
         IssuerMetrics.register(registry, "issuer", _ -> 0);
         new RequestMetrics(registry).budget("grpc", "calls", () -> 0, () -> 1);
         CertificateMetrics.register(registry, TestCertificates.NODE.node());

@@ -191,8 +191,8 @@ class TurnsTest {
         congestion.add(unread, 3 << 20, new EmbeddedChannel().eventLoop());
         BlockingQueue<Boolean> deferred = new LinkedBlockingQueue<>();
         RequestContext slow = request("", 1);
-        slow.pacedBy(retry -> {
-            boolean waits = congestion.test(retry);
+        slow.pacedBy((since, retry) -> {
+            boolean waits = congestion.test(since, retry);
             deferred.add(waits);
             return waits;
         });

@@ -328,9 +328,9 @@ class ClientLimitsTest {
     void limitsTheTotalMemoryOfIncompleteRequests() throws IOException {
         try (RawHttp2 attacker = new RawHttp2(etcd.port, 65_535)) {
             for (int i = 0; i < 4; i++) {
-                attacker.sendPart(attacker.begin("etcdserverpb.KV/Put"), 1 << 20, 60_000);
+                attacker.sendPart(attacker.begin("etcdserverpb.KV/Put"), 1 << 20, 54_000);
             }
-            awaitUsed(240_000);
+            awaitUsed(216_000); // nearly all that one connection may hold
             assertThatThrownBy(() -> put("a", LARGE)).hasMessageContaining("RESOURCE_EXHAUSTED");
             put("a", ByteString.copyFromUtf8("small"));
         }
