@@ -63,6 +63,11 @@ public record ReplicaOptions(
                 64L << 20);
     }
 
+    /** The limit for the commands that wait for a slot. */
+    public long pendingBytes() {
+        return tuning.pendingBytes();
+    }
+
     int deadlineTicks() {
         return Math.toIntExact(Math.max(1, requestTimeout.toNanos() / tick.toNanos()));
     }

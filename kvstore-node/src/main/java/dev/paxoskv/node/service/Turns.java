@@ -83,10 +83,7 @@ public final class Turns {
         this.clock = clock;
         this.nextTick = nextTick;
         scheduler = new Scheduler<>(
-                options.tuning().pendingBytes(),
-                LIST_THREADS,
-                options.requestTimeout().toNanos(),
-                clock.getAsLong());
+                options.pendingBytes(), LIST_THREADS, options.requestTimeout().toNanos(), clock.getAsLong());
     }
 
     /** A monotonic clock that starts at the time of day, so that it roughly agrees with those of the other members. */
