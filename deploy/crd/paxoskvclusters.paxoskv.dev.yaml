@@ -385,6 +385,62 @@ spec:
                 x-kubernetes-validations:
                 - message: "set restore or archive, not both"
                   rule: '!has(self.restore) || !has(self.archive)'
+              classes:
+                description: "All classes of requests, with their weights and rate limits. The operator removes other classes. Without this field, it changes none. A change restarts no member."
+                items:
+                  properties:
+                    maxBytesPerSecond:
+                      description: "The limit on each member, for example 10Mi."
+                      maxLength: 32
+                      pattern: "^[1-9][0-9]*([.][0-9]+)?(k|M|G|Ki|Mi|Gi)?$"
+                      type: string
+                    maxRequestsPerSecond:
+                      description: The limit on each member.
+                      minimum: 1.0
+                      type: integer
+                    name:
+                      description: "The name of the class, which is also its label in metrics."
+                      maxLength: 63
+                      pattern: "^[a-z0-9]([a-z0-9-]*[a-z0-9])?$"
+                      type: string
+                      x-kubernetes-validations:
+                      - message: "metrics use this name for requests without a class: use another one"
+                        rule: "!(self in ['default', 'reserved'])"
+                    prefixes:
+                      description: Matches only the keys with one of these prefixes.
+                      items:
+                        type: string
+                      maxItems: 16
+                      type: array
+                    roles:
+                      description: Matches the users with one of these roles.
+                      items:
+                        type: string
+                      maxItems: 16
+                      type: array
+                    users:
+                      description: "Matches these users. Without users and roles, the class matches every client."
+                      items:
+                        type: string
+                      maxItems: 16
+                      type: array
+                    weight:
+                      default: 10
+                      description: The share under overload. Each client without a class has the default weight.
+                      maximum: 1000.0
+                      minimum: 1.0
+                      type: integer
+                  required:
+                  - name
+                  type: object
+                  x-kubernetes-validations:
+                  - message: "a class needs a user, a role or a prefix"
+                    rule: (has(self.users) && size(self.users) > 0) || (has(self.roles) && size(self.roles) > 0) || (has(self.prefixes) && size(self.prefixes) > 0)
+                maxItems: 100
+                type: array
+                x-kubernetes-validations:
+                - message: two classes have the same name
+                  rule: "self.all(a, self.exists_one(b, a.name == b.name))"
               config:
                 additionalProperties:
                   type: string
@@ -1554,7 +1610,7 @@ spec:
                 description: "The id of the cluster, 16 hex digits. It changes with a recovery or restore."
                 type: string
               conditions:
-                description: "Available, Ready, Progressing, Degraded, Encrypted, Paused and SpecAccepted. Monitored and Archived if the spec requests them, and UsersApplied if the operator manages users."
+                description: "Available, Ready, Progressing, Degraded, Encrypted, Paused and SpecAccepted. Monitored, Archived and ClassesApplied if the spec requests them, and UsersApplied if the operator manages users."
                 items:
                   properties:
                     lastTransitionTime:

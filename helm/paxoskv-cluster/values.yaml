@@ -34,6 +34,8 @@ spec:
   #   limits: {memory: 2Gi}
   # monitoring: {serviceMonitor: true}
   # auth: {enabled: false}                 # clients do not log in
+  # classes:                               # weights and rate limits of requests
+  #   - {name: batch, prefixes: [jobs/], weight: 1, maxBytesPerSecond: 10Mi}
   # networkPolicy:
   #   clients: {matchLabels: {app: shop}}
   # archive:                               # archives each write

@@ -2,6 +2,8 @@ package dev.paxoskv.operator;
 
 import dev.paxoskv.operator.act.Actor;
 import dev.paxoskv.operator.act.Outcome;
+import dev.paxoskv.operator.admin.NodeAdmin.Reply;
+import dev.paxoskv.operator.api.v1alpha1.ClassSpec;
 import dev.paxoskv.operator.api.v1alpha1.PaxosKVCluster;
 import dev.paxoskv.operator.api.v1alpha1.PaxosKVClusterStatus;
 import dev.paxoskv.operator.archive.ArchiveKeeper;
@@ -29,6 +31,7 @@ import dev.paxoskv.operator.status.PlannedStarts;
 import dev.paxoskv.operator.status.StatusBuilder;
 import dev.paxoskv.operator.tls.CertificateKeeper;
 import dev.paxoskv.operator.tls.TlsState;
+import dev.paxoskv.operator.users.ClassKeeper;
 import dev.paxoskv.operator.users.UserKeeper;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -85,6 +88,7 @@ public class PaxosKVClusterReconciler implements Reconciler<PaxosKVCluster> {
     private final PodDefaults defaults;
     private final Monitor monitor;
     private final UserKeeper users;
+    private final ClassKeeper classes;
     private final ArchiveKeeper archives;
     private final OperatorMetrics metrics;
     private final Clock clock;
@@ -106,6 +110,7 @@ public class PaxosKVClusterReconciler implements Reconciler<PaxosKVCluster> {
             ObjectKeeper keeper,
             Monitor monitor,
             UserKeeper users,
+            ClassKeeper classes,
             ArchiveKeeper archives,
             OperatorMetrics metrics,
             Clock clock) {
@@ -120,6 +125,7 @@ public class PaxosKVClusterReconciler implements Reconciler<PaxosKVCluster> {
         this.defaults = PodDefaults.of(settings, client);
         this.monitor = monitor;
         this.users = users;
+        this.classes = classes;
         this.archives = archives;
         this.metrics = metrics;
         this.clock = clock;
@@ -190,14 +196,26 @@ public class PaxosKVClusterReconciler implements Reconciler<PaxosKVCluster> {
                         monitoring,
                         applied,
                         login,
+                        keepClasses(cluster, spec, seen),
                         archive),
                 context);
     }
 
     private UserKeeper.Result keepUsers(PaxosKVCluster cluster, SpecReading spec, TlsState tls, Observed seen) {
-        return spec.intent().paused() || spec.intent().hibernate() || spec.rejection() != null
-                ? new UserKeeper.Result.Unwanted()
-                : users.keep(cluster, tls, seen.readyMember());
+        return isAtRest(spec) ? new UserKeeper.Result.Unwanted() : users.keep(cluster, tls, seen.readyMember());
+    }
+
+    private @Nullable Reply keepClasses(PaxosKVCluster cluster, SpecReading spec, Observed seen) {
+        List<ClassSpec> desired = cluster.getSpec().classes();
+        return desired == null || isAtRest(spec)
+                ? null
+                : seen.readyMember()
+                        .map(member -> classes.keep(desired, member))
+                        .orElse(null);
+    }
+
+    private static boolean isAtRest(SpecReading spec) {
+        return spec.intent().paused() || spec.intent().hibernate() || spec.rejection() != null;
     }
 
     private static boolean isPaused(PaxosKVCluster cluster) {

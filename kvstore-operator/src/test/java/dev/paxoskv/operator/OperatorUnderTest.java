@@ -18,6 +18,7 @@ import dev.paxoskv.operator.observe.Observer;
 import dev.paxoskv.operator.status.Events;
 import dev.paxoskv.operator.status.StatusBuilder;
 import dev.paxoskv.operator.tls.CertificateKeeper;
+import dev.paxoskv.operator.users.ClassKeeper;
 import dev.paxoskv.operator.users.UserKeeper;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.javaoperatorsdk.operator.Operator;
@@ -105,6 +106,7 @@ public final class OperatorUnderTest implements AutoCloseable {
                         new ObjectKeeper(client, applier),
                         new Monitor(client),
                         new UserKeeper(client, nodes),
+                        new ClassKeeper(nodes),
                         new ArchiveKeeper(new Archiver(client, applier), nodes, clock),
                         metrics,
                         clock),

@@ -15,6 +15,8 @@ import java.util.concurrent.CompletableFuture;
 @Singleton
 public final class HttpNodeAdmin implements NodeAdmin {
 
+    private static final String CLASSES = "/api/v1/admin/classes";
+
     private final NodeRequests requests;
     private final NodeRequests archivers;
 
@@ -93,6 +95,23 @@ public final class HttpNodeAdmin implements NodeAdmin {
                 .thenApply(json -> json.map(ArchiverReport::of))
                 .exceptionally(_ -> Optional.empty())
                 .join();
+    }
+
+    @Override
+    public Optional<List<RequestClass>> classes(NodeAddress node) {
+        return requests.get(node, CLASSES)
+                .map(json ->
+                        json.path("classes").valueStream().map(RequestClass::of).toList());
+    }
+
+    @Override
+    public Reply setClass(NodeAddress node, RequestClass rule) {
+        return requests.send("PUT", node, CLASSES + "/" + rule.name(), rule.json());
+    }
+
+    @Override
+    public Reply removeClass(NodeAddress node, String name) {
+        return requests.send("DELETE", node, CLASSES + "/" + name, Map.of());
     }
 
     @Override

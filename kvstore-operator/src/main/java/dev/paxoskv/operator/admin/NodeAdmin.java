@@ -33,6 +33,13 @@ public interface NodeAdmin {
     /** The users and roles of the cluster. */
     NodeUsers users();
 
+    /** The classes of requests. Also empty if the node has a version without classes. */
+    Optional<List<RequestClass>> classes(NodeAddress node);
+
+    Reply setClass(NodeAddress node, RequestClass rule);
+
+    Reply removeClass(NodeAddress node, String name);
+
     /** A new member, with its advertised addresses. */
     record NewMember(String memberId, String name, String peer, String http, String grpc) {}
 

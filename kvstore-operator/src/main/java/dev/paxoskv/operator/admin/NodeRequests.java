@@ -72,7 +72,7 @@ final class NodeRequests {
     }
 
     /** Sends a change. If the map is empty, the request has no body. */
-    Reply send(String method, NodeAddress node, String path, Map<String, String> body) {
+    Reply send(String method, NodeAddress node, String path, Map<String, ?> body) {
         try {
             HttpRequest request = request(node, path)
                     .header("Content-Type", "application/json")

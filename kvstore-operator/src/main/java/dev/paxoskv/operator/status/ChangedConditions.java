@@ -35,7 +35,7 @@ public final class ChangedConditions {
         }
         String reported = switch (condition.getType()) {
             case "Degraded" -> condition.getReason().equals("ActionRejected") ? "" : "True";
-            case "SpecAccepted", "Monitored", "UsersApplied" -> "False";
+            case "SpecAccepted", "Monitored", "UsersApplied", "ClassesApplied" -> "False";
             case "Ready" -> "True";
             default -> "";
         };

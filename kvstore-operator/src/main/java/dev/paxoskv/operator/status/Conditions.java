@@ -53,7 +53,8 @@ public final class Conditions {
         return Stream.concat(
                         Stream.of(
                                 available(), ready(), progressing(), degraded(), encrypted(), paused(), specAccepted()),
-                        Stream.of(monitored(), usersApplied(), archived()).flatMap(Optional::stream))
+                        Stream.of(monitored(), usersApplied(), classesApplied(), archived())
+                                .flatMap(Optional::stream))
                 .toList();
     }
 
@@ -113,6 +114,7 @@ public final class Conditions {
                 && !found.hasNewSet()
                 && found.trouble() == null
                 && found.tls().problem() == null
+                && (found.classes() == null || found.classes().done())
                 && !(found.users() instanceof UserKeeper.Result.Failed);
     }
 
@@ -254,6 +256,14 @@ public final class Conditions {
             case UserKeeper.Result.Failed(String text) ->
                 Optional.of(condition("UsersApplied", false, "UsersNotApplied", text));
         };
+    }
+
+    /** Whether the cluster has the desired classes. Only if the spec lists them. */
+    private Optional<Condition> classesApplied() {
+        return Optional.ofNullable(found.classes())
+                .map(reply -> reply.done()
+                        ? condition("ClassesApplied", true, "ClassesInForce", "the cluster has the classes of the spec")
+                        : condition("ClassesApplied", false, "ClassesNotApplied", reply.text()));
     }
 
     /** Whether recent writes can be restored. Only if the cluster has an archive. */

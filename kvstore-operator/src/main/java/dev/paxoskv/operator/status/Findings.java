@@ -1,6 +1,7 @@
 package dev.paxoskv.operator.status;
 
 import dev.paxoskv.operator.act.Outcome;
+import dev.paxoskv.operator.admin.NodeAdmin.Reply;
 import dev.paxoskv.operator.api.v1alpha1.PaxosKVCluster;
 import dev.paxoskv.operator.archive.ArchiveState;
 import dev.paxoskv.operator.dependent.Monitor;
@@ -24,6 +25,7 @@ import org.jspecify.annotations.Nullable;
  * @param monitoring the outcome for the ServiceMonitor
  * @param users the outcome for the users and roles
  * @param loginRequired whether the members require a login; null if no member answered
+ * @param classes the outcome for the classes; null if the operator did not apply any
  * @param archive the state of the archive; null if the cluster has none
  */
 public record Findings(
@@ -39,6 +41,7 @@ public record Findings(
         Monitor.Result monitoring,
         UserKeeper.Result users,
         @Nullable Boolean loginRequired,
+        @Nullable Reply classes,
         @Nullable ArchiveState archive) {
 
     public Findings {

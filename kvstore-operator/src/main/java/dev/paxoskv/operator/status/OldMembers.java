@@ -50,6 +50,7 @@ final class OldMembers {
                                 spec.auth() != null
                                         && !Boolean.FALSE.equals(spec.auth().enabled())),
                         new Setting("archive", THIRD_RELEASE, archive != null),
+                        new Setting("classes", AFTER_THIRD_RELEASE, spec.classes() != null),
                         new Setting(
                                 "archive.destination.encryptionSecret",
                                 AFTER_THIRD_RELEASE,

@@ -1,4 +1,4 @@
-/** Applies the users and roles of the spec to a cluster. */
+/** Applies the users, roles and classes of the spec to a cluster. */
 @NullMarked
 package dev.paxoskv.operator.users;
 

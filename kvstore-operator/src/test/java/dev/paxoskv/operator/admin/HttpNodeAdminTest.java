@@ -2,6 +2,7 @@ package dev.paxoskv.operator.admin;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.ObjectMapper;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import dev.paxoskv.operator.admin.ClusterReport.MemberReport;
@@ -84,6 +85,25 @@ class HttpNodeAdminTest {
 
         assertThat(impatient.statuses(List.of(HOST))).isEmpty();
         assertThat(impatient.transferLeader(HOST, A)).asString().contains("no answer", "Timeout");
+    }
+
+    @Test
+    void writesAClassAsItReadsIt() throws IOException {
+        String fields = """
+            "users":["u"],"roles":["r"],"prefixes":["p"],"prefixes_base64":["/w=="],"weight":7,
+            "max_requests_per_second":"8","max_bytes_per_second":"9"
+            """;
+        answers.put("GET /api/v1/admin/classes", new Answer(200, "{\"classes\":[{\"name\":\"a\"," + fields + "}]}"));
+        String put = "PUT /api/v1/admin/classes/a";
+        answers.put(put, new Answer(200, "{}"));
+
+        assertThat(admin.setClass(HOST, admin.classes(HOST).orElseThrow().getFirst())
+                        .done())
+                .isTrue();
+
+        ObjectMapper json = new ObjectMapper();
+        assertThat(json.readTree(requests.getLast().substring(put.length())))
+                .isEqualTo(json.readTree("{" + fields + "}"));
     }
 
     @Test

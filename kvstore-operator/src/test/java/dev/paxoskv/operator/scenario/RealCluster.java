@@ -93,7 +93,7 @@ final class RealCluster implements AutoCloseable {
     /** Replaces the operator's user and role by those of the spec. The user keeps its name and password. */
     void listUsers() {
         world.patch("""
-            {"spec":{"auth":{
+            {"spec":{"classes":[{"name":"writers","roles":["writer"],"maxBytesPerSecond":"1Gi"}],"auth":{
               "roles":[{"name":"writer","permissions":[{"access":"ReadWrite","prefix":"w/"}]}],
               "users":[{"name":"app","passwordSecret":"demo-app","roles":["writer"]}]}}}
             """);
@@ -102,6 +102,7 @@ final class RealCluster implements AutoCloseable {
                 () -> world.condition("UsersApplied")
                         .map(Condition::getMessage)
                         .equals(Optional.of("clients must log in")));
+        world.until("the class of the role", () -> world.has("ClassesApplied", "True", "ClassesInForce"));
         waitForMoreWrites();
     }
 

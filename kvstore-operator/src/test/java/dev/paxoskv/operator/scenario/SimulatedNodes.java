@@ -9,6 +9,7 @@ import dev.paxoskv.operator.admin.NodeAdmin.NewMember;
 import dev.paxoskv.operator.admin.NodeAdmin.Reply;
 import dev.paxoskv.operator.admin.NodeStatus;
 import dev.paxoskv.operator.admin.NodeUsers;
+import dev.paxoskv.operator.admin.RequestClass;
 import dev.paxoskv.operator.plan.SimPaxos;
 import dev.paxoskv.operator.plan.SimPaxos.Disk;
 import dev.paxoskv.operator.plan.TlsStage;
@@ -25,6 +26,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -52,6 +54,7 @@ final class SimulatedNodes implements NodeAdmin, NodeRuntime {
     volatile @Nullable ArchiverReport archiver;
 
     final SimulatedUsers users = new SimulatedUsers();
+    final Map<String, RequestClass> classes = new ConcurrentHashMap<>();
 
     /** Whether new nodes fail to start. */
     volatile boolean failing;
@@ -113,6 +116,26 @@ final class SimulatedNodes implements NodeAdmin, NodeRuntime {
     synchronized boolean areAllConnected() {
         List<TlsStage> used = running.keySet().stream().map(stages::get).toList();
         return !used.contains(TlsStage.OFF) || !used.contains(TlsStage.REQUIRED);
+    }
+
+    @Override
+    public Optional<List<RequestClass>> classes(NodeAddress node) {
+        return Optional.of(List.copyOf(classes.values()));
+    }
+
+    @Override
+    public Reply setClass(NodeAddress node, RequestClass rule) {
+        if (rule.users().contains("")) {
+            return Reply.rejected("invalid_class: a user has no name");
+        }
+        classes.put(rule.name(), rule);
+        return Reply.DONE;
+    }
+
+    @Override
+    public Reply removeClass(NodeAddress node, String name) {
+        classes.remove(name);
+        return Reply.DONE;
     }
 
     @Override

@@ -24,6 +24,8 @@ class OldMembersTest {
         0.1.0-SNAPSHOT | 11 | tls: {clientCertAuth: true, clientCaSecret: c} | ''
         0.1.0-SNAPSHOT | 11 | archive: {destination: {encryptionSecret: c}}  | spec.archive.destination.encryptionSecret
         0.2.0          | 9  | archive: {destination: {encryptionSecret: c}}  | ''
+        0.1.0-SNAPSHOT | 11 | classes: [{name: a, users: [u]}]               | spec.classes
+        0.2.0          | 11 | classes: [{name: a, users: [u]}]               | ''
         0.10.0         | 9  | tls: {clientCertAuth: true}                    | ''
         """)
     void namesWhatOneOldMemberIgnores(String version, int level, String setting, String ignored) {

@@ -36,6 +36,7 @@ class ReasonsAreDocumentedTest {
             "SpecAccepted",
             "Monitored",
             "UsersApplied",
+            "ClassesApplied",
             "Encrypted",
             "Complete",
             "Failed",

@@ -107,6 +107,7 @@ final class Sample {
                 new Monitor.Result.Unwanted(),
                 new UserKeeper.Result.Unwanted(),
                 null,
+                null,
                 null);
         return new Conditions(found, PaxosKVClusterStatus.NONE, 1L, now)
                 .build().stream()

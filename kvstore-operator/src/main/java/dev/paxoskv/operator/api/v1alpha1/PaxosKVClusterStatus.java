@@ -46,8 +46,8 @@ public record PaxosKVClusterStatus(
         @JsonPropertyDescription("What the archive can restore, as the archiver last reported it.") @Nullable ArchiveStatus archive,
 
         @JsonPropertyDescription(
-                "Available, Ready, Progressing, Degraded, Encrypted, Paused and SpecAccepted. Monitored and"
-                        + " Archived if the spec requests them, and UsersApplied if the operator manages users.")
+                "Available, Ready, Progressing, Degraded, Encrypted, Paused and SpecAccepted. Monitored,"
+                        + " Archived and ClassesApplied if the spec requests them, and UsersApplied if the operator manages users.")
         @Nullable List<Condition> conditions) {
 
     /** The status of a cluster that the operator has not observed yet. */
