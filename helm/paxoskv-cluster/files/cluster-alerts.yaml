@@ -184,6 +184,16 @@ spec:
             summary: PaxosKV cluster {{ $labels.paxoskv_dev_cluster }} is overloaded
             description: "{{ $labels.namespace }}/{{ $labels.paxoskv_dev_cluster }} rejects {{ $value | printf \"%.0f\" }} requests per second, because too many requests are waiting."
             runbook_url: https://github.com/paxoskv/paxoskv/blob/main/src-docs/operations/monitoring.md#paxoskvoverloaded
+        - alert: PaxosKVClassRejected
+          expr: |-
+            sum by (namespace, paxoskv_dev_cluster, class) (rate(paxoskv_fairness_rejected_total{paxoskv_dev_cluster!="",class!="default"}[5m])) > 0
+          for: 10m
+          labels:
+            severity: info
+          annotations:
+            summary: PaxosKV cluster {{ $labels.paxoskv_dev_cluster }} rejects requests of the class {{ $labels.class }}
+            description: The class {{ $labels.class }} of {{ $labels.namespace }}/{{ $labels.paxoskv_dev_cluster }} exceeds its limit or its share.
+            runbook_url: https://github.com/paxoskv/paxoskv/blob/main/src-docs/operations/monitoring.md#paxoskvclassrejected
         - alert: PaxosKVRequestsNotServed
           expr: |-
             sum by (namespace, paxoskv_dev_cluster) (rate(paxoskv_requests_total{paxoskv_dev_cluster!="",outcome=~"unavailable|unknown"}[5m]))

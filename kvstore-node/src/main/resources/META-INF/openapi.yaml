@@ -4025,6 +4025,45 @@ components:
           type: array
           items:
             $ref: '#/components/schemas/Watchers'
+        flows:
+          type: array
+          items:
+            $ref: '#/components/schemas/FlowLoad'
+          description: Who waits or is rejected, whatever the prefix. The worst first
+    FlowLoad:
+      type: object
+      description: The counts start at the first delay, and end a minute after the last one
+      required:
+        - work
+        - waiting
+        - delayed
+        - mean_wait_millis
+        - rejected
+      properties:
+        class_name:
+          type: string
+          description: Only for a class
+        user:
+          type: string
+          description: Only for requests without a class
+        address:
+          type: string
+          description: Only for a connection without a class and a user
+        work:
+          type: string
+          description: writes, reads, lists, events or reserved
+        waiting:
+          type: string
+          description: The requests that wait now
+        delayed:
+          type: string
+          description: The requests that had to wait
+        mean_wait_millis:
+          type: number
+          description: Their mean wait
+        rejected:
+          type: string
+          description: The requests that were rejected without an effect
     Rates:
       type: object
       required:

@@ -1,4 +1,4 @@
-// Who loads the cluster: requests by prefix, key and client, slow requests, and watchers.
+// Who loads the cluster: requests by prefix, key and client, slow requests, watchers, and who waits.
 import { html } from 'lit';
 import { field } from '../core/bytes.js';
 import { count, millis, short, size, time } from '../core/format.js';
@@ -11,6 +11,7 @@ import { placeOf } from './sizes.js';
 /**
  * @typedef {{ reads: number, writes: number, written_bytes: number, read_bytes: number }} Rates per second
  * @typedef {{ user?: string, address?: string, api?: string }} Client
+ * @typedef {Client & { class_name?: string, work: string, waiting: string, delayed: string, mean_wait_millis: number, rejected: string }} Flow
  * @typedef {object} Load
  * @property {number} window_seconds
  * @property {boolean} sampled
@@ -21,6 +22,7 @@ import { placeOf } from './sizes.js';
  * @property {(Rates & Client)[]} clients
  * @property {(Client & { time: string, member: string, operation: string, millis: number, outcome: string, stages?: string })[]} slow_requests
  * @property {(Client & { count: number })[]} watchers
+ * @property {Flow[]} [flows]
  */
 
 export const ROWS = 10;
@@ -72,5 +74,18 @@ export function watcherTable({ watchers }) {
     ['Keys', (watcher) => rangeName(rangeOf(watcher)), 'wide'],
     ['Client', clientOf],
     ['Watchers', (watcher) => count(watcher.count), 'number'],
+  ]);
+}
+
+/** @param {Load} load */
+export function flowTable({ flows = [] }) {
+  if (flows.length === 0) return empty('No client waits', 'Clients and classes that exceed their share or limit appear here.');
+  return table(flows, [
+    ['Client or class', (flow) => (flow.class_name ? html`${name(flow.class_name)} <span class="muted">class</span>` : clientOf(flow)), 'wide'],
+    ['Work', (flow) => flow.work],
+    ['Waiting', (flow) => count(flow.waiting), 'number'],
+    ['Delayed', (flow) => count(flow.delayed), 'number'],
+    ['Mean wait', (flow) => millis(flow.mean_wait_millis), 'number'],
+    ['Rejected', (flow) => (flow.rejected === '0' ? '0' : html`<span class="badge warning">${count(flow.rejected)}</span>`), 'number'],
   ]);
 }

@@ -8,7 +8,7 @@ import { Page } from '../widgets/element.js';
 import { breadcrumbs } from '../widgets/names.js';
 import { loaded, notice } from '../widgets/states.js';
 import { card, tile } from '../widgets/table.js';
-import { ORDERS, ROWS, clientOf, rateTable, slowTable, watcherTable } from './load.js';
+import { ORDERS, ROWS, clientOf, flowTable, rateTable, slowTable, watcherTable } from './load.js';
 import { SizesPoll, placeOf, quotaTable, sizeTable, sizeTiles } from './sizes.js';
 import { spaceCard } from './space.js';
 
@@ -56,6 +56,7 @@ class UsagePage extends Page {
         ${card('quotas', 'Quotas', loaded(this.#sizes, quotaTable))}
         ${card('watchers', 'Watchers', loaded(this.#load, watcherTable))}
       </div>
+      ${prefix ? nothing : card('flows', 'Waiting and rejected requests', loaded(this.#load, flowTable))}
       ${card('slow', 'Slow requests', loaded(this.#load, slowTable))}`;
   }
 }

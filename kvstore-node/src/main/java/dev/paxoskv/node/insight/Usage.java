@@ -22,6 +22,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param sampled whether the rates are estimates
  * @param slow the newest first
+ * @param flows who waits or is rejected, the worst first
  */
 public record Usage(
         boolean sampled,
@@ -30,11 +31,21 @@ public record Usage(
         List<Row<Place>> keys,
         List<Row<Client>> clients,
         List<Slow> slow,
-        List<Watched> watchers) {
+        List<Watched> watchers,
+        List<FlowLoad> flows) {
     /** The maximum limit of a list. */
     public static final int MAX_ROWS = 100;
 
     private static final int LEAST_SAMPLES = 5;
+
+    public Usage {
+        flows = Objects.requireNonNullElse(flows, List.of()); // the answer of an older member has none
+    }
+
+    /** The same with the worst of these flows. */
+    public Usage withFlows(List<FlowLoad> all, int limit) {
+        return new Usage(sampled, total, groups, keys, clients, slow, watchers, Flows.worst(all.stream(), limit));
+    }
 
     /** Operations and bytes per second. */
     public record Rates(double reads, double writes, double writtenBytes, double readBytes) {
@@ -149,7 +160,8 @@ public record Usage(
                         .filter(slow -> question.shows(slow.client(), slow.place()))
                         .limit(limit)
                         .toList(),
-                mostWatched(watchers.filter(watched -> question.shows(watched.client(), watched.place())), limit));
+                mostWatched(watchers.filter(watched -> question.shows(watched.client(), watched.place())), limit),
+                List.of());
     }
 
     /** The keys with too few samples for an estimate. They count only for what was seen, or any key of a burst would look hot. */
@@ -184,7 +196,8 @@ public record Usage(
                         .sorted(Comparator.comparingLong(Slow::endMillis).reversed())
                         .limit(limit)
                         .toList(),
-                mostWatched(all.stream().flatMap(each -> each.watchers.stream()), limit));
+                mostWatched(all.stream().flatMap(each -> each.watchers.stream()), limit),
+                Flows.worst(all.stream().flatMap(each -> each.flows.stream()), limit));
     }
 
     private static <T> List<Row<T>> top(Stream<Row<T>> rows, int limit) {

@@ -4,6 +4,8 @@ import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.paxoskv.node.browse.Grouping;
 import dev.paxoskv.node.insight.ClusterStatus;
+import dev.paxoskv.node.insight.FlowLoad;
+import dev.paxoskv.node.insight.Flows;
 import dev.paxoskv.node.insight.MemberStatus;
 import dev.paxoskv.node.insight.Timeline;
 import dev.paxoskv.node.insight.Usage;
@@ -17,6 +19,7 @@ import dev.paxoskv.node.replica.request.RequestException;
 import dev.paxoskv.node.statemachine.AuthState;
 import dev.paxoskv.node.statemachine.Authorization;
 import dev.paxoskv.node.statemachine.ReadView;
+import dev.paxoskv.node.statemachine.User;
 import dev.paxoskv.node.statemachine.command.Principal;
 import dev.paxoskv.node.watch.Watches;
 import java.io.IOException;
@@ -268,7 +271,17 @@ public final class Overview {
         Authorization rights = Authorization.of(auth, reader);
         rights.requireLogin();
         int limit = Math.min(Usage.MAX_ROWS, asked.limit());
-        return access.meter().usage(new Usage.Question(asked.grouping(), limit, rights, reader.user()));
+        return access.meter()
+                .usage(new Usage.Question(asked.grouping(), limit, rights, reader.user()))
+                .withFlows(
+                        rights.isAdministrator() ? access.meter().flows() : flowsOf(auth.user(reader.user())), limit);
+    }
+
+    private List<FlowLoad> flowsOf(@Nullable User user) {
+        ReadView state = access.node().applied();
+        return user == null || state == null
+                ? List.of()
+                : Flows.seenBy(user, state.classes(), access.meter().flows());
     }
 
     private static byte[] encode(Object value) {

@@ -25,6 +25,14 @@ final class Cells {
         return (row.has("user") ? text(row, "user") + "@" : "") + text(row, "address");
     }
 
+    /** A class, a user or a connection. */
+    static String flow(JsonNode row) {
+        if (row.has("class_name")) {
+            return "class " + text(row, "class_name");
+        }
+        return row.has("user") ? "user " + text(row, "user") : text(row, "address");
+    }
+
     static String number(JsonNode value) {
         double number = value.asDouble();
         return String.format(

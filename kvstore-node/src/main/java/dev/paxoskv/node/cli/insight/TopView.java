@@ -40,6 +40,17 @@ record TopView(JsonNode report, TopCommand.Order order, int limit) {
                 new ArrayList<>(List.of(DiagnoseCommand.summary(status), totals(usage, report.path("sizes"))));
         DiagnoseCommand.space(status).ifPresent(lines::add);
         status.path("alarms").forEach(alarm -> lines.add(DiagnoseCommand.problem(alarm)));
+        section(
+                lines,
+                usage.path("flows").valueStream(),
+                new TextTable("WAITING", "DELAYED", "MEAN-MILLIS", "REJECTED", "WORK", "WHO WAITS"),
+                row -> List.of(
+                        row.path("waiting").asText(),
+                        row.path("delayed").asText(),
+                        Cells.number(row.path("mean_wait_millis")),
+                        row.path("rejected").asText(),
+                        Cells.text(row, "work"),
+                        Cells.flow(row)));
         load(lines, usage.path("prefixes"), "PREFIX", Cells::place);
         section(
                 lines,

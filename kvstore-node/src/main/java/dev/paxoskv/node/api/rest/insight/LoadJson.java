@@ -3,6 +3,7 @@ package dev.paxoskv.node.api.rest.insight;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.paxoskv.node.browse.Place;
 import dev.paxoskv.node.insight.Client;
+import dev.paxoskv.node.insight.FlowLoad;
 import dev.paxoskv.node.insight.Traffic;
 import dev.paxoskv.node.insight.Usage;
 import dev.paxoskv.node.service.Overview;
@@ -21,7 +22,8 @@ record LoadJson(
         List<OfKeys> keys,
         List<OfClient> clients,
         List<Slow> slowRequests,
-        List<Watched> watchers) {
+        List<Watched> watchers,
+        List<Flow> flows) {
 
     LoadJson(Overview.Load load) {
         Usage usage = load.usage();
@@ -41,13 +43,40 @@ record LoadJson(
                 usage.watchers().stream()
                         .map(each -> new Watched(
                                 new KeysJson.KeyOrPrefix(each.place()), new Who(each.client()), each.count()))
-                        .toList());
+                        .toList(),
+                usage.flows().stream().map(Flow::new).toList());
     }
 
     record Who(@Nullable String user, String address) {
         Who(Client client) {
-            this(client.user().isEmpty() ? null : client.user(), client.address());
+            this(orNull(client.user()), client.address());
         }
+    }
+
+    record Flow(
+            @Nullable String className,
+            @Nullable String user,
+            @Nullable String address,
+            String work,
+            long waiting,
+            long delayed,
+            double meanWaitMillis,
+            long rejected) {
+        Flow(FlowLoad flow) {
+            this(
+                    orNull(flow.trafficClass()),
+                    orNull(flow.user()),
+                    orNull(flow.address()),
+                    flow.work(),
+                    flow.waiting(),
+                    flow.delayed(),
+                    Math.round(10.0 * flow.waitedMillis() / Math.max(1, flow.delayed())) / 10.0,
+                    flow.rejected());
+        }
+    }
+
+    private static @Nullable String orNull(String text) {
+        return text.isEmpty() ? null : text;
     }
 
     record OfKeys(
