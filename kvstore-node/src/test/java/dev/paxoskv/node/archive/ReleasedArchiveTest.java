@@ -4,8 +4,10 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.paxoskv.node.cli.location.ArchiveLocation;
+import dev.paxoskv.node.statemachine.command.RequestClass;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -31,6 +33,22 @@ class ReleasedArchiveTest {
                         .asString(UTF_8)
                         .isEqualTo("write");
                 assertThat(state.view().quotas()).hasSize(1);
+            }
+        }
+    }
+
+    /** It starts at level 11, before the first class. */
+    @Test
+    void replaysTheArchiveOfLevel12(@TempDir Path work) throws IOException {
+        try (ArchiveStore store =
+                new ArchiveLocation.InDirectory(Path.of("src/test/resources/archives/level-12")).open()) {
+            Archive archive = Archiving.open(store);
+
+            assertThat(archive.verify(work).problems()).isEmpty();
+            try (Replay state = archive.latest(work)) {
+                assertThat(state.view().classes().all())
+                        .hasSize(5)
+                        .contains(new RequestClass("team", List.of(), List.of("dev"), List.of(), 10, 2, 0));
             }
         }
     }
