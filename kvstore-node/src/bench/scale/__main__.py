@@ -14,10 +14,12 @@ wrong result. The nodes and commands have their default settings and timeouts. T
   delete    delete half of the keys and compact, until 70 % of their space is free
 
 One client for each member writes all the time, and uses another member while its own is down. The pause is the longest
-time of one of these writes, with its retries. Memory is resident memory.
+time of one of these writes, with its retries. Memory is resident memory. Leader changes and collector pauses are
+those of all members together; a restart of the leader and the start of the restored cluster count as changes.
 
 With --churn, an empty cluster gets a load like that of Kubernetes instead: keys with new names, updates, leases,
-deletes and compactions. The check fails if index, disk or memory grow by more than 20 % after the second compaction.
+deletes and compactions. The check fails if index, disk, memory or live heap grow by more than 20 % after the second
+compaction. "Used" is paxoskv_space_used_bytes. The live heap is the least that a collection has left in the period.
 
 Requires Linux and Python 3.9 or later; --etcd also requires etcd, etcdctl and etcdutl 3.6 or later (ETCD names the
 server). The restore needs memory and disk for one more node, and for the backup. Builds PaxosKV if necessary.

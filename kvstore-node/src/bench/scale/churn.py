@@ -9,9 +9,10 @@ import dataclasses
 import random
 import time
 
+from scale.events import Events
 from scale.gateway import CheckFailed, Client, Rejected, encoded, prefix_range
 from scale.meter import Workers, largest_node, mib, say
-from scale.systems import INDEX_BYTES, System
+from scale.systems import INDEX_BYTES, PaxosKvSystem, System
 from scale.writers import Writers
 
 PODS, EVENTS = b"/registry/pods/", b"/registry/events/"
@@ -36,6 +37,7 @@ class Peaks:
     disk: float = 0
     used: float = 0  # without the free space inside the data file
     memory: float = 0
+    heap: float = 0  # see Events.live_heap
 
     def sample(self, system: System, client: Client) -> None:
         names = ("paxoskv_leases", INDEX_BYTES, "paxoskv_stored_bytes", "paxoskv_space_used_bytes")
@@ -55,7 +57,7 @@ def growth(periods: list[Peaks]) -> dict[str, float]:
         return {}
     fifth = max(1, len(steady) // 5)
     ratios = {}
-    for name in ("index", "disk", "used", "memory"):
+    for name in ("index", "disk", "used", "memory", "heap"):
         values = [getattr(peaks, name) for peaks in steady]
         if first := max(values[:fifth]):
             ratios[name] = max(values[-fifth:]) / first
@@ -109,7 +111,7 @@ class Controller:
 class Churn:
     """Runs the load, compacts after each period, and prints a row for it."""
 
-    def __init__(self, system: System, writers: Writers, options: argparse.Namespace) -> None:
+    def __init__(self, system: PaxosKvSystem, writers: Writers, options: argparse.Namespace) -> None:
         self.system = system
         self.writers = writers
         self.period: float = options.compact_seconds
@@ -118,8 +120,10 @@ class Churn:
 
     def run(self) -> None:
         print("| minute | pods created | keys | leases | index, MiB | disk, MiB | used, MiB | memory, MiB", end="")
-        print(" | longest pause of writes, s |\n|---|---|---|---|---|---|---|---|---|", flush=True)
+        print(f" | live heap, MiB | longest pause of writes, s | {' | '.join(Events.COLUMNS)} |")
+        print(f"{'|---' * 13}|", flush=True)
         self.writers.take_longest_pause()
+        self.system.take_events()
         with self.system.clients.client(0) as client, Workers([each.next_pod for each in self.controllers]) as workers:
             periods = []
             for number in range(1, self.count + 1):
@@ -145,10 +149,12 @@ class Churn:
             return now >= end
 
         self.system.wait_for(sample, self.period / SAMPLES_PER_PERIOD)
+        events = self.system.take_events()
+        peaks.heap = events.live_heap
         counts = [f"{each:,.0f}" for each in (self.created(), peaks.keys, peaks.leases)]
-        sizes = [mib(each) for each in (peaks.index, peaks.disk, peaks.used, peaks.memory)]
+        sizes = [mib(each) for each in (peaks.index, peaks.disk, peaks.used, peaks.memory, peaks.heap)]
         cells = [f"{number * self.period / 60:.3g}", *counts, *sizes, f"{self.writers.take_longest_pause():.2f}"]
-        print(f"| {' | '.join(cells)} |", flush=True)
+        print(f"| {' | '.join(cells + events.cells())} |", flush=True)
         return peaks
 
     def created(self) -> int:

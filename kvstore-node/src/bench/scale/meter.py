@@ -11,6 +11,7 @@ import threading
 import time
 from collections.abc import Callable, Iterator
 
+from scale.events import Events
 from scale.gateway import CheckFailed
 from scale.systems import System
 from scale.writers import Writers
@@ -99,18 +100,21 @@ class Row:
     tool_memory: int = 0
     pause: float = 0
     retries: int = 0
+    events: Events | None = None
+    own_cpu: float = 0  # seconds that this script used, without the writers
     result: str = ""
 
     HEADER = (
         "| step | system | time, s | peak memory of a node, MiB | of the command, MiB | longest pause of writes, s"
-        " | retried requests | result |\n|---|---|---|---|---|---|---|---|"
+        f" | retried requests | {' | '.join(Events.COLUMNS)} | CPU of this script, s | result |\n{'|---' * 12}|"
     )
 
     def __str__(self) -> str:
-        figures = ["–"] * 5
+        figures = ["–"] * 9
         if self.seconds is not None:
             memory = [mib(self.node_memory), mib(self.tool_memory)]
             figures = [f"{self.seconds:,.1f}", *memory, f"{self.pause:.2f}", f"{self.retries:,}"]
+            figures += [*(self.events.cells() if self.events else ["–"] * 3), f"{self.own_cpu:,.1f}"]
         result = " ".join(self.result.replace("|", "/").split())
         return f"| {' | '.join([self.step, self.system, *figures, result])} |"
 
@@ -147,16 +151,18 @@ class Meter:
 
     @contextlib.contextmanager
     def measuring(self, system: System) -> Iterator[None]:
-        """Measures the time of the block, the memory of this system, and the pauses of the writers."""
+        """Measures the time of the block, the memory and the events of this system, and the pauses of the writers."""
         self.writers.take_longest_pause()
         retries = self.writers.system.clients.retries
         retries_before = retries.value
         self.activity, self.watched = "running", system
         self.row.node_memory = largest_node(system)
-        started = time.monotonic()
+        system.take_events()
+        started, cpu_before = time.monotonic(), time.process_time()
         yield
         seconds = time.monotonic() - started
         self.row.pause = self.writers.take_longest_pause()
+        self.row.events, self.row.own_cpu = system.take_events(), time.process_time() - cpu_before
         self.row.seconds, self.row.retries = seconds, retries.value - retries_before
         self.activity, self.watched = "verifying", None
 

@@ -13,6 +13,7 @@ from collections.abc import Callable
 
 from etcd_and_paxoskv import Cluster, Etcd, PaxosKv
 
+from scale.events import EventLogs, Events
 from scale.gateway import TIMEOUT, CheckFailed, Endpoints
 
 POLL = 0.05  # seconds
@@ -38,6 +39,10 @@ class System(Cluster):
     def describe(self, file: pathlib.Path) -> tuple[int, int]:
         """Verifies the checksums of a backup, and returns its revision and its number of keys."""
         raise NotImplementedError
+
+    def take_events(self) -> Events | None:
+        """The events since the last call; None if the nodes do not log them."""
+        return None
 
     def run(self, *command: object) -> str:
         """Runs a command, and returns its output."""
@@ -129,14 +134,19 @@ class PaxosKvSystem(System, PaxosKv):
         super().__init__(work, nodes)
         self.launcher = launcher
         self.heap = heap
+        self.logs = EventLogs(self.directory)
 
-    def with_heap(self) -> list[object]:
+    def take_events(self) -> Events:
+        return self.logs.take()
+
+    def with_heap(self, more: str = "") -> list[object]:
         """The start of a command that needs the heap of a node."""
-        options = f"{os.environ.get('PAXOSKV_JAVA_OPTS', '')} -Xmx{self.heap}".strip()
+        options = f"{os.environ.get('PAXOSKV_JAVA_OPTS', '')} -Xmx{self.heap} {more}".strip()
         return ["env", f"PAXOSKV_JAVA_OPTS={options}", self.launcher]
 
     def command(self, node: int) -> list[object]:
-        return [*self.with_heap(), *super().command(node)[1:]]
+        # A synchronous log would extend a pause while the disk is busy.
+        return [*self.with_heap("-Xlog:async -Xlog:gc:stderr:time"), *super().command(node)[1:]]
 
     def data(self, node: int) -> pathlib.Path:
         return self.directory / f"data/n{node}"

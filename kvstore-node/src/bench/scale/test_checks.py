@@ -4,11 +4,14 @@ from __future__ import annotations
 
 import contextlib
 import io
+import pathlib
+import tempfile
 import time
 import unittest
 
 from scale.churn import Peaks, growth, judge
 from scale.dataset import Dataset
+from scale.events import EventLogs, Events
 from scale.gateway import CheckFailed
 from scale.meter import Workers, time_limit
 from scale.writers import require_writes, write_next
@@ -58,6 +61,22 @@ class ChecksTest(unittest.TestCase):
         self.assertEqual(leaking, {"index": 155 / 115, "disk": 1, "memory": 1})
         with contextlib.redirect_stdout(io.StringIO()), self.assertRaisesRegex(CheckFailed, "not flat: index grew"):
             judge(leaking)
+
+    def test_each_event_counts_once_when_its_line_is_complete(self):
+        lines = (
+            "GC(1) Pause Young (Normal) (G1 Evacuation Pause) 88M->49M(100M) 6.5ms\n"
+            "GC(2) Concurrent Mark Cycle 70.879ms\n"
+            "n1: is the leader with ballot 2\n"
+            "GC(2) Pause Remark 53M->53M(96M) 12,25ms\n"
+            "GC(3) Pause Full (G1 Compaction Pause) 90M->"
+        )
+        with tempfile.TemporaryDirectory() as name:
+            file, logs = pathlib.Path(name, "node0.log"), EventLogs(pathlib.Path(name))
+            file.write_text(lines)
+            self.assertEqual(logs.take(), Events(1, 2, 12.25, 49 << 20))
+            file.write_text(lines + "30M(96M) 300.0ms\n")
+            self.assertEqual(logs.take(), Events(0, 1, 300, 30 << 20))
+            self.assertEqual(logs.take(), Events())
 
     def test_missing_metric_has_no_ratio(self):
         self.assertEqual(growth([Peaks(disk=5, memory=9)] * 4), {"disk": 1, "memory": 1})

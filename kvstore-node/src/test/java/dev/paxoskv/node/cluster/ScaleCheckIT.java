@@ -46,6 +46,9 @@ class ScaleCheckIT {
                 .containsExactly(
                         "load", "backup", "restore", "restart", "catch-up", "replace", "scrub", "list", "delete");
         assertThat(output).containsPattern("\\| catch-up \\|.*ok: snapshots installed: [1-9]");
+        assertThat(output)
+                .as("a rolling restart has leader changes and collector pauses")
+                .containsPattern("\\| restart (\\|[^|]+){6}\\| [1-9]\\d* \\| [1-9]");
     }
 
     /** Two compactions are too few to judge the growth, which depends on the speed of the machine in a short run. */
