@@ -147,10 +147,11 @@ public record NodeConfig(
             throw new IllegalArgumentException(
                     "paxoskv.storage.segment-bytes must be less than 2GiB, got " + settings.segmentBytes() + " bytes");
         }
-        long cacheMebibytes = settings.cacheBytes() / Sizes.MIB;
+        long cacheBytes = settings.cacheBytes().orElse(MemoryPlan.ofProcess().defaultCacheBytes());
+        long cacheMebibytes = cacheBytes / Sizes.MIB;
         if (cacheMebibytes < 1 || cacheMebibytes > Integer.MAX_VALUE) {
             throw new IllegalArgumentException("paxoskv.storage.cache-megabytes must be from 1 to " + Integer.MAX_VALUE
-                    + " MiB, got " + settings.cacheBytes() + " bytes");
+                    + " MiB, got " + cacheBytes + " bytes");
         }
         return new StorageOptions((int) settings.segmentBytes(), (int) cacheMebibytes, StorageListener.NONE);
     }

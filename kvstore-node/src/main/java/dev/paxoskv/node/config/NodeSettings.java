@@ -225,11 +225,10 @@ public interface NodeSettings {
         @WithConverter(SizeSetting.class)
         long segmentBytes();
 
-        /** The size of the cache for stored data in bytes; a number without a unit counts MiB. */
-        @WithDefault("64")
+        /** The size of the cache for stored data in bytes; a number without a unit counts MiB. By default, it follows the heap. */
         @WithName("cache-megabytes")
         @WithConverter(SizeSetting.PlainMebibytes.class)
-        long cacheBytes();
+        Optional<Long> cacheBytes();
 
         /** The number of journal bytes after which a checkpoint is written. */
         @WithDefault("16777216")

@@ -1,18 +1,40 @@
 package dev.paxoskv.node.memory;
 
+import com.sun.management.OperatingSystemMXBean;
+import java.lang.management.ManagementFactory;
 import java.util.function.LongSupplier;
 
 /**
- * Divides the heap among the parts of a node. No other class reads the size of the heap. All sizes are in bytes. Thread-safe.
+ * Divides the memory among the parts of a node. No other class reads the size of the heap. All sizes are in bytes. Thread-safe.
  *
- * <p>The <em>data</em>, which is the index of all keys and the leases, may use half of the heap. The process itself, the cache,
+ * <p>The <em>data</em>, which is the index of all keys and the leases, may use up to half of the heap. The process, the cache,
  * the queues and one response have fixed parts. Checkpoints, arriving requests and events for watchers share the rest, so their
  * limits fall while the data grows. Fixed limits that fit beside a full index would slow down every small store.
+ *
+ * <p>Outside the heap, the JVM and the buffers of files have fixed parts. Network buffers get what the container has left.
  *
  * <p>The plan limits what a node accepts, and never what it opens or applies: members with different heaps have the same state.
  */
 public final class MemoryPlan {
     private static final long MIB = 1 << 20;
+
+    /** Below this heap, the limits that are usually constant shrink too. */
+    private static final long ROOMY_HEAP = 512 * MIB;
+
+    /** The JVM outside the heap: its own code, classes, compiled code, the compilers, and the stacks of threads. */
+    private static final long JVM_BYTES = 176 * MIB;
+
+    /** The tables of the collector, as a fraction of the heap. */
+    private static final int COLLECTOR_SHARE = 32;
+
+    /** Direct buffers that no budget counts: those of the journal, the store file and the peers, and gaps in Netty's pools. */
+    private static final long BUFFER_BYTES = 32 * MIB;
+
+    /** Each client port has two shares for answers and one for requests, and the peer port has one. */
+    private static final int NETWORK_SHARES = 7;
+
+    /** Enough for the largest request. */
+    private static final long LEAST_NETWORK_SHARE = 4 * MIB;
 
     /** The frameworks, the connections, and the cache for the inner pages of the store file. */
     private static final long PROCESS_BYTES = 32 * MIB;
@@ -37,20 +59,32 @@ public final class MemoryPlan {
     private static final int LASTING_CALL_BYTES = 8 << 10;
 
     private static final MemoryPlan OF_PROCESS =
-            new MemoryPlan(Runtime.getRuntime().maxMemory());
+            new MemoryPlan(Runtime.getRuntime().maxMemory(), () -> Container.BYTES);
 
     private final long heap;
+    private final LongSupplier container;
     private volatile Store store = new Store(0, () -> 0);
     private volatile LongSupplier openLastingCalls = () -> 0;
 
     private record Store(long cacheBytes, LongSupplier dataBytes) {}
 
-    /** Creates the plan for a heap of this size, without a cache and without data. */
-    public MemoryPlan(long heap) {
-        this.heap = heap;
+    /** Read on first use, because that loads classes which commands do not need. */
+    private static final class Container {
+        static final long BYTES =
+                ((OperatingSystemMXBean) ManagementFactory.getOperatingSystemMXBean()).getTotalMemorySize();
     }
 
-    /** The plan for the heap of this process. */
+    /**
+     * Creates a plan without a cache and without data.
+     *
+     * @param container the memory limit of the container, or else the memory of the machine
+     */
+    MemoryPlan(long heap, LongSupplier container) {
+        this.heap = heap;
+        this.container = container;
+    }
+
+    /** The plan for this process. */
     public static MemoryPlan ofProcess() {
         return OF_PROCESS;
     }
@@ -78,9 +112,24 @@ public final class MemoryPlan {
         return Math.clamp(restBytes() - LEAST_SHARED_BYTES + heap / 8, 0, heap / 4) / LASTING_CALL_BYTES;
     }
 
-    /** The limit for the index of all keys and the leases together. */
+    /** The limit for the index of all keys and the leases together: half of the heap, or what a small heap has left. */
     public long dataBytes() {
-        return heap / 2;
+        return Math.clamp(heap - fixedBytes(defaultCacheBytes()) - LEAST_SHARED_BYTES, heap / 8, heap / 2);
+    }
+
+    /** The current size of the index and the leases. */
+    public long usedDataBytes() {
+        return store.dataBytes.getAsLong();
+    }
+
+    /** The size of the cache unless it is configured, in whole MiB. It shrinks faster than the heap, as the process does not. */
+    public long defaultCacheBytes() {
+        return Math.clamp((heap / MIB - 64) / 7, 1, 64) * MIB;
+    }
+
+    /** Returns a limit that suits a heap of 512 MiB or more, reduced in proportion for a smaller one. */
+    public int scaled(int limit) {
+        return (int) Math.ceilDiv(limit * Math.min(heap, ROOMY_HEAP), ROOMY_HEAP);
     }
 
     /** The limit for the encoded size of each queue: commands that wait for a slot, and entries that wait for the applier. */
@@ -110,7 +159,7 @@ public final class MemoryPlan {
 
     /** The current limit for the requests that are arriving at one client port. */
     public long requestBytes() {
-        return Math.min(heap / 8, 4 * sixteenthOfShared());
+        return Math.min(networkShare(), 4 * sixteenthOfShared());
     }
 
     /** The current limit for the events that wait for all watching clients. */
@@ -127,8 +176,12 @@ public final class MemoryPlan {
     }
 
     private long fixedBytes() {
+        return fixedBytes(store.cacheBytes);
+    }
+
+    private long fixedBytes(long cacheBytes) {
         long response = Math.max(readBytes(), (long) JSON_COPIES * jsonBytes());
-        return PROCESS_BYTES + store.cacheBytes + QUEUES * QUEUE_COPIES * queueBytes() + response;
+        return PROCESS_BYTES + cacheBytes + QUEUES * QUEUE_COPIES * queueBytes() + response;
     }
 
     /** The heap that is needed now if the data keeps its size and each other part reaches its limit. */
@@ -147,15 +200,33 @@ public final class MemoryPlan {
         return (int) Math.min(Integer.MAX_VALUE, heap / HEAP_OF_CALL);
     }
 
-    // Network buffers are outside the heap. By default, the JVM allows as many bytes for them as for the heap.
+    /** The memory limit of the container, or else the memory of the machine. */
+    public long containerBytes() {
+        return container.getAsLong();
+    }
+
+    /** The memory of the process if each part reaches its limit. Above {@link #containerBytes()} if the heap is too large. */
+    public long residentBytes() {
+        return heap + jvmBytes() + BUFFER_BYTES + NETWORK_SHARES * networkShare();
+    }
+
+    private long jvmBytes() {
+        return JVM_BYTES + heap / COLLECTOR_SHARE;
+    }
+
+    /** By default, the JVM allows as many bytes for direct buffers as for the heap, whatever the container has. */
+    private long networkShare() {
+        long direct = Math.min(heap, containerBytes() - heap - jvmBytes());
+        return Math.min(heap / 8, Math.max(LEAST_NETWORK_SHARE, (direct - BUFFER_BYTES) / NETWORK_SHARES));
+    }
 
     /** The limit for the answers that the clients of one port have not read. */
     public long unreadAnswerBytes() {
-        return heap / 4;
+        return 2 * networkShare();
     }
 
     /** The limit for the first messages that are arriving at the peer port. */
     public int firstMessageBytes() {
-        return (int) Math.min(Integer.MAX_VALUE, heap / 8);
+        return (int) Math.min(Integer.MAX_VALUE, networkShare());
     }
 }

@@ -76,7 +76,7 @@ public record Tuning(
                 pageBytes);
     }
 
-    /** Returns the same settings with another limit for the commands that wait for a slot. */
+    /** Returns the same settings with another limit for the commands that wait for a slot, and no larger windows. */
     public Tuning withPendingBytes(int newPendingBytes) {
         return new Tuning(
                 heartbeatTicks,
@@ -84,8 +84,8 @@ public record Tuning(
                 resendTicks,
                 maxEntryBytes,
                 windowSlots,
-                windowBytes,
-                peerWindowBytes,
+                Math.min(windowBytes, newPendingBytes),
+                Math.min(peerWindowBytes, newPendingBytes),
                 newPendingBytes,
                 pendingReads,
                 pendingWrites,

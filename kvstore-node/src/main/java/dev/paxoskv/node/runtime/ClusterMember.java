@@ -276,6 +276,12 @@ final class ClusterMember implements RenewalBackup {
                             + " and leases exceed %d MiB. Raise -Xmx, or lower paxoskv.storage.cache-megabytes",
                     cacheMegabytes, plan.safeDataBytes() >> 20);
         }
+        if (plan.residentBytes() > plan.containerBytes()) {
+            LOG.warnf(
+                    "the heap is large for a memory limit of %d MiB: under load, this node can use %d MiB and be killed."
+                            + " Raise the limit, or lower -Xmx",
+                    plan.containerBytes() >> 20, plan.residentBytes() >> 20);
+        }
     }
 
     /** Asks other members to remember renewals of this node's clients. */

@@ -6,22 +6,49 @@ import java.time.Duration;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 
 /**
- * Starts a concurrent cycle of the G1 collector at a fixed interval. Such a cycle removes garbage from the old generation,
- * and returns free memory to the system.
+ * Starts a concurrent cycle of the G1 collector at a fixed interval, and soon after the size of the data has changed much.
+ * Such a cycle removes garbage from the old generation, and returns free memory to the system.
  *
  * <p>Under a steady load, G1 grows the heap to its limit before it starts a cycle. The option {@code G1PeriodicGCInterval}
  * does not prevent this, because each young collection resets its timer.
  */
 final class PeriodicGc implements AutoCloseable {
+    private static final int CHECKS_PER_INTERVAL = 30;
+
+    /** The data has changed much if it has changed by this fraction, and by a few regions of the heap. */
+    private static final int CHANGED_SHARE = 4;
+
+    private static final long LEAST_CHANGE_BYTES = 16 << 20;
+
     private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor(
             Thread.ofPlatform().name("periodic-gc").daemon(true).factory());
 
-    /** Starts a cycle after each interval. */
-    void start(Duration interval) {
-        long millis = interval.toMillis();
-        var _ = timer.scheduleWithFixedDelay(this::collect, millis, millis, TimeUnit.MILLISECONDS);
+    private int checks;
+    private long dataAtCycle;
+
+    /** Starts a cycle after each interval at the latest. */
+    void start(Duration interval, LongSupplier dataBytes) {
+        long nanos = interval.toNanos() / CHECKS_PER_INTERVAL;
+        Runnable check = () -> {
+            if (isDue(dataBytes.getAsLong())) {
+                collect();
+            }
+        };
+        var _ = timer.scheduleWithFixedDelay(check, nanos, nanos, TimeUnit.NANOSECONDS);
+    }
+
+    /** Counts a check, and returns whether a cycle must follow it. */
+    boolean isDue(long dataBytes) {
+        long much = Math.max(LEAST_CHANGE_BYTES, dataAtCycle / CHANGED_SHARE);
+        if (++checks < CHECKS_PER_INTERVAL && Math.abs(dataBytes - dataAtCycle) < much) {
+            return false;
+        }
+        checks = 0;
+        dataAtCycle = dataBytes;
+        return true;
     }
 
     /** Without both options, the JVM may stop all threads for a full collection, and the leader would miss its heartbeats. */

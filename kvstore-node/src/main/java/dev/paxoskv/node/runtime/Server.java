@@ -5,6 +5,7 @@ import dev.paxoskv.node.api.sites.KnownHosts;
 import dev.paxoskv.node.config.Address;
 import dev.paxoskv.node.config.NodeConfig;
 import dev.paxoskv.node.insight.MemberStatus;
+import dev.paxoskv.node.memory.MemoryPlan;
 import dev.paxoskv.node.replica.KeyValueService.Consistency;
 import dev.paxoskv.node.replica.lease.LeaseKeeper;
 import dev.paxoskv.node.replica.peers.TokenUses;
@@ -139,7 +140,7 @@ public final class Server {
             started.leases.start();
             started.peers.start();
             started.listenWhenLoaded(clients);
-            started.gc.start(GC_INTERVAL);
+            started.gc.start(GC_INTERVAL, MemoryPlan.ofProcess()::usedDataBytes);
             started.openAccess.start();
             started.readyFile.start();
         } catch (IOException | RuntimeException e) {

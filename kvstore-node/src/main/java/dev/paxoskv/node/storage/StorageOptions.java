@@ -20,9 +20,10 @@ public record StorageOptions(
     /** The smallest segment. */
     public static final int MIN_SEGMENT_BYTES = 64 << 10;
 
-    /** The defaults of a node: segments of 16 MiB, a cache of 64 MiB. */
+    /** The defaults of a node: segments of 16 MiB, and the cache of the memory plan. */
     public static StorageOptions defaults() {
-        return new StorageOptions(16 << 20, 64, StorageListener.NONE);
+        return new StorageOptions(
+                16 << 20, (int) (MemoryPlan.ofProcess().defaultCacheBytes() >> 20), StorageListener.NONE);
     }
 
     /** Creates options with the system clock. */

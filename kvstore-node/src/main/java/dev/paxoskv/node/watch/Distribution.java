@@ -1,5 +1,6 @@
 package dev.paxoskv.node.watch;
 
+import dev.paxoskv.node.memory.MemoryPlan;
 import dev.paxoskv.node.statemachine.ReadView;
 import dev.paxoskv.node.statemachine.store.VersionCursor;
 import java.util.LinkedHashMap;
@@ -22,7 +23,7 @@ final class Distribution {
     private static final long LARGE_REVISION_BYTES = 4 << 20;
 
     /** The maximum size of a revision for all other watchers together. */
-    private static final long MOST_REVISION_BYTES = 64 << 20;
+    private static final long MOST_REVISION_BYTES = MemoryPlan.ofProcess().scaled(64 << 20);
 
     private final WatcherIndex watchers;
     private final Set<Watcher> concerned = new LinkedHashSet<>();

@@ -83,6 +83,7 @@ final class PackageTable {
                             "storage",
                             "snapshot",
                             "codec",
+                            "memory",
                             "replica.peers")),
             entry("replica.peers", Set.of("paxos.model", "paxos.message", "snapshot")),
             entry("service.metrics", Set.of()),

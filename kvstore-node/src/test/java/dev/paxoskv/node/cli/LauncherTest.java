@@ -119,7 +119,7 @@ class LauncherTest {
         assertThat(local).endsWith("node").contains("-Xmx1g");
         assertThat(local).containsAll(image.subList(0, image.indexOf("-jar")));
         assertThat(image)
-                .contains(G1, "-XX:+ExplicitGCInvokesConcurrent")
+                .contains(G1, "-XX:+ExplicitGCInvokesConcurrent", "-XX:MaxGCPauseMillis=50")
                 .contains("-ea:dev.paxoskv...", "-XX:MaxRAMPercentage=50", "-XX:InitialHeapSize=64m")
                 .doesNotContain("-XX:TieredStopAtLevel=1", "-Xmx1g");
     }

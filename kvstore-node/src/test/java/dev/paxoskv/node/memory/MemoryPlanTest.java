@@ -11,6 +11,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class MemoryPlanTest {
@@ -20,7 +21,7 @@ class MemoryPlanTest {
     private final AtomicLong data = new AtomicLong();
 
     private MemoryPlan plan(long heap, long cache) {
-        MemoryPlan plan = new MemoryPlan(heap);
+        MemoryPlan plan = new MemoryPlan(heap, () -> 3 * heap);
         plan.follow(cache, data::get);
         return plan;
     }
@@ -38,7 +39,44 @@ class MemoryPlanTest {
     }
 
     @Test
-    void dividesTheSmallestSupportedHeap() {
+    void allPartsFitIntoASmallHeap() {
+        for (long heap = 120 * MIB; heap < 512 * MIB; heap += MIB) {
+            MemoryPlan plan = plan(heap, plan(heap, 0).defaultCacheBytes());
+            assertThat(plan.safeDataBytes()).isEqualTo(plan.dataBytes());
+            for (int tenths = 0; tenths <= 10; tenths++) {
+                data.set(plan.dataBytes() * tenths / 10);
+                assertThat(plan.plannedBytes()).isLessThanOrEqualTo(heap);
+            }
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"128, 9, 35, 250", "256, 27, 109, 500", "512, 64, 256, 1000", "1536, 64, 768, 1000"})
+    void onlyASmallHeapHasSmallerDefaults(long heap, long cache, long dataLimit, int ofThousand) {
+        MemoryPlan plan = plan(heap * MIB, 0);
+        assertThat(plan.defaultCacheBytes()).isEqualTo(cache * MIB);
+        assertThat(plan.dataBytes()).isEqualTo(dataLimit * MIB);
+        assertThat(plan.scaled(1000)).isEqualTo(ofThousand);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"128, 384", "128, 4096", "256, 512", "512, 1024", "512, 1536", "1536, 2048", "16384, 32768"})
+    void theProcessFitsIntoItsContainer(long heap, long container) {
+        MemoryPlan plan = new MemoryPlan(heap * MIB, () -> container * MIB);
+        long network = 2 * (plan.unreadAnswerBytes() + plan.requestBytes()) + plan.firstMessageBytes();
+        assertThat(plan.residentBytes()).isBetween((heap + 200) * MIB + network, container * MIB);
+        assertThat(network).as("the JVM's limit for direct buffers").isLessThanOrEqualTo((heap - 32) * MIB);
+    }
+
+    @Test
+    void aContainerThatIsTooSmallStillAdmitsTheLargestRequest() {
+        MemoryPlan plan = new MemoryPlan(1000 * MIB, () -> 1024 * MIB);
+        assertThat(plan.residentBytes()).isGreaterThan(plan.containerBytes());
+        assertThat(plan.requestBytes()).isEqualTo(4 * MIB);
+    }
+
+    @Test
+    void dividesTheUsualHeap() {
         MemoryPlan plan = plan(512 * MIB, DEFAULT_CACHE);
         assertThat(plan.queueBytes()).isEqualTo(16 * MIB);
         assertThat(plan.readBytes()).isEqualTo(64 * MIB);
@@ -78,14 +116,6 @@ class MemoryPlanTest {
     void aLargeCacheLeavesLessForTheData() {
         assertThat(plan(512 * MIB, 164 * MIB).safeDataBytes()).isEqualTo(156 * MIB);
         assertThat(plan(512 * MIB, 1024 * MIB).safeDataBytes()).isZero();
-    }
-
-    @Test
-    void networkBuffersFitIntoTheDirectMemory() {
-        long heap = 512 * MIB;
-        MemoryPlan plan = plan(heap, DEFAULT_CACHE);
-        assertThat(2 * (plan.unreadAnswerBytes() + plan.requestBytes()) + plan.firstMessageBytes())
-                .isLessThan(heap);
     }
 
     @Test

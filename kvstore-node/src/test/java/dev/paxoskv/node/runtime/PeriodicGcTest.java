@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -30,6 +31,14 @@ class PeriodicGcTest {
     @ValueSource(strings = {"-XX:+UseG1GC", "-XX:+UseSerialGC -XX:+ExplicitGCInvokesConcurrent"})
     void startsNoFullCollection(String options) throws Exception {
         assertThat(gcLogWith(options)).isNotEmpty().noneMatch(line -> line.contains(EXPLICIT));
+    }
+
+    @Test
+    void collectsEarlyOnlyAfterALargeChangeOfTheData() {
+        try (PeriodicGc gc = new PeriodicGc()) {
+            assertThat(LongStream.of(10, 200, 240, 160, 140, 140, 20, 10).filter(mib -> gc.isDue(mib << 20)))
+                    .containsExactly(200L, 140L, 20L);
+        }
     }
 
     private static List<String> gcLogWith(String options) throws IOException, InterruptedException {
@@ -56,7 +65,7 @@ class PeriodicGcTest {
 
         static void main() {
             try (PeriodicGc gc = new PeriodicGc()) {
-                gc.start(Duration.ofMillis(10));
+                gc.start(Duration.ofMillis(10), () -> 0);
                 Await.until("the timer stops or collects", PATIENCE, () -> gc.isStopped() || pauses() >= PAUSES);
             }
         }

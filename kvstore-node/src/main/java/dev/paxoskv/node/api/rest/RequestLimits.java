@@ -46,7 +46,11 @@ public final class RequestLimits {
             BodyBudget arriving,
             RequestMetrics metrics,
             @ConfigProperty(name = "quarkus.http.limits.max-connections") int connections) {
-        this(exchanges, arriving, connections, MemoryPlan.ofProcess().calls());
+        this(
+                exchanges,
+                arriving,
+                MemoryPlan.ofProcess().scaled(connections),
+                MemoryPlan.ofProcess().calls());
         budgets.report(metrics, "http");
     }
 

@@ -1,5 +1,6 @@
 package dev.paxoskv.node.replica.lease;
 
+import dev.paxoskv.node.memory.MemoryPlan;
 import dev.paxoskv.node.replica.KeyValueService;
 import dev.paxoskv.node.replica.KeyValueService.Consistency;
 import dev.paxoskv.node.statemachine.Lease;
@@ -20,7 +21,7 @@ import java.util.Set;
  * <p>Thread-safe.
  */
 final class RememberedRenewals {
-    private static final int MAX_LEASES = 200_000;
+    private static final int MAX_LEASES = MemoryPlan.ofProcess().scaled(200_000);
 
     /** Most renewals are in the log after this time. */
     private static final long PAUSE_MILLIS = 200;

@@ -1,5 +1,6 @@
 package dev.paxoskv.node.replica.lease;
 
+import dev.paxoskv.node.memory.MemoryPlan;
 import dev.paxoskv.node.replica.KeyValueService;
 import dev.paxoskv.node.replica.KeyValueService.Consistency;
 import dev.paxoskv.node.replica.peers.RenewalBackup;
@@ -33,7 +34,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Thread-safe.
  */
 final class Renewals {
-    private static final int MAX_WAITING = 200_000;
+    private static final int MAX_WAITING = MemoryPlan.ofProcess().scaled(200_000);
     static final int MAX_BATCH = 20_000;
 
     /** The maximum number of commands that are not in the log yet. */
