@@ -22,7 +22,7 @@ public final class MemoryPlan {
     private static final long ROOMY_HEAP = 512 * MIB;
 
     /** The JVM outside the heap: its own code, classes, compiled code, the compilers, and the stacks of threads. */
-    private static final long JVM_BYTES = 176 * MIB;
+    private static final long JVM_BYTES = 184 * MIB;
 
     /** The tables of the collector, as a fraction of the heap. */
     private static final int COLLECTOR_SHARE = 32;
