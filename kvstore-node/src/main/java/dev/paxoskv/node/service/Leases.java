@@ -15,6 +15,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /** Leases: the keys of a lease are deleted when its clients stop renewing it. */
 public final class Leases {
@@ -59,35 +60,40 @@ public final class Leases {
     public CompletableFuture<AtRevision<Optional<Details>>> find(RequestContext request, long id, boolean withKeys) {
         Function<ReadView, AtRevision<Optional<Details>>> reader = view -> {
             view.authorization().requireLogin();
-            Optional<Lease> found = Optional.ofNullable(view.leases().find(id));
-            return new AtRevision<>(view.revision(), found.map(lease -> details(view, lease, withKeys)));
+            Optional<Details> found = withKeys
+                    ? view.leases().read(rows -> details(view, rows.find(id), true))
+                    : details(view, view.leases().find(id), false);
+            return new AtRevision<>(view.revision(), found);
         };
         return withKeys
                 ? access.readLong(request, Consistency.LINEARIZABLE, reader)
                 : access.read(request, Consistency.LINEARIZABLE, reader);
     }
 
-    private Details details(ReadView view, Lease lease, boolean withKeys) {
+    private Optional<Details> details(ReadView view, @Nullable Lease lease, boolean withKeys) {
+        if (lease == null) {
+            return Optional.empty();
+        }
         if (withKeys) {
             view.authorization().requireRead(List.of(lease));
         }
-        return new Details(lease.ttl(), keeper.remaining(lease), withKeys ? List.copyOf(lease.keys()) : List.of());
+        return Optional.of(new Details(lease.ttl(), keeper.remaining(lease), withKeys ? lease.keys() : List.of()));
     }
 
     /** Lists the ids of all leases, ordered by expiration. Needs the right to read the keys of all. */
     public CompletableFuture<AtRevision<List<Long>>> list(RequestContext request) {
-        // sorting needs constant values, but leases can be renewed at any time
-        record Remaining(long id, long millis, long renewal) {}
-        return access.readLong(request, Consistency.LINEARIZABLE, view -> {
-            view.authorization().requireRead(view.leases().all());
-            long time = view.leases().time();
-            return new AtRevision<>(
-                    view.revision(),
-                    view.leases().all().stream()
-                            .map(lease -> new Remaining(lease.id(), lease.remaining(time), lease.renewal()))
-                            .sorted(Comparator.comparingLong(Remaining::millis).thenComparingLong(Remaining::renewal))
-                            .map(Remaining::id)
-                            .toList());
-        });
+        return access.readLong(
+                request,
+                Consistency.LINEARIZABLE,
+                view -> view.leases().read(rows -> {
+                    view.authorization().requireRead(rows.all());
+                    long time = view.leases().time();
+                    Comparator<Lease> byRemaining = Comparator.comparingLong(lease -> lease.remaining(time));
+                    List<Long> ids = rows.all().stream()
+                            .sorted(byRemaining.thenComparingLong(Lease::renewal))
+                            .map(Lease::id)
+                            .toList();
+                    return new AtRevision<>(view.revision(), ids);
+                }));
     }
 }

@@ -75,7 +75,7 @@ public record SnapshotHeader(
                 takenMillis,
                 state.view().size(),
                 state.view().versionCount() - state.view().size(),
-                state.sessions().length,
+                state.sessionBytes(),
                 state.counters());
     }
 

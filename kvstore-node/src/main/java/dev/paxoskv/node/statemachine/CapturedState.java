@@ -1,5 +1,6 @@
 package dev.paxoskv.node.statemachine;
 
+import dev.paxoskv.node.statemachine.store.LazyBytes;
 import dev.paxoskv.node.statemachine.store.PinnedView;
 import dev.paxoskv.node.statemachine.store.StateView;
 
@@ -14,7 +15,7 @@ import dev.paxoskv.node.statemachine.store.StateView;
 public final class CapturedState implements AutoCloseable {
     private final PinnedView pinned;
     private final byte[] counters;
-    private final byte[] sessions;
+    private final LazyBytes sessions;
     private final long appliedSlot;
     private final long revision;
     private final long compactRevision;
@@ -22,7 +23,7 @@ public final class CapturedState implements AutoCloseable {
     CapturedState(
             PinnedView pinned,
             byte[] counters,
-            byte[] sessions,
+            LazyBytes sessions,
             long appliedSlot,
             long revision,
             long compactRevision) {
@@ -50,7 +51,12 @@ public final class CapturedState implements AutoCloseable {
 
     /** The sessions, leases, users, quotas, classes and times, in the form that {@link StateRestorer#complete} takes. */
     public byte[] sessions() {
-        return sessions;
+        return sessions.get();
+    }
+
+    /** The length of {@link #sessions()}, without encoding them. */
+    public int sessionBytes() {
+        return sessions.length();
     }
 
     /** The last slot that was applied. */
@@ -72,5 +78,6 @@ public final class CapturedState implements AutoCloseable {
     @Override
     public void close() {
         pinned.close();
+        sessions.get(); // releases the leases
     }
 }

@@ -1,109 +1,80 @@
 package dev.paxoskv.node.statemachine;
 
+import dev.paxoskv.node.statemachine.store.BinaryReader;
+import dev.paxoskv.node.statemachine.store.BinaryWriter;
 import dev.paxoskv.node.statemachine.store.KeyRanges;
-import dev.paxoskv.node.statemachine.store.Keys;
-import java.util.ArrayList;
+import java.nio.ByteBuffer;
+import java.util.Arrays;
 import java.util.List;
-import java.util.NavigableSet;
-import java.util.TreeSet;
-import org.jspecify.annotations.Nullable;
 
 /**
- * A lease: its keys are deleted when it expires, unless a client renews it. Any thread may read it; only the applier changes
- * it.
+ * A lease at the time when it was read: its keys are deleted when it expires, unless a client renews it. Thread-safe.
+ *
+ * @param id the id for clients
+ * @param ttl its TTL in seconds
+ * @param renewal the number of its last renewal among those of all leases; the grant counts as a renewal
+ * @param deadline the lease time at which it expires; {@link #UNDATED} until the leader has measured the time
+ * @param rows where each call looks up its keys
  */
-public final class Lease {
+public record Lease(long id, long ttl, long renewal, long deadline, LeaseRows rows) {
     /** The deadline of a lease that was granted or renewed since the leader last measured the time. */
     static final long UNDATED = Long.MAX_VALUE;
 
     private static final long MILLIS = 1000;
 
-    private final long id;
-    private final long ttl;
-    private final NavigableSet<byte[]> keys = new TreeSet<>(Keys.ORDER);
-    private volatile long deadline = UNDATED;
-    private volatile long renewal;
-
-    /** The place of its saved form; null while it has no deadline. Only {@link EncodedLeases} uses it. */
-    EncodedLeases.@Nullable Page page;
-
-    Lease(long id, long ttl) {
-        this.id = id;
-        this.ttl = ttl;
+    /** Reads the result of {@link #encoded()}. */
+    static Lease decode(long id, BinaryReader in, LeaseRows rows) {
+        return new Lease(id, in.getVarint(), in.getVarint(), in.getVarint(), rows);
     }
 
-    /** The id for clients. */
-    public long id() {
-        return id;
+    /** The numbers that follow the id in its saved form. */
+    byte[] encoded() {
+        ByteBuffer out = ByteBuffer.allocate(3 * BinaryWriter.LONGEST_VARINT);
+        putNumbers(out);
+        return Arrays.copyOf(out.array(), out.position());
     }
 
-    /** Its TTL in seconds. */
-    public long ttl() {
-        return ttl;
+    /** Writes its saved form. */
+    void writeTo(ByteBuffer out) {
+        putNumbers(out.putLong(id));
+    }
+
+    private void putNumbers(ByteBuffer out) {
+        BinaryWriter.putVarint(out, ttl);
+        BinaryWriter.putVarint(out, renewal);
+        BinaryWriter.putVarint(out, deadline);
     }
 
     /** The remaining time at a moment of the lease time, in milliseconds. Zero or less if it is about to expire. */
     public long remaining(long time) {
-        long end = deadline;
-        return end == UNDATED ? ttl * MILLIS : end - time;
+        return isDated() ? deadline - time : ttl * MILLIS;
     }
 
-    /** The keys attached to it, in ascending order. Shared arrays: do not modify them. */
-    public synchronized List<byte[]> keys() {
-        return new ArrayList<>(keys);
+    boolean isDated() {
+        return deadline != UNDATED;
+    }
+
+    Lease dated(long time) {
+        return new Lease(id, ttl, renewal, time + ttl * MILLIS, rows);
+    }
+
+    /** The keys attached to it, in ascending order. */
+    public List<byte[]> keys() {
+        return firstKeys(Integer.MAX_VALUE);
     }
 
     /** The first of its {@link #keys()}. */
-    public synchronized List<byte[]> firstKeys(int limit) {
-        return keys.stream().limit(limit).toList();
+    public List<byte[]> firstKeys(int limit) {
+        return rows.keys(id, LeaseRows.NO_BYTES).limit(limit).toList();
     }
 
     /** The number of its keys. */
-    public synchronized int keyCount() {
-        return keys.size();
+    public int keyCount() {
+        return rows.keyCount(id);
     }
 
     /** Whether a set contains all keys that are attached to it. */
-    synchronized boolean hasKeysOnlyIn(KeyRanges set) {
-        return set.containsAll(keys);
-    }
-
-    /** Returns false if the key was attached before. */
-    synchronized boolean attach(byte[] key) {
-        return keys.add(key);
-    }
-
-    /** Returns false if the key was not attached. */
-    synchronized boolean detach(byte[] key) {
-        return keys.remove(key);
-    }
-
-    /** The keys themselves, for the applier when they no longer change. */
-    NavigableSet<byte[]> attached() {
-        return keys;
-    }
-
-    /** The lease time at which it expires; {@link #UNDATED} until the leader has measured the time. */
-    long deadline() {
-        return deadline;
-    }
-
-    /** The number of its last renewal among those of all leases; the grant counts as a renewal. */
-    public long renewal() {
-        return renewal;
-    }
-
-    void renew(long number) {
-        renewal = number;
-        deadline = UNDATED;
-    }
-
-    void date(long time) {
-        deadline = time + ttl * MILLIS;
-    }
-
-    void restore(long storedRenewal, long storedDeadline) {
-        renewal = storedRenewal;
-        deadline = storedDeadline;
+    boolean hasKeysOnlyIn(KeyRanges set) {
+        return set.containsAll(from -> rows.keys(id, from).findFirst());
     }
 }

@@ -96,12 +96,8 @@ final class LeaseCommands {
 
     /** Deletes a lease and its keys, in order and in one revision. Returns the number of keys. */
     private int end(Lease lease) {
-        leases.remove(lease);
-        int keys = 0;
-        for (byte[] key : lease.attached()) {
-            revisions.delete(key);
-            keys++;
-        }
+        int keys = lease.keyCount();
+        leases.remove(lease, revisions::delete);
         revisions.commit();
         return keys;
     }

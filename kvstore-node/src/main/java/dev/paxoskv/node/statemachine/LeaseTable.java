@@ -1,5 +1,8 @@
 package dev.paxoskv.node.statemachine;
 
+import dev.paxoskv.node.packed.PackedMap;
+import dev.paxoskv.node.packed.Snapshot;
+import dev.paxoskv.node.statemachine.store.BinaryReader;
 import dev.paxoskv.node.statemachine.store.BinaryWriter;
 import dev.paxoskv.node.statemachine.store.DamagedStateException;
 import dev.paxoskv.node.statemachine.store.StateStore;
@@ -7,17 +10,14 @@ import dev.paxoskv.node.statemachine.store.VersionCursor;
 import dev.paxoskv.node.statemachine.store.VersionInfo;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Comparator;
-import java.util.Iterator;
-import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
-import java.util.TreeSet;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * All leases with their keys. Only the applier changes them; any thread may read the last applied state.
+ * All leases with their keys, as {@link LeaseRows}. Only the applier changes them; any thread may read the last applied state.
  *
  * <p>Deadlines are moments of the <em>lease time</em>: the number of milliseconds during which there was a leader. The state
  * machine has no clock. It learns the time from {@code Operation.LeaseTime} commands, so it is the same on every member, and
@@ -27,23 +27,16 @@ public final class LeaseTable {
     /** The maximum number of leases. */
     public static final int MAX_LEASES = 1_000_000;
 
-    /** The memory of a lease: its objects, its entries in this table, and the copies of its encoded form in a checkpoint. */
-    static final int LEASE_BYTES = 320;
+    /** The memory of a lease beside its rows: the copies of its saved form in a checkpoint and a snapshot, or its part of a list. */
+    static final int COPIES_BYTES = 128;
 
-    /** The memory of an attached key without its bytes: an entry of a tree, and an array that the index may not share. */
-    static final int KEY_BYTES = 56;
+    private static final long EMPTY_BYTES = new PackedMap().bytes();
 
-    private static final Comparator<Lease> BY_DEADLINE =
-            Comparator.comparingLong(Lease::deadline).thenComparingLong(Lease::id);
+    private PackedMap map = new PackedMap();
+    private LeaseRows rows = new LeaseRows(map, this);
 
-    private final Map<Long, Lease> byId = new TreeMap<>();
-    private final TreeSet<Lease> byDeadline = new TreeSet<>(BY_DEADLINE);
-
-    /** The leases with a deadline again, ready for a checkpoint. */
-    private final EncodedLeases encoded = new EncodedLeases();
-
-    /** Leases without a deadline, in the order of their last renewals. */
-    private final LinkedHashSet<Lease> undated = new LinkedHashSet<>();
+    /** The length of all leases in their saved form. */
+    private int savedBytes;
 
     /** The keys that a transaction in progress attaches and detaches. */
     private final List<Attachment> tentative = new ArrayList<>();
@@ -51,7 +44,6 @@ public final class LeaseTable {
     private boolean inTransaction;
     private boolean discarded;
     private volatile int size;
-    private volatile long keyBytes;
     private volatile long time;
     private volatile long renewals;
     private volatile long datedRenewals;
@@ -67,20 +59,32 @@ public final class LeaseTable {
     }
 
     /** The approximate memory use of the leases and their keys. */
-    public long bytes() {
-        return (long) size * LEASE_BYTES + keyBytes;
+    public synchronized long bytes() {
+        return (long) size * COPIES_BYTES + map.bytes() - EMPTY_BYTES;
     }
 
     /** Returns the lease with an id; null if there is none. */
     public synchronized @Nullable Lease find(long id) {
         requireLeases();
-        return byId.get(id);
+        return rows.find(id);
     }
 
-    /** All leases, by id. */
+    /** All leases, by id. An iteration may show changes that are applied meanwhile. */
     public synchronized Collection<Lease> all() {
         requireLeases();
-        return List.copyOf(byId.values());
+        return rows.all();
+    }
+
+    /** Reads the leases and keys of one moment, without delaying the applier. They are valid until the reader returns. */
+    public <T> T read(Function<LeaseRows, T> reader) {
+        try (Snapshot frozen = freeze()) {
+            return reader.apply(new LeaseRows(frozen, frozen));
+        }
+    }
+
+    private synchronized Snapshot freeze() {
+        requireLeases();
+        return map.freeze();
     }
 
     /** An empty result would tell clients that their leases have expired. */
@@ -102,12 +106,12 @@ public final class LeaseTable {
 
     /** Whether a lease has no deadline yet, because the leader has not measured the time since its last renewal. */
     public synchronized boolean hasUndated() {
-        return !undated.isEmpty();
+        return rows.undated().findFirst().isPresent();
     }
 
     /** The earliest deadline; {@link Long#MAX_VALUE} if there is none. */
     public synchronized long firstDeadline() {
-        return byDeadline.isEmpty() ? Long.MAX_VALUE : byDeadline.first().deadline();
+        return rows.dated().mapToLong(Lease::deadline).findFirst().orElse(Long.MAX_VALUE);
     }
 
     /** The number of leases that expired since this process started. */
@@ -118,51 +122,61 @@ public final class LeaseTable {
     // --- applier ---
 
     synchronized Lease grant(long id, long ttl) {
-        Lease lease = new Lease(id, ttl);
-        byId.put(id, lease);
-        size = byId.size();
-        renew(lease);
+        renewals++;
+        Lease lease = new Lease(id, ttl, renewals, Lease.UNDATED, rows);
+        put(lease);
         return lease;
     }
 
-    synchronized void renew(Lease lease) {
-        forgetDeadline(lease);
-        renewals++;
-        lease.renew(renewals);
-        undated.add(lease);
+    void renew(Lease lease) {
+        grant(lease.id(), lease.ttl());
     }
 
-    private void addDated(Lease lease) {
-        byDeadline.add(lease);
-        encoded.add(lease);
-    }
-
-    private void forgetDeadline(Lease lease) {
-        byDeadline.remove(lease);
-        encoded.remove(lease);
-        undated.remove(lease);
-    }
-
-    /** Removes a lease. Its keys remain, but are no longer attached. */
-    synchronized void remove(Lease lease) {
-        byId.remove(lease.id());
-        size = byId.size();
-        forgetDeadline(lease);
-        for (byte[] key : lease.attached()) {
-            keyBytes -= KEY_BYTES + key.length;
+    /** Adds a lease, or replaces the one with its id. */
+    private synchronized void put(Lease lease) {
+        Lease before = rows.find(lease.id());
+        byte[] encoded = lease.encoded();
+        map.put(LeaseRows.leaseRow(lease.id()), encoded);
+        if (before == null) {
+            size++;
+        } else {
+            forget(before);
         }
-        assert size > 0 ? keyBytes >= 0 : keyBytes == 0 : size + " leases count " + keyBytes + " bytes of keys";
+        map.put(LeaseRows.queueRow(lease), LeaseRows.NO_BYTES);
+        savedBytes += Long.BYTES + encoded.length;
+    }
+
+    private void forget(Lease lease) {
+        boolean wasQueued = map.remove(LeaseRows.queueRow(lease));
+        assert wasQueued : "lease " + lease.id() + " has changed since it was read";
+        savedBytes -= Long.BYTES + lease.encoded().length;
+    }
+
+    /** Removes a lease, and then detaches its keys and passes them on in order. */
+    void remove(Lease lease, Consumer<byte[]> detached) {
+        synchronized (this) {
+            map.remove(LeaseRows.leaseRow(lease.id()));
+            forget(lease);
+            size--;
+        }
+        lease.rows().keys(lease.id(), LeaseRows.NO_BYTES).forEachOrdered(key -> {
+            carryOut(new Attachment(key, lease.id(), 0));
+            detached.accept(key);
+        });
+        assert size > 0 || map.count() == 0 : map.count() + " rows belong to no lease";
+    }
+
+    /** Returns a part of the memory of removed leases and keys. Returns false if there was nothing to do. */
+    synchronized boolean shrink() {
+        return map.shrink();
     }
 
     /** See {@link StateMachine#discardLeases()}. */
     synchronized void discard() {
         discarded = true;
-        byId.clear();
-        byDeadline.clear();
-        encoded.clear();
-        undated.clear();
+        map = new PackedMap();
+        rows = new LeaseRows(map, this);
         size = 0;
-        keyBytes = 0;
     }
 
     /**
@@ -173,19 +187,13 @@ public final class LeaseTable {
      */
     synchronized void advance(long measured, long seen) {
         time = Math.max(time, measured);
-        Iterator<Lease> renewed = undated.iterator();
-        while (renewed.hasNext()) {
-            Lease lease = renewed.next();
-            if (lease.renewal() > seen) {
-                break;
-            }
-            renewed.remove();
-            lease.date(time);
-            addDated(lease);
-        }
+        renewedUpTo(seen).forEachOrdered(lease -> put(lease.dated(time)));
         datedRenewals = Math.max(datedRenewals, Math.min(seen, renewals));
-        assert byDeadline.size() + undated.size() == size : "a lease neither has a deadline nor waits for one";
-        assert encoded.size() == byDeadline.size() : "a checkpoint would not have the current leases";
+        assert rows.queued() == size : "a lease neither has a deadline nor waits for one";
+    }
+
+    private Stream<Lease> renewedUpTo(long seen) {
+        return rows.undated().takeWhile(lease -> lease.renewal() <= seen);
     }
 
     /**
@@ -196,9 +204,9 @@ public final class LeaseTable {
         if (seen < datedRenewals) {
             return;
         }
-        int before = undated.size();
+        boolean setsDeadlines = renewedUpTo(seen).findFirst().isPresent();
         advance(measured, seen);
-        if (undated.size() < before) {
+        if (setsDeadlines) {
             renewals++; // a leader that measured the time before has seen less
             datedRenewals = renewals;
         }
@@ -206,7 +214,10 @@ public final class LeaseTable {
 
     /** Returns the lease that expired first; null if none has expired. */
     synchronized @Nullable Lease firstExpired() {
-        return firstDeadline() > time ? null : byDeadline.first();
+        return rows.dated()
+                .findFirst()
+                .filter(lease -> lease.deadline() <= time)
+                .orElse(null);
     }
 
     synchronized void countExpired() {
@@ -227,17 +238,15 @@ public final class LeaseTable {
     }
 
     private synchronized void carryOut(Attachment change) {
-        Lease left = find(change.from);
-        if (left != null && left.detach(change.key)) {
-            keyBytes -= KEY_BYTES + change.key.length;
+        if (change.from != 0) {
+            map.remove(LeaseRows.keyRow(change.from, change.key));
         }
         attach(change.key, change.to);
     }
 
     private synchronized void attach(byte[] key, long id) {
-        Lease lease = find(id);
-        if (lease != null && lease.attach(key)) {
-            keyBytes += KEY_BYTES + key.length;
+        if (id != 0 && find(id) != null) {
+            map.put(LeaseRows.keyRow(id, key), LeaseRows.NO_BYTES);
         }
     }
 
@@ -269,26 +278,23 @@ public final class LeaseTable {
         datedRenewals = storedDated;
     }
 
-    /** Restores a lease. Call it for those without a deadline in the order of their renewals. */
-    synchronized void restore(Lease lease) {
-        byId.put(lease.id(), lease);
-        size = byId.size();
-        if (lease.deadline() == Lease.UNDATED) {
-            undated.add(lease);
-        } else {
-            addDated(lease);
-        }
+    /** Restores a lease from its saved form. */
+    synchronized void restore(BinaryReader in) {
+        put(Lease.decode(in.getFixed(), in, rows));
     }
 
     /**
-     * Writes the number of leases, those with a deadline, and the other ones in the order of their renewals. Only the latter are
-     * encoded now; the leader dates them about twice a second. No lease may change before {@link BinaryWriter#toBytes}.
+     * Writes the number of leases, and the leases as they are now, in constant time: {@link BinaryWriter#toBytes} encodes them.
+     *
+     * @param order lists all leases
      */
-    synchronized void writeTo(BinaryWriter out) {
-        requireLeases();
-        out.putVarint(encoded.size() + undated.size());
-        encoded.writeTo(out);
-        undated.forEach(lease -> EncodedLeases.write(out, lease));
+    synchronized void writeTo(BinaryWriter out, Function<LeaseRows, Stream<Lease>> order) {
+        Snapshot frozen = freeze();
+        out.putVarint(size).putLater(savedBytes, bytes -> {
+            try (frozen) {
+                order.apply(new LeaseRows(frozen, frozen)).forEachOrdered(lease -> lease.writeTo(bytes));
+            }
+        });
     }
 
     /** The value of {@link #renewals()} up to which the lease time is known. */

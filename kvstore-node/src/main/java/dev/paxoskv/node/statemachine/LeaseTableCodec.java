@@ -6,14 +6,14 @@ import dev.paxoskv.node.statemachine.session.SessionTable;
 import dev.paxoskv.node.statemachine.store.BinaryReader;
 import dev.paxoskv.node.statemachine.store.BinaryWriter;
 import java.util.Comparator;
-import java.util.List;
-import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * Encodes the session table and the leases. If there was never a lease, the result is the session table alone, which
  * versions without leases can read.
  *
- * <p>The order of leases with a deadline has no meaning, and differs between members.
+ * <p>The order of leases with a deadline has no meaning. The others follow them in the order of their renewals, which releases rely on.
  */
 final class LeaseTableCodec {
     /** The first byte, which {@link SessionCodec} never uses. */
@@ -31,18 +31,19 @@ final class LeaseTableCodec {
 
     /** The same bytes for equal tables on every member. Sorts all leases, so it is too slow for a checkpoint. */
     static BinaryWriter encodeSorted(SessionTable sessions, LeaseTable leases) {
-        return encode(SessionCodec.encode(sessions), leases, out -> {
-            List<Lease> all = leases.all().stream().sorted(ORDER).toList();
-            out.putVarint(all.size());
-            all.forEach(lease -> EncodedLeases.write(out, lease));
-        });
+        return encode(
+                SessionCodec.encode(sessions),
+                leases,
+                rows -> rows.all().stream().sorted(ORDER));
     }
 
     private static BinaryWriter encode(BinaryWriter sessions, LeaseTable leases) {
-        return encode(sessions, leases, leases::writeTo);
+        return encode(
+                sessions, leases, rows -> Stream.concat(rows.all().stream().filter(Lease::isDated), rows.undated()));
     }
 
-    private static BinaryWriter encode(BinaryWriter sessions, LeaseTable leases, Consumer<BinaryWriter> writeLeases) {
+    private static BinaryWriter encode(
+            BinaryWriter sessions, LeaseTable leases, Function<LeaseRows, Stream<Lease>> order) {
         if (leases.isUnused()) {
             return sessions;
         }
@@ -51,7 +52,7 @@ final class LeaseTableCodec {
                 .putFixed(leases.time())
                 .putFixed(leases.renewals())
                 .putFixed(leases.datedRenewals());
-        writeLeases.accept(out);
+        leases.writeTo(out, order);
         return out.putBytesOf(sessions);
     }
 
@@ -69,9 +70,7 @@ final class LeaseTableCodec {
         leases.restore(in.getFixed(), in.getFixed(), in.getFixed());
         int count = in.getCount();
         for (int i = 0; i < count; i++) {
-            Lease lease = new Lease(in.getFixed(), in.getVarint());
-            lease.restore(in.getVarint(), in.getVarint());
-            leases.restore(lease);
+            leases.restore(in);
         }
         byte[] sessions = in.getBytes();
         in.requireEnd();

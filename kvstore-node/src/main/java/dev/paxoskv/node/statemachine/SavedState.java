@@ -3,6 +3,7 @@ package dev.paxoskv.node.statemachine;
 import dev.paxoskv.node.statemachine.session.SessionTable;
 import dev.paxoskv.node.statemachine.store.BinaryReader;
 import dev.paxoskv.node.statemachine.store.BinaryWriter;
+import dev.paxoskv.node.statemachine.store.LazyBytes;
 import dev.paxoskv.node.statemachine.store.StateHash;
 import dev.paxoskv.node.statemachine.store.StateStore;
 import java.util.function.BiConsumer;
@@ -43,7 +44,8 @@ final class SavedState {
     }
 
     void save(long appliedSlot) {
-        put(store::putMeta, counters(appliedSlot), tables());
+        store.putMeta(COUNTERS, counters(appliedSlot));
+        store.putMeta(SESSIONS, tables());
     }
 
     /** Writes the entries, for example those of a capture of another state machine. */
@@ -69,19 +71,19 @@ final class SavedState {
     }
 
     /** The sessions, the leases, the users, the quotas, the classes and the times of revisions, in bytes. */
-    byte[] tables() {
+    LazyBytes tables() {
         return tables(LeaseTableCodec.encode(sessions, leases));
     }
 
     /** The same in an order that is equal on all members. */
     byte[] sortedTables() {
-        return tables(LeaseTableCodec.encodeSorted(sessions, leases));
+        return tables(LeaseTableCodec.encodeSorted(sessions, leases)).get();
     }
 
-    private byte[] tables(BinaryWriter sessionsAndLeases) {
+    private LazyBytes tables(BinaryWriter sessionsAndLeases) {
         BinaryWriter others = QuotaTableCodec.encode(quotas, AuthTableCodec.encode(auth.state(), sessionsAndLeases));
         return RevisionTimesCodec.encode(revisions.times(), ClassTableCodec.encode(classes, others))
-                .toBytes();
+                .toLazyBytes();
     }
 
     /** Restores everything from the store; returns the applied slot. A store without saved state is new. */

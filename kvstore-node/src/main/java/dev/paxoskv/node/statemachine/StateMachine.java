@@ -251,7 +251,8 @@ public final class StateMachine {
         if (maxVersions <= 0) {
             throw new IllegalArgumentException("maxVersions must be positive (got " + maxVersions + ")");
         }
-        return store.compact(maxVersions);
+        boolean shrunk = leases.shrink();
+        return store.compact(maxVersions) || shrunk;
     }
 
     /**

@@ -25,7 +25,7 @@ final class PackageTable {
             entry("paxos", Set.of("paxos.model", "paxos.message")),
             entry("paxos.formation", Set.of("paxos.model")),
             entry("paxos.session", Set.of("paxos.model", "paxos.message", "paxos")),
-            entry("statemachine", Set.of()),
+            entry("statemachine", Set.of("packed")),
             // storage returns recovered data in a record of the core
             entry("storage", Set.of("paxos.model", "paxos", "statemachine", "memory", "packed")),
             entry("storage.mvstore", Set.of("paxos.model", "paxos", "statemachine", "storage", "memory")),

@@ -29,6 +29,7 @@ import dev.paxoskv.node.statemachine.store.Keys;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.NavigableSet;
+import java.util.Optional;
 import java.util.Random;
 import java.util.TreeSet;
 import java.util.stream.Stream;
@@ -67,7 +68,8 @@ class AuthorizationModelTest {
                 keys.add(key(random));
             }
             boolean all = keys.stream().allMatch(key -> ranges.contains(new KeyRange(key, Keys.successor(key))));
-            assertThat(ranges.containsAll(keys)).isEqualTo(all);
+            assertThat(ranges.containsAll(first -> Optional.ofNullable(keys.ceiling(first))))
+                    .isEqualTo(all);
             contained += all ? 1 : 0;
         }
         assertThat(contained).isBetween(SEEDS * ROUNDS / 20, SEEDS * ROUNDS * 19 / 20);

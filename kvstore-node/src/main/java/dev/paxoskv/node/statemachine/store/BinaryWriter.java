@@ -3,6 +3,7 @@ package dev.paxoskv.node.statemachine.store;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 
 /**
  * Collects numbers and byte strings for one array. Long byte strings are only copied into that array, so they must not
@@ -15,8 +16,8 @@ public final class BinaryWriter {
     private static final int BUFFER_BYTES = 16 << 10;
     private static final int LONGEST_COPIED = 1024;
 
-    /** The pieces before the buffer, ready to be read. */
-    private final List<ByteBuffer> pieces = new ArrayList<>();
+    /** The pieces before the buffer. Each appends itself to the result. */
+    private final List<Consumer<ByteBuffer>> pieces = new ArrayList<>();
 
     private int pieceBytes;
     private ByteBuffer buffer = ByteBuffer.allocate(BUFFER_BYTES);
@@ -52,17 +53,15 @@ public final class BinaryWriter {
         if (value.length <= LONGEST_COPIED) {
             withRoom(value.length).put(value);
         } else {
-            putShared(value, value.length);
+            putLater(value.length, all -> all.put(value));
         }
         return this;
     }
 
-    /** Writes the first bytes of an array, without their number. They must not change before {@link #toBytes}. */
-    public void putShared(byte[] bytes, int length) {
-        if (buffer.position() > 0) {
-            endPiece();
-        }
-        add(ByteBuffer.wrap(bytes, 0, length));
+    /** Leaves room for exactly this number of bytes, which each call of {@link #toBytes} lets a function write. */
+    public void putLater(int length, Consumer<ByteBuffer> piece) {
+        endPiece();
+        add(length, piece);
     }
 
     /** Writes the bytes of another writer as one byte string, like {@link #putBytes}. */
@@ -70,7 +69,8 @@ public final class BinaryWriter {
         other.endPiece();
         putVarint(other.pieceBytes);
         endPiece();
-        other.pieces.forEach(this::add);
+        pieces.addAll(other.pieces);
+        pieceBytes = Math.addExact(pieceBytes, other.pieceBytes);
         return this;
     }
 
@@ -78,12 +78,21 @@ public final class BinaryWriter {
     public byte[] toBytes() {
         endPiece();
         ByteBuffer all = ByteBuffer.allocate(pieceBytes);
-        pieces.forEach(piece -> all.put(piece.array(), piece.arrayOffset(), piece.limit()));
+        pieces.forEach(piece -> piece.accept(all));
+        if (all.hasRemaining()) {
+            throw new IllegalStateException(all.remaining() + " announced bytes were not written");
+        }
         return all.array();
     }
 
+    /** Leaves {@link #toBytes} to the thread that needs the result. Do not use this writer afterwards. */
+    public LazyBytes toLazyBytes() {
+        endPiece();
+        return new LazyBytes(pieceBytes, this::toBytes);
+    }
+
     /** Returns the buffer for the next bytes, with room for at least this number. */
-    public ByteBuffer withRoom(int bytes) {
+    private ByteBuffer withRoom(int bytes) {
         if (buffer.remaining() < bytes) {
             endPiece();
             buffer = ByteBuffer.allocate(BUFFER_BYTES);
@@ -93,14 +102,15 @@ public final class BinaryWriter {
 
     /** Makes the written part of the buffer a piece, and continues with the rest of it. */
     private void endPiece() {
-        add(buffer.slice(0, buffer.position()));
-        buffer = buffer.slice();
+        ByteBuffer written = buffer;
+        if (written.position() > 0) {
+            add(written.position(), all -> all.put(written.array(), written.arrayOffset(), written.position()));
+            buffer = written.slice();
+        }
     }
 
-    private void add(ByteBuffer piece) {
-        if (piece.hasRemaining()) {
-            pieces.add(piece);
-            pieceBytes = Math.addExact(pieceBytes, piece.remaining());
-        }
+    private void add(int length, Consumer<ByteBuffer> piece) {
+        pieces.add(piece);
+        pieceBytes = Math.addExact(pieceBytes, length);
     }
 }

@@ -4,8 +4,9 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
-import java.util.NavigableSet;
+import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Function;
 
 /** A set of keys, as ranges. Ranges that touch are merged, so a range that several of them cover together is contained. Immutable. */
 public final class KeyRanges {
@@ -28,16 +29,20 @@ public final class KeyRanges {
         return candidate != null && candidate.getValue().contains(range);
     }
 
-    /** Whether all of these keys are in the set. Looks up one key for each range, however many keys there are. */
-    public boolean containsAll(NavigableSet<byte[]> keys) {
-        byte[] next = keys.isEmpty() ? null : keys.first();
+    /**
+     * Whether all of some keys are in the set. Looks up one key for each range, however many keys there are.
+     *
+     * @param ceiling returns the first of them that is not before a key
+     */
+    public boolean containsAll(Function<byte[], Optional<byte[]>> ceiling) {
+        byte[] next = ceiling.apply(new byte[0]).orElse(null);
         while (next != null) {
             Map.Entry<byte[], KeyRange> candidate = byStart.floorEntry(next);
             if (candidate == null || !Keys.isBefore(next, candidate.getValue().to())) {
                 return false;
             }
             byte[] end = candidate.getValue().to();
-            next = end == null ? null : keys.ceiling(end);
+            next = end == null ? null : ceiling.apply(end).orElse(null);
         }
         return true;
     }

@@ -44,6 +44,11 @@ public interface StateStore extends StateView {
     /** Puts a small named entry. */
     void putMeta(String name, byte[] value);
 
+    /** The same for an entry that the thread of the next checkpoint may encode. */
+    default void putMeta(String name, LazyBytes value) {
+        putMeta(name, value.get());
+    }
+
     /**
      * Returns an immutable view of the current state for readers on any thread. The applier calls this after every group of
      * commands, so the cost must not depend on the size of the state.

@@ -1,6 +1,7 @@
 package dev.paxoskv.node.storage.mvstore;
 
 import dev.paxoskv.node.statemachine.store.DamagedStateException;
+import dev.paxoskv.node.statemachine.store.LazyBytes;
 import dev.paxoskv.node.storage.versions.StateFile;
 import java.util.concurrent.CancellationException;
 import java.util.function.BooleanSupplier;
@@ -15,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 /** The blocks of a state, or temporary ones, in a map of the store file. */
 final class MvStateFile implements StateFile {
     private final MVMap<Long, byte[]> blocks;
-    private final MVMap<String, byte[]> meta;
+    private final MetaMap meta;
     private final long generation;
     private final DamagedState damaged;
     private final Failure failure;
@@ -36,7 +37,7 @@ final class MvStateFile implements StateFile {
      */
     MvStateFile(
             MVMap<Long, byte[]> blocks,
-            MVMap<String, byte[]> meta,
+            MetaMap meta,
             long generation,
             DamagedState damaged,
             Failure failure,
@@ -165,6 +166,11 @@ final class MvStateFile implements StateFile {
 
     @Override
     public void putMeta(String name, byte[] value) {
+        putMeta(name, LazyBytes.of(value));
+    }
+
+    @Override
+    public void putMeta(String name, LazyBytes value) {
         try {
             meta.put(StateMaps.metaPrefix(generation) + name, value);
         } catch (MVStoreException e) {

@@ -104,7 +104,7 @@ final class StateMaps {
     }
 
     /** Removes a state. Its pages are free as soon as no kept version of the file needs them. */
-    void remove(long generation, MVMap<String, byte[]> meta) {
+    void remove(long generation, MetaMap meta) {
         remove(VERSIONS, generation, () -> versions(generation, () -> {}));
         removeHeads(generation);
         removeSorting(generation);

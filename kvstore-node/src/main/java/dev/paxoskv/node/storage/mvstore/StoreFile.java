@@ -13,7 +13,6 @@ import org.h2.mvstore.MVStore;
 import org.h2.mvstore.MVStoreException;
 import org.h2.mvstore.type.DataType;
 import org.h2.mvstore.type.LongDataType;
-import org.h2.mvstore.type.StringDataType;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -51,7 +50,7 @@ public final class StoreFile implements AutoCloseable {
     private final FileCompaction compaction;
     private final MVMap<Long, StoredEntry> log;
     private final MVMap<Long, byte[]> reconfigurations;
-    private final MVMap<String, byte[]> meta;
+    private final MetaMap meta;
     private final StateMaps states;
 
     private StoreFile(String path, DiskFileStore file, MVStore store) {
@@ -61,7 +60,7 @@ public final class StoreFile implements AutoCloseable {
         this.compaction = new FileCompaction(file, store);
         this.log = openMap(store, "log", LongDataType.INSTANCE, StoredEntry.Type.INSTANCE);
         this.reconfigurations = openMap(store, "reconfigurations", LongDataType.INSTANCE, BytesType.INSTANCE);
-        this.meta = openMap(store, "meta", StringDataType.INSTANCE, BytesType.INSTANCE);
+        this.meta = new MetaMap(store);
         this.states = new StateMaps(store);
         // map numbers only grow, and states are always created later
         file.stateMapsFrom(1 + Math.max(log.getId(), Math.max(reconfigurations.getId(), meta.getId())));
@@ -105,7 +104,7 @@ public final class StoreFile implements AutoCloseable {
         return reconfigurations;
     }
 
-    MVMap<String, byte[]> meta() {
+    MetaMap meta() {
         return meta;
     }
 

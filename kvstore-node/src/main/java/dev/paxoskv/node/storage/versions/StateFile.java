@@ -1,6 +1,7 @@
 package dev.paxoskv.node.storage.versions;
 
 import dev.paxoskv.node.statemachine.store.DamagedStateException;
+import dev.paxoskv.node.statemachine.store.LazyBytes;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -40,6 +41,11 @@ public interface StateFile {
 
     /** Adds or replaces a named entry. */
     void putMeta(String name, byte[] value);
+
+    /** The same for an entry that the thread of the next checkpoint may encode. */
+    default void putMeta(String name, LazyBytes value) {
+        putMeta(name, value.get());
+    }
 
     /**
      * Called after each block of a long change. The file may write unsaved data to disk, so that a command of any size needs

@@ -1,6 +1,7 @@
 package dev.paxoskv.node.storage.versions;
 
 import dev.paxoskv.node.packed.PackedCache;
+import dev.paxoskv.node.statemachine.store.LazyBytes;
 import dev.paxoskv.node.statemachine.store.PinnedView;
 import dev.paxoskv.node.statemachine.store.StateStore;
 import dev.paxoskv.node.statemachine.store.StateView;
@@ -203,6 +204,11 @@ public final class VersionStore implements StateStore {
     @Override
     public byte @Nullable [] meta(String name) {
         return file.meta(name);
+    }
+
+    @Override
+    public void putMeta(String name, LazyBytes value) {
+        file.putMeta(name, value);
     }
 
     @Override

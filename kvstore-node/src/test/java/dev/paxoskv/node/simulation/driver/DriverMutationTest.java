@@ -79,14 +79,11 @@ class DriverMutationTest {
         return Stream.of(
                 new Defect(
                         "an ended lease leaves its keys",
-                        new Patch("statemachine/LeaseCommands.java", "revisions.delete(key);", ""),
+                        new Patch("statemachine/LeaseCommands.java", "revisions::delete", "_ -> {}"),
                         1),
                 new Defect(
                         "a lease expires early",
-                        new Patch(
-                                "statemachine/Lease.java",
-                                "deadline = time + ttl * MILLIS;",
-                                "deadline = time + ttl * MILLIS / 4;"),
+                        new Patch("statemachine/Lease.java", "time + ttl * MILLIS", "time + ttl * MILLIS / 4"),
                         1),
                 new Defect(
                         "a start or a snapshot forgets the keys of leases",
