@@ -21,8 +21,8 @@ public final class MemoryPlan {
     /** Below this heap, the limits that are usually constant shrink too. */
     private static final long ROOMY_HEAP = 512 * MIB;
 
-    /** The JVM outside the heap: its own code, classes, compiled code, the compilers, and the stacks of threads. */
-    private static final long JVM_BYTES = 184 * MIB;
+    /** The JVM outside the heap: its own code, classes, compiled code, the compilers, stacks, and what the C library keeps. */
+    private static final long JVM_BYTES = 232 * MIB;
 
     /** The tables of the collector, as a fraction of the heap. */
     private static final int COLLECTOR_SHARE = 32;
@@ -115,6 +115,15 @@ public final class MemoryPlan {
     /** The limit for the index of all keys and the leases together: half of the heap, or what a small heap has left. */
     public long dataBytes() {
         return Math.clamp(heap - fixedBytes(defaultCacheBytes()) - LEAST_SHARED_BYTES, heap / 8, heap / 2);
+    }
+
+    /** Returns the smallest heap whose {@link #dataBytes()} are at least this many. */
+    public static long heapFor(long dataBytes) {
+        long heap = Math.ceilDiv(2 * dataBytes, MIB) * MIB;
+        while (new MemoryPlan(heap, () -> Long.MAX_VALUE).dataBytes() < dataBytes) {
+            heap += MIB;
+        }
+        return heap;
     }
 
     /** The current size of the index and the leases. */

@@ -56,11 +56,13 @@ class MemoryPlanTest {
         MemoryPlan plan = plan(heap * MIB, 0);
         assertThat(plan.defaultCacheBytes()).isEqualTo(cache * MIB);
         assertThat(plan.dataBytes()).isEqualTo(dataLimit * MIB);
+        assertThat(MemoryPlan.heapFor(dataLimit * MIB)).isEqualTo(heap * MIB);
         assertThat(plan.scaled(1000)).isEqualTo(ofThousand);
     }
 
     @ParameterizedTest
-    @CsvSource({"128, 384", "128, 4096", "256, 512", "512, 1024", "512, 1536", "1536, 2048", "16384, 32768"})
+    @CsvSource({"128, 424", "128, 4096", "256, 556", "512, 820", "512, 1024", "512, 1536", "1536, 2048", "16384, 32768"
+    })
     void theProcessFitsIntoItsContainer(long heap, long container) {
         MemoryPlan plan = new MemoryPlan(heap * MIB, () -> container * MIB);
         long network = 2 * (plan.unreadAnswerBytes() + plan.requestBytes()) + plan.firstMessageBytes();

@@ -1,5 +1,7 @@
 package dev.paxoskv.node.replica.space;
 
+import dev.paxoskv.node.memory.MemoryPlan;
+
 /**
  * The approximate memory use of a member's data, in bytes.
  *
@@ -14,8 +16,8 @@ public record DataMemory(long indexBytes, long leaseBytes, long limitBytes) {
         return indexBytes + leaseBytes;
     }
 
-    /** A heap in whose half the data can grow by a tenth. */
+    /** A heap in which the data can grow by a tenth. */
     long neededHeapBytes() {
-        return 2 * (usedBytes() + usedBytes() / 10);
+        return MemoryPlan.heapFor(usedBytes() + usedBytes() / 10);
     }
 }
