@@ -33,8 +33,8 @@ public final class MemoryPlan {
     /** Each client port has two shares for answers and one for requests, and the peer port has one. */
     private static final int NETWORK_SHARES = 7;
 
-    /** Enough for the largest request. */
-    private static final long LEAST_NETWORK_SHARE = 4 * MIB;
+    /** Enough for usual bursts. A tighter container gets a warning, because all shares are rarely full at once. */
+    private static final int LEAST_NETWORK_SHARE = 32 << 20;
 
     /** The frameworks, the connections, and the cache for the inner pages of the store file. */
     private static final long PROCESS_BYTES = 32 * MIB;
@@ -226,7 +226,7 @@ public final class MemoryPlan {
     /** By default, the JVM allows as many bytes for direct buffers as for the heap, whatever the container has. */
     private long networkShare() {
         long direct = Math.min(heap, containerBytes() - heap - jvmBytes());
-        return Math.min(heap / 8, Math.max(LEAST_NETWORK_SHARE, (direct - BUFFER_BYTES) / NETWORK_SHARES));
+        return Math.min(heap / 8, Math.max(scaled(LEAST_NETWORK_SHARE), (direct - BUFFER_BYTES) / NETWORK_SHARES));
     }
 
     /** The limit for the answers that the clients of one port have not read. */

@@ -30,7 +30,7 @@ public final class Watches implements AutoCloseable {
     private static final Logger LOG = Logger.getLogger(Watches.class);
 
     /** Each uses about 600 bytes of memory. */
-    private static final int MOST_WATCHERS = MemoryPlan.ofProcess().scaled(200_000);
+    private static final int MOST_WATCHERS = 200_000;
 
     private static final int MOST_CLIENTS = 20_000;
 

@@ -46,11 +46,7 @@ public final class RequestLimits {
             BodyBudget arriving,
             RequestMetrics metrics,
             @ConfigProperty(name = "quarkus.http.limits.max-connections") int connections) {
-        this(
-                exchanges,
-                arriving,
-                MemoryPlan.ofProcess().scaled(connections),
-                MemoryPlan.ofProcess().calls());
+        this(exchanges, arriving, connections, MemoryPlan.ofProcess().calls());
         budgets.report(metrics, "http");
     }
 

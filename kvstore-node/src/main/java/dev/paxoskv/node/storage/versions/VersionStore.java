@@ -145,7 +145,7 @@ public final class VersionStore implements StateStore {
     }
 
     /** The memory use of the cached values and blocks. Thread-safe. */
-    public long cacheBytes() {
+    long cacheBytes() {
         return newest.bytes() + blockCache.bytes();
     }
 

@@ -30,7 +30,7 @@ public record ClientLimits(
     /** The limits of a node. Those that Quarkus applies to the HTTP port are in {@code application.properties} too. */
     public static ClientLimits ofNode() {
         return new ClientLimits(
-                MemoryPlan.ofProcess().scaled(10_000),
+                10_000,
                 MemoryPlan.ofProcess().calls(),
                 1024,
                 PortBudgets.LASTING_CALLS_OF_CONNECTION,
