@@ -34,9 +34,7 @@ public record PaxosKVClusterSpec(
         @JsonPropertyDescription(
                 "The number of members: 1, 3, 5, 7 or 9. A cluster with 3 members tolerates one failure, "
                         + "a cluster with 5 members two. You can change it at any time, also with kubectl scale.")
-        @Min(1)
-        @Max(PaxosKVClusterSpec.MAX_REPLICAS)
-        @Default("3")
+        @Min(1) @Max(PaxosKVClusterSpec.MAX_REPLICAS) @Default("3")
         @SpecReplicas
         @PrinterColumn(name = "Replicas")
         @ValidationRule(
@@ -48,9 +46,7 @@ public record PaxosKVClusterSpec(
                 "The version of PaxosKV, which is also the tag of the image: MAJOR.MINOR.PATCH. Upgrade "
                         + "by one minor version at a time.")
         @Required
-        @Size(max = 63)
-        @Pattern("^[0-9]+\\.[0-9]+\\.[0-9]+(-[0-9A-Za-z.-]+)?$")
-        String version,
+        @Size(max = 63) @Pattern("^[0-9]+\\.[0-9]+\\.[0-9]+(-[0-9A-Za-z.-]+)?$") String version,
 
         @JsonPropertyDescription("The image of the members.") @Nullable ImageSpec image,
 
@@ -60,8 +56,7 @@ public record PaxosKVClusterSpec(
         @JsonPropertyDescription("How the operator restarts members after a change of their pods.") @Nullable UpdateStrategySpec updateStrategy,
 
         @JsonPropertyDescription("Set this to the current time (RFC 3339) to restart all members one at a time.")
-        @Pattern("^[0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}([.][0-9]+)?(Z|[+-][0-9]{2}:[0-9]{2})$")
-        @Nullable String restartedAt,
+        @Pattern("^[0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}([.][0-9]+)?(Z|[+-][0-9]{2}:[0-9]{2})$") @Nullable String restartedAt,
 
         @JsonPropertyDescription("When the operator replaces members whose volume is unreachable.") @Nullable ReplacementSpec replacement,
 
@@ -79,14 +74,12 @@ public record PaxosKVClusterSpec(
         @JsonPropertyDescription(
                 "Options of the Java virtual machine of each member, for example -Xmx2g. By default, the "
                         + "heap is half of the memory limit.")
-        @Size(max = 50)
-        @Nullable List<String> jvmOptions,
+        @Size(max = 50) @Nullable List<String> jvmOptions,
 
         @JsonPropertyDescription("Settings of the members, with the names in the configuration reference without the "
                 + "prefix paxoskv., for example protocol.tick. Settings that the operator manages are "
                 + "rejected.")
-        @Size(max = 100)
-        @ValidationRule(
+        @Size(max = 100) @ValidationRule(
                 value = "self.all(k, k.matches('^[a-z][a-z0-9]*([.-][a-z0-9]+)*$'))",
                 message = "config keys are setting names such as request-timeout or protocol.tick")
         @ValidationRule(
@@ -121,8 +114,7 @@ public record PaxosKVClusterSpec(
         @JsonPropertyDescription(
                 "All classes of requests, with their weights and rate limits. The operator removes other classes."
                         + " Without this field, it changes none. A change restarts no member.")
-        @Size(max = 100)
-        @ValidationRule(
+        @Size(max = 100) @ValidationRule(
                 value = "self.all(a, self.exists_one(b, a.name == b.name))",
                 message = "two classes have the same name")
         @Nullable List<ClassSpec> classes,
