@@ -21,6 +21,7 @@ final class DelayWindow implements Window {
 
     private static final long QUEUE_NANOS = 15_000_000;
     private static final int BASES_BETWEEN_PROBES = 64;
+    private static final int BASES_IN_DOUBT = 16;
     private static final int LEAST_ROUNDS = 3;
     private static final long SHORTEST_PERIOD = 1L << 30;
     private static final long LONGEST_PERIOD = 1L << 34;
@@ -32,6 +33,9 @@ final class DelayWindow implements Window {
     private long base;
     private long lastBase;
     private long latency;
+
+    /** Whether a probe has found about the expected base. Members in doubt probe often, and so at the same times. */
+    private boolean isConfirmed;
 
     // A round lasts until a write ends that has started in it.
     private long roundStart;
@@ -89,7 +93,10 @@ final class DelayWindow implements Window {
             endRound(isBusy, now - started);
             startRound(now);
         }
-        long period = Math.clamp(Long.highestOneBit(BASES_BETWEEN_PROBES * base), SHORTEST_PERIOD, LONGEST_PERIOD);
+        long period = Math.clamp(
+                Long.highestOneBit((isConfirmed ? BASES_BETWEEN_PROBES : BASES_IN_DOUBT) * base),
+                SHORTEST_PERIOD,
+                LONGEST_PERIOD);
         if (isBusy
                 && roundsSinceProbe >= LEAST_ROUNDS
                 && latency > 2 * QUEUE_NANOS
@@ -109,11 +116,12 @@ final class DelayWindow implements Window {
             probed(lastLatency);
             return;
         }
-        if (++roundsSinceProbe < LEAST_ROUNDS && limit > LEAST) {
+        if (++roundsSinceProbe < LEAST_ROUNDS && limit > LEAST && latency > BASES_IN_GOAL * base) {
             return; // the queue is still filling, so the latency would suggest a larger window
         }
         latency = Math.max(1, latencies / samples);
         if (!isBusy || base == 0) {
+            isConfirmed = false;
             measuredBase(latency);
         } else if (latency < base) {
             base = (base + latency) / 2;
@@ -132,7 +140,9 @@ final class DelayWindow implements Window {
         hasDrained = true;
         if (!probing) {
             // no queue of other members explains this, so slower hardware need not wait for another probe
-            lastBase = Math.min(nanos, latency) > 3 * goal() ? 0 : lastBase;
+            boolean isSlower = Math.min(nanos, latency) > 3 * goal();
+            isConfirmed = nanos > base / 2 && nanos < 2 * base;
+            lastBase = isSlower ? 0 : Math.min(lastBase, base * 3 / 2);
             measuredBase(nanos);
         }
     }
