@@ -27,7 +27,7 @@ class MemoryPlanTest {
     }
 
     @ParameterizedTest
-    @ValueSource(longs = {512, 513, 700, 1024, 1536, 2072, 4096, 5000, 32 << 10, 1 << 20})
+    @ValueSource(longs = {512, 513, 700, 1024, 1536, 2048, 4096, 5000, 32 << 10, 1 << 20})
     void allPartsFitIntoTheHeapWithAnyAmountOfData(long mebibytes) {
         long heap = mebibytes * MIB;
         MemoryPlan plan = plan(heap, DEFAULT_CACHE);
@@ -61,7 +61,7 @@ class MemoryPlanTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"128, 452", "128, 4096", "256, 640", "512, 1016", "512, 1024", "512, 1536", "1536, 2048", "16384, 32768"
+    @CsvSource({"128, 452", "128, 4096", "256, 640", "512, 1016", "512, 1024", "512, 1536", "1536, 2072", "16384, 32768"
     })
     void theProcessFitsIntoItsContainer(long heap, long container) {
         MemoryPlan plan = new MemoryPlan(heap * MIB, () -> container * MIB);

@@ -19,6 +19,7 @@ final class AllVersions implements VersionCursor {
     private final long lastChange;
     private byte[] key = {};
     private @Nullable KeyEntry entry;
+    private long change;
     private @Nullable Version version;
 
     /** The last change of the current key that is still to show. */
@@ -42,46 +43,60 @@ final class AllVersions implements VersionCursor {
 
     @Override
     public boolean next() {
-        version = entry == null ? null : nextOf(entry);
-        while (version == null && entries.next()) {
+        while (entry == null || !nextOf(entry)) {
+            if (!entries.next()) {
+                entry = null;
+                return false;
+            }
             key = entries.key();
             entry = entries.entry();
             limit = Arrays.equals(key, firstKey) ? firstKeyLimit : lastChange;
-            version = nextOf(entry);
+        }
+        return true;
+    }
+
+    /** The current version of a key stays, and is read on demand. Others are read at once, to see that they are still there. */
+    private boolean nextOf(KeyEntry here) {
+        long found = index.changeAt(key, here, limit);
+        boolean isCurrent = limit == lastChange && Changes.isLive(found);
+        change = Changes.number(found);
+        limit = change - 1;
+        if (isCurrent || found == Changes.NONE) {
+            version = null;
+            return isCurrent;
+        }
+        version = values.blocks.find(change);
+        if (version == null && index.find(key).hasChange(change)) {
+            throw values.blocks.missing(change);
         }
         return version != null;
     }
 
-    private @Nullable Version nextOf(KeyEntry current) {
-        long change = Changes.number(index.changeAt(key, current, limit));
-        if (change == 0) {
-            return null;
-        }
-        Version cached = values.cached(current, change);
-        Version found = cached == null ? values.blocks.find(change) : cached;
-        if (found == null && index.find(key).hasChange(change)) {
-            throw values.blocks.missing(change);
-        }
-        limit = found == null ? 0 : change - 1;
-        return found;
-    }
-
     @Override
     public byte[] key() {
-        version();
+        entry();
         return key;
     }
 
     @Override
     public VersionInfo info() {
-        return version().info();
+        return entry().number() == change && entry().isLive()
+                ? entry().info()
+                : version().info();
     }
 
     @Override
     public Version version() {
         if (version == null) {
-            throw new IllegalStateException("the cursor is not on a version");
+            version = values.version(entry(), change);
         }
         return version;
+    }
+
+    private KeyEntry entry() {
+        if (entry == null) {
+            throw new IllegalStateException("the cursor is not on a version");
+        }
+        return entry;
     }
 }

@@ -5,7 +5,6 @@ import dev.paxoskv.node.statemachine.store.Version;
 import dev.paxoskv.node.statemachine.store.VersionInfo;
 import dev.paxoskv.node.storage.versions.index.KeyEntry;
 import dev.paxoskv.node.storage.versions.index.StoredVersion;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Finds the versions to which the index refers. The newest values of keys are cached when they are written, with the number of
@@ -35,15 +34,10 @@ final class Values {
         return skipped ? PackedCache.NOWHERE : newest.add(stored.change(), value);
     }
 
-    /** Returns the version that a change of a key wrote, if it is the newest one and cached. */
-    @Nullable Version cached(KeyEntry entry, long change) {
-        byte[] value = entry.number() == change ? newest.get(entry.place(), change) : null;
-        return value == null ? null : entry.version(value);
-    }
-
+    /** Returns the version that a change of a key wrote. */
     Version version(KeyEntry entry, long change) {
-        Version cached = cached(entry, change);
-        return cached == null ? blocks.version(change) : cached;
+        byte[] value = entry.number() == change ? newest.get(entry.place(), change) : null;
+        return value == null ? blocks.version(change) : entry.version(value);
     }
 
     VersionInfo info(KeyEntry entry, long change) {

@@ -62,8 +62,8 @@ class DriverMutationTest {
                         "the journal is not synced",
                         new Patch(
                                 "storage/mvstore/journal/Journal.java",
-                                "file.force();\n        lastChecksum = checksum;",
-                                "lastChecksum = checksum;"),
+                                "file.force();\n        lastChecksum =",
+                                "lastChecksum ="),
                         6),
                 new Defect(
                         "a checkpoint drops the journal before it is durable",
