@@ -49,12 +49,13 @@ final class ReadCost {
         if (range.revision() > 0 && !KeyRange.isSingle(range.rangeEnd())) {
             return UNKNOWN; // the keys of that revision may be deleted by now
         }
-        return Math.min(count(view, range.key(), range.rangeEnd()), RangeReader.mostExamined(range));
+        long count = count(view, range.key(), range.rangeEnd());
+        return count == UNKNOWN ? UNKNOWN : Math.min(count, RangeReader.mostExamined(range)); // a page has a count too
     }
 
     private static long count(StateView view, byte[] key, byte[] rangeEnd) {
         return KeyRange.isSingle(rangeEnd)
                 ? 1
-                : view.count(key, KeyRange.of(key, rangeEnd).to());
+                : view.quickCount(key, KeyRange.of(key, rangeEnd).to()).orElse(UNKNOWN);
     }
 }

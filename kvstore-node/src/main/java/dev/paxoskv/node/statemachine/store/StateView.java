@@ -1,5 +1,6 @@
 package dev.paxoskv.node.statemachine.store;
 
+import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,6 +29,11 @@ public interface StateView {
 
     /** The number of keys that exist in a range. */
     long count(byte[] from, byte @Nullable [] to);
+
+    /** The same, but empty instead of a long walk, which even the newest view can need while a long command runs. */
+    default OptionalLong quickCount(byte[] from, byte @Nullable [] to) {
+        return OptionalLong.of(count(from, to));
+    }
 
     /** The number of keys that exist. */
     long size();

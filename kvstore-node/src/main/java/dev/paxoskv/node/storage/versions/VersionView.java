@@ -8,6 +8,7 @@ import dev.paxoskv.node.statemachine.store.VersionInfo;
 import dev.paxoskv.node.storage.versions.index.Changes;
 import dev.paxoskv.node.storage.versions.index.IndexReader;
 import dev.paxoskv.node.storage.versions.index.KeyEntry;
+import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /** The state after a change. It consists of numbers, and so keeps no memory of the index. */
@@ -55,6 +56,11 @@ class VersionView implements StateView {
     @Override
     public long count(byte[] from, byte @Nullable [] to) {
         return Keys.isBefore(from, to) ? index.count(from, to, lastChange) : 0;
+    }
+
+    @Override
+    public OptionalLong quickCount(byte[] from, byte @Nullable [] to) {
+        return Keys.isBefore(from, to) ? index.quickCount(from, to, lastChange) : OptionalLong.of(0);
     }
 
     @Override

@@ -226,6 +226,22 @@ class VersionStoreTest {
         }
     }
 
+    @Test
+    void aQuickCountDoesNotWalkDuringALongDelete() {
+        for (int i = 0; i < 5_000; i++) {
+            put(key(i), new byte[0]);
+        }
+        put("~", new byte[0]);
+        StateView view = store.publish(0);
+        assertThat(view.quickCount(FIRST_KEY, null)).hasValue(5_001);
+        for (VersionCursor all = store.range(FIRST_KEY, null); all.next(); ) {
+            delete(all.key());
+        }
+        assertThat(view.quickCount(FIRST_KEY, null)).isEmpty();
+        assertThat(view.quickCount(bytes("~"), null)).hasValue(1);
+        assertThat(view.count(FIRST_KEY, null)).isEqualTo(5_001);
+    }
+
     /** A later command can write the file to the disk before the next checkpoint, and a crash can follow. */
     @Test
     void rollbackKeepsTheVersionsOfTheLastCheckpointInTheFile() {

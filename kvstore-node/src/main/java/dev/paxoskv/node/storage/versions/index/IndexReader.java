@@ -46,16 +46,29 @@ public abstract class IndexReader {
 
     /** Returns the number of keys in a range that existed after a change. */
     public long count(byte[] from, byte @Nullable [] to, long lastChange) {
+        return count(from, to, lastChange, Long.MAX_VALUE).orElseThrow();
+    }
+
+    /** The same, but empty if that needs a walk over many keys. */
+    public OptionalLong quickCount(byte[] from, byte @Nullable [] to, long lastChange) {
+        return count(from, to, lastChange, SHORT_HISTORY);
+    }
+
+    private OptionalLong count(byte[] from, byte @Nullable [] to, long lastChange, long mostWalked) {
         Count newer = read((map, counts) -> new Count(map.count(IndexRows.ofKey(from), IndexRows.ofEnd(to)), counts));
         OptionalLong growth = newer.history.growthSince(lastChange, from, to, newer.keys + SHORT_HISTORY);
         if (growth.isPresent()) {
-            return newer.keys - growth.getAsLong();
+            return OptionalLong.of(newer.keys - growth.getAsLong());
         }
         long count = 0;
-        for (Entries entries = existing(from, to, lastChange); entries.next(); ) {
+        Entries entries = existing(from, to, lastChange);
+        for (long walked = 0; entries.next(); walked++) {
+            if (walked == mostWalked) {
+                return OptionalLong.empty();
+            }
             count += Changes.isLive(changeAt(entries.key(), entries.entry(), lastChange)) ? 1 : 0;
         }
-        return count;
+        return OptionalLong.of(count);
     }
 
     private record Count(long keys, CountHistory.Position history) {}
