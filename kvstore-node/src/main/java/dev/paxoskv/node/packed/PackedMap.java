@@ -3,7 +3,6 @@ package dev.paxoskv.node.packed;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,9 +29,6 @@ public final class PackedMap extends PackedView {
     private byte @Nullable [] located;
 
     private boolean present;
-
-    /** The state before the transaction in progress. */
-    private @Nullable Snapshot marked;
 
     /** Creates a map whose rows never end. */
     public PackedMap() {
@@ -70,30 +66,6 @@ public final class PackedMap extends PackedView {
         Snapshot snapshot = new Snapshot(this);
         pages.keepFor(snapshot);
         return snapshot;
-    }
-
-    /** Begins a transaction, which ends with {@link #commit} or {@link #rollback}. */
-    public void mark() {
-        commit();
-        marked = freeze();
-    }
-
-    /** Keeps the changes of the transaction, if there is one. */
-    public void commit() {
-        if (marked != null) {
-            marked.close();
-            marked = null;
-        }
-    }
-
-    /** Returns to the start of the transaction. Snapshots from inside it must be closed. */
-    public void rollback() {
-        Snapshot before = Objects.requireNonNull(marked, "no transaction");
-        pages.restore(before, root);
-        root = before.root();
-        count = before.count();
-        located = null;
-        commit();
     }
 
     @Override
@@ -247,13 +219,13 @@ public final class PackedMap extends PackedView {
 
     /**
      * If more than an eighth of the memory is free, moves the pages out of one array. It goes back to the garbage collector when
-     * the older snapshots are closed. Call this regularly; it does nothing in a transaction.
+     * the older snapshots are closed. Call this regularly.
      *
      * @return whether there was something to do
      */
     public boolean shrink() {
         pages.collect();
-        Slab slab = marked == null ? slabs.sparsest(1) : null;
+        Slab slab = slabs.sparsest(1);
         if (slab == null) {
             return false;
         }

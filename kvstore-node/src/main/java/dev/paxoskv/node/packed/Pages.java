@@ -87,26 +87,6 @@ class Pages {
         slabs.free(page);
     }
 
-    /** Makes the tree of the newest open snapshot the current one, instead of the tree with a root. */
-    void restore(Snapshot snapshot, int root) {
-        collect();
-        if (keepers.isEmpty() || !keepers.getLast().snapshot.equals(snapshot)) {
-            throw new IllegalStateException("a rollback must not remove what an open snapshot shows");
-        }
-        freePrivate(root);
-        keepers.getLast().count = 0;
-    }
-
-    private void freePrivate(int address) {
-        Page page = new Page().open(slabs, address);
-        if (isPrivate(page)) {
-            while (page.level() > 0 && page.next()) {
-                freePrivate(page.child());
-            }
-            free(address);
-        }
-    }
-
     /** Writes a new page, and returns its address. */
     int write(int level, int count, Patch rows) {
         int address = slabs.allocate(Page.HEADER_BYTES + rows.size);

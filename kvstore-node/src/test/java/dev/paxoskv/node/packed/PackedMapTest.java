@@ -1,7 +1,6 @@
 package dev.paxoskv.node.packed;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -25,7 +24,7 @@ class PackedMapTest {
     private static final Lifetimes FIRST_BYTE = (bytes, at) -> bytes[at];
 
     private final PackedMap map = new PackedMap(FIRST_BYTE, new OverwrittenPages());
-    private TreeMap<byte[], byte[]> model = new TreeMap<>(Arrays::compareUnsigned);
+    private final TreeMap<byte[], byte[]> model = new TreeMap<>(Arrays::compareUnsigned);
     private Random random = new Random(0);
     private int longestKey;
 
@@ -37,26 +36,14 @@ class PackedMapTest {
 
     @ParameterizedTest
     @MethodSource("seeds")
-    void behavesLikeASortedMapWithSnapshotsAndRollbacks(long seed) {
+    void behavesLikeASortedMapWithSnapshots(long seed) {
         random = new Random(seed);
         longestKey = List.of(12, 300, 5_000, 66_000).get((int) (seed % 4));
         long emptyBytes = map.bytes();
         List<Frozen> frozen = new ArrayList<>();
         for (int round = 0; round < 60; round++) {
             int removePercent = round % 30 < 18 ? 15 : 90;
-            TreeMap<byte[], byte[]> before = new TreeMap<>(model);
-            int kind = random.nextInt(4);
-            if (kind < 2) {
-                map.mark();
-            }
             change(removePercent);
-            if (kind == 0) {
-                map.freeze().close();
-                change(removePercent);
-                map.rollback();
-                model = before;
-            }
-            map.commit();
             frozen.add(new Frozen(map.freeze(), new TreeMap<>(model)));
             shrinkCompletely();
             check(map, model);
@@ -193,15 +180,6 @@ class PackedMapTest {
         assertThat(map.bytes()).isLessThan(full / 6);
         for (int i = 0; i < 10_000; i++) {
             assertThat(map.get(scattered(i))).hasSize(100);
-        }
-    }
-
-    @Test
-    void aRollbackRefusesToRemoveWhatASnapshotShows() {
-        map.mark();
-        fill(1);
-        try (Snapshot _ = map.freeze()) {
-            assertThatThrownBy(map::rollback).isInstanceOf(IllegalStateException.class);
         }
     }
 }

@@ -7,6 +7,7 @@ import dev.paxoskv.node.storage.versions.index.StoredVersion;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -314,6 +315,23 @@ final class Blocks {
     /** The versions of a block from its head, so do not use the values. */
     List<StoredVersion> withoutValues(Block block) {
         return BlockFormat.decode(file.head(block.firstChange()));
+    }
+
+    /** Returns the key of each version in turn, from the newest one on. Keeps the head of one block at a time. */
+    Supplier<byte[]> keysBackward() {
+        return new Supplier<>() {
+            private final List<StoredVersion> left = new ArrayList<>(open.toList());
+            private int block = directory.size();
+
+            @Override
+            public byte[] get() {
+                if (left.isEmpty()) {
+                    block--;
+                    left.addAll(withoutValues(directory.get(block)));
+                }
+                return left.removeLast().key();
+            }
+        };
     }
 
     /** Whether the version of a change is in no block yet. */

@@ -180,7 +180,7 @@ public final class VersionStore implements StateStore {
 
     @Override
     public void rollback() {
-        index.rollback();
+        index.rollback(blocks.keysBackward());
         blocks.removeAbove(markedChange);
         lastChange = markedChange;
     }

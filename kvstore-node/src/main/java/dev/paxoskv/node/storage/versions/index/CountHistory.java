@@ -20,8 +20,14 @@ final class CountHistory {
 
     private static final int FIRST_KEY_BYTES = 1 << 14;
 
+    /** Knows no changes, so a count walks over its range. */
+    private static final Position UNKNOWN = new Position(new Part(Long.MAX_VALUE, null, 0), 0, 0);
+
     private Position now;
     private Position marked;
+
+    /** Whether other threads can read what was added since the mark. */
+    private boolean sharedSinceMark;
 
     /** Creates a history without changes, which begins after a change. */
     CountHistory(long lastChange) {
@@ -34,12 +40,18 @@ final class CountHistory {
         return now;
     }
 
+    /** The same for other threads: a rollback does not overwrite what they read. */
+    Position shared() {
+        sharedSinceMark = true;
+        return now;
+    }
+
     /** Adds an encoded change that created or deleted a key, unless it is from before the history. */
     void add(byte[] key, long change) {
         if (Changes.number(change) <= now.part.after) {
             return;
         }
-        if (now.size == PART_CHANGES || now.keyBytes + key.length > now.part.keys.length) {
+        if (now.part.closed || now.size == PART_CHANGES || now.keyBytes + key.length > now.part.keys.length) {
             dropOldest();
             int keyBytes = Math.max(key.length, Math.clamp(2L * now.keyBytes, FIRST_KEY_BYTES, PART_KEY_BYTES));
             now = new Position(new Part(Changes.number(change) - 1, now, keyBytes), 0, 0);
@@ -64,10 +76,17 @@ final class CountHistory {
     /** Marks the position to which {@link #rollback()} returns. */
     void mark() {
         marked = now;
+        sharedSinceMark = false;
+    }
+
+    /** Hides the history until {@link #rollback()}, because the index undoes the changes one by one. */
+    void suspend() {
+        now = UNKNOWN;
     }
 
     void rollback() {
         now = marked;
+        now.part.closed |= sharedSinceMark;
     }
 
     /** Consecutive creations and deletions. */
@@ -85,6 +104,9 @@ final class CountHistory {
         private final byte[] keys;
 
         private final int[] starts = new int[PART_CHANGES + 1];
+
+        /** Whether it takes no more changes. Writer only. */
+        private boolean closed;
 
         Part(long after, @Nullable Position previous, int keyBytes) {
             this.after = after;

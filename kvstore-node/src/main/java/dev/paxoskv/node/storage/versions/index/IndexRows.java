@@ -55,18 +55,19 @@ final class IndexRows {
         return entry.middle == 0 ? null : map.cursor(ofChange(entry.middle, 0), ofChange(entry.middle + 1, 0));
     }
 
-    /** Keeps the newest change of an entry, which is about to get another one. */
-    static void supersede(PackedMap map, KeyEntry entry, Numbers out) {
+    /** Keeps the newest change of an entry, which is about to get another one. Returns the key of a new row, or null. */
+    static byte @Nullable [] supersede(PackedMap map, KeyEntry entry, Numbers out) {
         if (entry.newest() != entry.first) {
             entry.recent = entry.recent.plus(entry.newest(), out);
         }
-        if (entry.recent.isFull()) {
-            entry.middle = entry.middle == 0 ? entry.number() : entry.middle;
-            map.put(
-                    ofChange(entry.middle, Changes.number(entry.recent.first())),
-                    entry.recent.addTo(out.add(1)).take());
-            entry.recent = ChangeList.EMPTY;
+        if (!entry.recent.isFull()) {
+            return null;
         }
+        entry.middle = entry.middle == 0 ? entry.number() : entry.middle;
+        byte[] row = ofChange(entry.middle, Changes.number(entry.recent.first()));
+        map.put(row, entry.recent.addTo(out.add(1)).take());
+        entry.recent = ChangeList.EMPTY;
+        return row;
     }
 
     /** Removes the changes of an entry up to a given one from its rows and its list. */

@@ -3,10 +3,13 @@ package dev.paxoskv.node.storage.versions.index;
 import dev.paxoskv.node.packed.PackedMap;
 import dev.paxoskv.node.packed.PackedView;
 import dev.paxoskv.node.statemachine.store.DamagedStateException;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Objects;
 import java.util.function.BiFunction;
 import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** All keys with the numbers of their stored changes. One thread, the applier, uses it; others read {@link #shared()}. */
@@ -23,6 +26,9 @@ public final class KeyIndex extends IndexReader {
     /** The shared state keeps the pages that changed since, so a long command replaces it after this many changes. */
     private static final int MOST_UNSHARED = 512;
 
+    /** Long keys have large pages, so a change counts once more for each of these. */
+    private static final int KEY_BYTES_OF_CHANGE = 128;
+
     /** One call of {@link #trim} removes at most this many changes. */
     private static final int MOST_TRIMMED = 64;
 
@@ -35,8 +41,14 @@ public final class KeyIndex extends IndexReader {
     /** The totals before the transaction in progress; null if there is none. */
     private @Nullable Totals marked;
 
+    /** One element for each change of that transaction. A snapshot in their place could keep a copy of all keys. */
+    private List<Undo> undos = List.of();
+
     private boolean isShared;
     private int unshared;
+
+    /** The packed entry that a change has replaced, and the key of the row that it has added; each is null for none. */
+    private record Undo(byte @Nullable [] entry, byte @Nullable [] row) {}
 
     /** The stored changes, the keys that exist, and the sizes of these keys and their values. */
     private record Totals(long versions, long keys, long keyBytes, long valueBytes) {
@@ -74,7 +86,7 @@ public final class KeyIndex extends IndexReader {
     /** Returns the reader for other threads, which sees all changes so far from now on. */
     public IndexReader shared() {
         if (map != null && (unshared > 0 || !isShared)) {
-            shared.set(new SharedIndex.State(map.freeze(), counts.now()));
+            shared.set(new SharedIndex.State(map.freeze(), counts.shared()));
             isShared = true;
             unshared = 0;
         }
@@ -127,7 +139,11 @@ public final class KeyIndex extends IndexReader {
     public void add(KeyEntry entry, StoredVersion stored, int valueBytes, int place) {
         assert entry.number() < stored.change() : "the index is ahead of the blocks";
         long superseded = entry.newest();
-        IndexRows.supersede(map(), entry, out);
+        byte[] replaced = marked == null || superseded == Changes.NONE ? null : entry.pack(out);
+        byte[] row = IndexRows.supersede(map(), entry, out);
+        if (marked != null) {
+            undos.add(new Undo(replaced, row));
+        }
         int bytesBefore = entry.valueBytes();
         entry.describe(stored.change(), stored.version(), valueBytes, place);
         int moreKeys = (entry.isLive() ? 1 : 0) - (Changes.isLive(superseded) ? 1 : 0);
@@ -136,7 +152,7 @@ public final class KeyIndex extends IndexReader {
             counts.add(stored.key(), entry.newest());
         }
         store(stored.key(), entry);
-        changed();
+        changed(stored.key());
     }
 
     private void store(byte[] key, KeyEntry entry) {
@@ -144,13 +160,9 @@ public final class KeyIndex extends IndexReader {
     }
 
     /** A key and its rows agree again. */
-    private void changed() {
-        unshared++;
-        limitUnshared();
-    }
-
-    private void limitUnshared() {
-        if (unshared >= MOST_UNSHARED && marked == null) {
+    private void changed(byte[] key) {
+        unshared += 1 + key.length / KEY_BYTES_OF_CHANGE;
+        if (unshared >= MOST_UNSHARED) {
             shrink();
         }
     }
@@ -169,24 +181,39 @@ public final class KeyIndex extends IndexReader {
     /** Begins a transaction, which ends with {@link #commit} or {@link #rollback}. */
     public void mark() {
         marked = totals;
-        map().mark();
+        undos = new ArrayList<>();
         counts.mark();
     }
 
     public void commit() {
-        if (marked != null) {
-            marked = null;
-            map().commit();
-            limitUnshared();
-        }
+        marked = null;
+        undos = List.of();
     }
 
-    /** Removes the changes of the transaction in progress. Reads no blocks. */
-    public void rollback() {
+    /**
+     * Removes the changes of the transaction in progress. Readers may have seen them, but their views end before them.
+     *
+     * @param keys returns the key of each of these changes, from the last to the first
+     */
+    public void rollback(Supplier<byte[]> keys) {
         totals = Objects.requireNonNull(marked, "no transaction");
-        marked = null;
-        map().rollback();
+        counts.suspend();
+        undos.reversed().forEach(undo -> undo(keys.get(), undo));
         counts.rollback();
+        unshared++; // the next view needs the history
+        commit();
+    }
+
+    private void undo(byte[] key, Undo undo) {
+        if (undo.row != null) {
+            map().remove(undo.row);
+        }
+        if (undo.entry == null) {
+            map().remove(IndexRows.ofKey(key));
+        } else {
+            map().put(IndexRows.ofKey(key), undo.entry);
+        }
+        changed(key);
     }
 
     /**
@@ -219,7 +246,7 @@ public final class KeyIndex extends IndexReader {
             } else {
                 store(key, entry);
             }
-            changed();
+            changed(key);
         }
     }
 
@@ -242,7 +269,7 @@ public final class KeyIndex extends IndexReader {
         assert entry.buried > 0 : "a block has a value of which the index knows nothing";
         entry.buried--;
         store(key, entry);
-        changed();
+        changed(key);
         return entry.buried == 0 && !Changes.isLive(entry.first);
     }
 

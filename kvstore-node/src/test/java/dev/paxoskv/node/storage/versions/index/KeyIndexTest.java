@@ -5,8 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.paxoskv.node.statemachine.store.Version;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Random;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** Tests the costs of the index. {@code VersionStorePropertiesTest} tests its results. */
@@ -86,5 +88,39 @@ class KeyIndexTest {
         List<Long> removed = new ArrayList<>();
         index.trim(bytes, index.find(bytes), change, change, each -> removed.add(Changes.number(each)));
         assertThat(removed).startsWith(1L, 2L, 3L).hasSizeLessThan(100);
+    }
+
+    @Test
+    void neitherATransactionNorItsRollbackKeepsACopyOfLongKeys() {
+        List<String> keys = IntStream.range(1_000, 1_400)
+                .mapToObj(i -> i + "k".repeat(20_000))
+                .toList();
+        keys.forEach(key -> write(key, true));
+        long limit = index.bytes() + (1 << 20);
+        long before = change;
+        IndexReader reader = index.shared();
+        index.mark();
+        keys.forEach(key -> write(key, false));
+        Iterator<String> backward = keys.reversed().iterator();
+        index.rollback(() -> {
+            assertThat(index.bytes()).isLessThan(limit);
+            assertThat(reader.count(FIRST_KEY, "1010".getBytes(UTF_8), before)).isEqualTo(10);
+            return backward.next().getBytes(UTF_8);
+        });
+        assertThat(backward).isExhausted();
+        assertThat(index.size()).isEqualTo(keys.size());
+        index.checkInvariants(each -> assertThat(each).isLessThanOrEqualTo(before));
+    }
+
+    @Test
+    void aReaderKeepsTheCountsOfATransactionThatIsRolledBack() {
+        CountHistory history = new CountHistory(0);
+        history.mark();
+        history.add(FIRST_KEY, Changes.of(1, 0, true));
+        CountHistory.Position seen = history.shared();
+        history.rollback();
+        history.add(FIRST_KEY, Changes.of(1, 0, false));
+        assertThat(seen.growthSince(0, FIRST_KEY, null, 10)).hasValue(1);
+        assertThat(history.now().growthSince(0, FIRST_KEY, null, 10)).hasValue(-1);
     }
 }
