@@ -2,8 +2,10 @@ package dev.paxoskv.node.service;
 
 import dev.paxoskv.node.replica.KeyValueService.Consistency;
 import dev.paxoskv.node.replica.lease.LeaseKeeper;
+import dev.paxoskv.node.service.lock.StoreException;
 import dev.paxoskv.node.statemachine.Lease;
 import dev.paxoskv.node.statemachine.ReadView;
+import dev.paxoskv.node.statemachine.command.ErrorCode;
 import dev.paxoskv.node.statemachine.command.Operation.GrantLease;
 import dev.paxoskv.node.statemachine.command.Operation.KeepLeases;
 import dev.paxoskv.node.statemachine.command.Operation.RevokeLease;
@@ -76,6 +78,9 @@ public final class Leases {
         }
         if (withKeys) {
             view.authorization().requireRead(List.of(lease));
+            if (!view.canListKeys(lease)) {
+                throw new StoreException(ErrorCode.REPLY_TOO_LARGE, view.revision());
+            }
         }
         return Optional.of(new Details(lease.ttl(), keeper.remaining(lease), withKeys ? lease.keys() : List.of()));
     }

@@ -5,6 +5,7 @@ import dev.paxoskv.node.statemachine.store.BinaryWriter;
 import dev.paxoskv.node.statemachine.store.KeyRanges;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
+import java.util.Iterator;
 import java.util.List;
 
 /**
@@ -21,6 +22,9 @@ public record Lease(long id, long ttl, long renewal, long deadline, LeaseRows ro
     static final long UNDATED = Long.MAX_VALUE;
 
     private static final long MILLIS = 1000;
+
+    /** The objects around a key in a list and in an answer. */
+    private static final int LISTED_KEY_BYTES = 64;
 
     /** Reads the result of {@link #encoded()}. */
     static Lease decode(long id, BinaryReader in, LeaseRows rows) {
@@ -61,6 +65,16 @@ public record Lease(long id, long ttl, long renewal, long deadline, LeaseRows ro
     /** The keys attached to it, in ascending order. */
     public List<byte[]> keys() {
         return firstKeys(Integer.MAX_VALUE);
+    }
+
+    /** Whether its {@link #keys()} fit into this much memory. Their rows share prefixes, and can be far smaller. */
+    boolean keysFit(long bytes) {
+        long left = bytes;
+        Iterator<byte[]> keys = rows.keys(id, LeaseRows.NO_BYTES).iterator();
+        while (left >= 0 && keys.hasNext()) {
+            left -= LISTED_KEY_BYTES + keys.next().length;
+        }
+        return left >= 0;
     }
 
     /** The first of its {@link #keys()}. */

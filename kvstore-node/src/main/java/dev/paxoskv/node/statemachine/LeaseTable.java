@@ -9,6 +9,7 @@ import dev.paxoskv.node.statemachine.store.StateStore;
 import dev.paxoskv.node.statemachine.store.VersionCursor;
 import dev.paxoskv.node.statemachine.store.VersionInfo;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
 import java.util.function.Consumer;
@@ -41,6 +42,7 @@ public final class LeaseTable {
     /** The keys that a transaction in progress attaches and detaches. */
     private final List<Attachment> tentative = new ArrayList<>();
 
+    private byte[] lastTentativeKey = LeaseRows.NO_BYTES;
     private boolean inTransaction;
     private boolean discarded;
     private volatile int size;
@@ -49,7 +51,8 @@ public final class LeaseTable {
     private volatile long datedRenewals;
     private volatile long expired;
 
-    private record Attachment(byte[] key, long from, long to) {}
+    /** Omits the prefix that its key shares with the previous one, as the rows do: the whole keys may not fit into memory. */
+    private record Attachment(int shared, byte[] rest, long from, long to) {}
 
     // --- any thread ---
 
@@ -160,7 +163,7 @@ public final class LeaseTable {
             size--;
         }
         lease.rows().keys(lease.id(), LeaseRows.NO_BYTES).forEachOrdered(key -> {
-            carryOut(new Attachment(key, lease.id(), 0));
+            carryOut(key, lease.id(), 0);
             detached.accept(key);
         });
         assert size > 0 || map.count() == 0 : map.count() + " rows belong to no lease";
@@ -229,19 +232,20 @@ public final class LeaseTable {
         if (from == to) {
             return;
         }
-        Attachment change = new Attachment(key, from, to);
         if (inTransaction) {
-            tentative.add(change);
+            int shared = Math.max(0, Arrays.mismatch(lastTentativeKey, key));
+            tentative.add(new Attachment(shared, Arrays.copyOfRange(key, shared, key.length), from, to));
+            lastTentativeKey = key;
         } else {
-            carryOut(change);
+            carryOut(key, from, to);
         }
     }
 
-    private synchronized void carryOut(Attachment change) {
-        if (change.from != 0) {
-            map.remove(LeaseRows.keyRow(change.from, change.key));
+    private synchronized void carryOut(byte[] key, long from, long to) {
+        if (from != 0) {
+            map.remove(LeaseRows.keyRow(from, key));
         }
-        attach(change.key, change.to);
+        attach(key, to);
     }
 
     private synchronized void attach(byte[] key, long id) {
@@ -257,11 +261,17 @@ public final class LeaseTable {
 
     void rollback() {
         tentative.clear();
+        lastTentativeKey = LeaseRows.NO_BYTES;
         inTransaction = false;
     }
 
     void commit() {
-        tentative.forEach(this::carryOut);
+        byte[] key = LeaseRows.NO_BYTES;
+        for (Attachment change : tentative) {
+            key = Arrays.copyOf(key, change.shared + change.rest.length);
+            System.arraycopy(change.rest, 0, key, change.shared, change.rest.length);
+            carryOut(key, change.from, change.to);
+        }
         rollback();
     }
 

@@ -150,6 +150,11 @@ public final class ReadView {
         return classes;
     }
 
+    /** Whether an answer may have all keys of a lease. They have no pages, so it may be twice as large as that of a range. */
+    public boolean canListKeys(Lease lease) {
+        return lease.keysFit(2 * limits.maxReadBytes());
+    }
+
     /** The revision of the store. */
     public long revision() {
         return revision;

@@ -8,6 +8,7 @@ import dev.paxoskv.node.statemachine.session.SessionCodec;
 import dev.paxoskv.node.statemachine.session.SessionTable;
 import dev.paxoskv.node.statemachine.store.BinaryWriter;
 import dev.paxoskv.node.statemachine.store.LazyBytes;
+import java.lang.ref.WeakReference;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -177,6 +178,27 @@ class LeaseTableTest {
             assertThat(leases.size()).isZero();
         }
         assertThat(leases.bytes()).isLessThan(rowBytes / 4);
+    }
+
+    @Test
+    void keysWithALongCommonPrefixAreNeverAllInMemory() {
+        leases.grant(1, 60);
+        leases.mark();
+        List<String> keys = List.of("k".repeat(10_000) + 1, "k".repeat(10_000) + 2, "k".repeat(10_000) + 3);
+        List<WeakReference<byte[]>> passed =
+                keys.stream().map(this::attachToFirst).toList();
+        System.gc();
+        assertThat(passed.get(1).get()).isNull();
+        leases.commit();
+        assertThat(texts(find(1).keys())).isEqualTo(keys);
+        assertThat(find(1).keysFit(30_000)).isFalse();
+        assertThat(find(1).keysFit(31_000)).isTrue();
+    }
+
+    private WeakReference<byte[]> attachToFirst(String key) {
+        byte[] bytes = key.getBytes(UTF_8);
+        leases.move(bytes, 0, 1);
+        return new WeakReference<>(bytes);
     }
 
     private void grantWithKeys(int count) {
