@@ -5,31 +5,23 @@ import dev.paxoskv.node.codec.OperationCodec;
 import dev.paxoskv.node.paxos.Input;
 import dev.paxoskv.node.paxos.Recovered;
 import dev.paxoskv.node.paxos.model.AcceptedEntry;
-import dev.paxoskv.node.paxos.model.Command;
 import dev.paxoskv.node.paxos.model.Configuration;
 import dev.paxoskv.node.paxos.model.Genesis;
-import dev.paxoskv.node.paxos.session.SessionInput;
-import dev.paxoskv.node.paxos.session.SessionInput.ApplyOutcome;
-import dev.paxoskv.node.paxos.session.SessionInput.CommandResult;
+import dev.paxoskv.node.replica.ApplierJobs.Job;
 import dev.paxoskv.node.replica.core.ChosenQueue;
 import dev.paxoskv.node.replica.core.ChosenQueue.Chosen;
 import dev.paxoskv.node.replica.core.CoreLoop;
 import dev.paxoskv.node.replica.core.DiskWriter;
 import dev.paxoskv.node.replica.request.Failures;
-import dev.paxoskv.node.replica.thread.Mailbox;
 import dev.paxoskv.node.replica.thread.Worker;
 import dev.paxoskv.node.snapshot.SnapshotException;
 import dev.paxoskv.node.snapshot.SnapshotHeader;
 import dev.paxoskv.node.statemachine.ReadView;
 import dev.paxoskv.node.statemachine.StateMachine;
-import dev.paxoskv.node.statemachine.command.Operation;
-import dev.paxoskv.node.statemachine.command.Outcome;
-import dev.paxoskv.node.statemachine.command.Reply;
 import dev.paxoskv.node.statemachine.store.DamagedStateException;
 import dev.paxoskv.node.storage.NodeStorage;
 import dev.paxoskv.node.storage.StorageException;
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.concurrent.CancellationException;
@@ -51,9 +43,6 @@ final class Applier implements Worker.Task {
     private static final int GROUP_BYTES = 1 << 20;
     private static final int COMPACTION_SLICE = 2_000;
 
-    /** More answers than these are worth waking the core's thread, so that this one can apply the next entries meanwhile. */
-    private static final int FEW_RESULTS = 16;
-
     /** The members compare their digests at multiples of this slot. */
     static final int DIGEST_EVERY = 1024;
 
@@ -71,13 +60,11 @@ final class Applier implements Worker.Task {
     private final Snapshots snapshots;
     private final AppliedLog log;
     private final CoreLoop core;
-    private final ReplicaListener listener;
-    private final Mailbox<Job> jobs = new Mailbox<>(Integer.MAX_VALUE);
-    private final EntryApplier.Listener ownResults = new CollectOwnResults();
+    private final ApplierJobs jobs;
+    private final ResultReporter results;
     private volatile StateMachine machine;
     private final SortedMap<Long, Configuration> configurationsAtStart;
     private EntryApplier entryApplier;
-    private List<CommandResult<Reply>> results = new ArrayList<>();
     private boolean compacting = true;
     private long applied;
 
@@ -86,16 +73,6 @@ final class Applier implements Worker.Task {
      * prefix lags behind the applied state. The slots between them are read again for their configurations.
      */
     private long met;
-
-    /** Requests of other threads. */
-    private sealed interface Job {
-
-        /** Capture the current state. */
-        record MakeCapture(CompletableFuture<Capture> made) implements Job {}
-
-        /** Replace the state. */
-        record Install(StagedSnapshot snapshot) implements Job {}
-    }
 
     /**
      * Creates an applier that continues after the applied state.
@@ -140,7 +117,8 @@ final class Applier implements Worker.Task {
         this.log = log;
         log.applied(machine.appliedSlot(), machine.chainHash());
         this.core = core;
-        this.listener = listener;
+        this.jobs = new ApplierJobs(queue);
+        this.results = new ResultReporter(storage.member(), () -> this.machine, core, listener);
         this.applied = machine.appliedSlot();
         this.met = Math.min(applied, recovered.chosenUpTo());
         this.genesis = genesis;
@@ -172,41 +150,25 @@ final class Applier implements Worker.Task {
         CompletableFuture<Capture> made = new CompletableFuture<>();
         if (!storage.isLoaded()) {
             made.completeExceptionally(Failures.notServing(Failures.LOADING));
-        } else if (!ask(new Job.MakeCapture(made))) {
-            reject(made);
+        } else {
+            jobs.add(new Job.MakeCapture(made));
         }
         return made;
     }
 
     /** Replaces the state with another member's snapshot, unless this node has caught up by itself. Thread-safe. */
     void install(StagedSnapshot snapshot) {
-        ask(new Job.Install(snapshot));
+        jobs.add(new Job.Install(snapshot));
     }
 
     @Override
     public void wake() {
         jobs.wake();
-        queue.wake();
     }
 
-    private boolean ask(Job job) {
-        boolean taken = jobs.put(job);
-        queue.wake();
-        return taken;
-    }
-
-    private static void reject(CompletableFuture<Capture> capture) {
-        capture.completeExceptionally(Failures.notServing("the node is stopping"));
-    }
-
-    /** Fails all pending requests. */
     @Override
     public void ended() {
-        for (Job job : jobs.close()) {
-            if (job instanceof Job.MakeCapture(CompletableFuture<Capture> made)) {
-                reject(made);
-            }
-        }
+        jobs.close();
     }
 
     @Override
@@ -305,16 +267,11 @@ final class Applier implements Worker.Task {
                 machine = installed;
                 load.published();
                 met = applied;
-                results = new ArrayList<>();
                 entryApplier = entryApplier(machine, genesis, header.configurations());
                 queue.installed(applied);
                 repair.ended();
                 LOG.infof("installed the state up to log index %d from another member", applied);
-                listener.installed(applied);
-                core.report(new SessionInput.Installed<>(
-                        applied,
-                        header.configurations(),
-                        OwnResults.kept(machine, core.ownSession(), storage.member())));
+                results.installed(header);
                 return;
             }
         } catch (IOException | SnapshotException | DamagedStateException unusable) {
@@ -381,7 +338,7 @@ final class Applier implements Worker.Task {
                 continue;
             }
             int size = chosen.entry().size();
-            entryApplier.apply(chosen.slot(), chosen.entry(), ownResults);
+            entryApplier.apply(chosen.slot(), chosen.entry(), results);
             applied = chosen.slot();
             met = applied;
             checkpoints.applied(applied, size);
@@ -407,39 +364,11 @@ final class Applier implements Worker.Task {
         }
         log.applied(applied, machine.chainHash());
         machine.finishSlot(applied);
-        List<CommandResult<Reply>> group = results;
-        results = new ArrayList<>();
-        listener.applied(applied);
-        if (group.size() <= FEW_RESULTS) {
-            core.reportAndRun(new SessionInput.Applied<>(applied, group));
-        } else {
-            core.report(new SessionInput.Applied<>(applied, group));
-        }
+        results.finished(applied);
         if (applied % DIGEST_EVERY == 0) {
             core.report(new Input.Digest(applied, machine.chainHash()));
         }
         checkpoints.runIfDue(machine); // a node that catches up must not keep everything in memory
-    }
-
-    /** Collects the results that concern the session of this node. */
-    private final class CollectOwnResults implements EntryApplier.Listener {
-        @Override
-        public void applied(Command command, Operation operation, Outcome outcome) {
-            if (outcome instanceof Outcome.Applied(Reply reply, boolean repeated) && !repeated) {
-                listener.executed(operation, reply);
-            }
-            if (command.session() == core.ownSession()) {
-                results.add(new CommandResult<>(
-                        command.session(), command.sequence(), OwnResults.outcome(machine, operation, outcome)));
-            }
-        }
-
-        @Override
-        public void reconfigured(Configuration configuration) {
-            if (configuration.isRemoved(storage.member())) {
-                results.add(new CommandResult<>(core.ownSession(), 0, new ApplyOutcome.SessionUnknown<>()));
-            }
-        }
     }
 
     /** Starts to make the applied state durable, if the log is durable. Runs after the end of the applier's thread. */
