@@ -7,12 +7,16 @@ import dev.paxoskv.node.statemachine.ReadView;
 import dev.paxoskv.node.statemachine.RevisionTimes;
 import dev.paxoskv.node.statemachine.command.Operation;
 import dev.paxoskv.node.statemachine.command.Principal;
+import dev.paxoskv.node.statemachine.command.Reply;
+import dev.paxoskv.node.statemachine.store.VersionCursor;
 import dev.paxoskv.node.storage.NodeStorage;
 import java.time.Duration;
 import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import org.jboss.logging.Logger;
 
@@ -25,7 +29,11 @@ final class AutoCompaction implements AutoCloseable {
     private static final Logger LOG = Logger.getLogger(AutoCompaction.class);
     private static final Duration INTERVAL = Duration.ofSeconds(5);
 
+    /** A full cluster gets this time to free space after a compaction, and watchers to read its last revision. */
+    private static final Duration PATIENCE = Duration.ofSeconds(20);
+
     private final KeyValueService service;
+    private final BooleanSupplier isFull;
     private final NodeStorage storage;
     private final Duration retention;
     private final LongSupplier nanoTime;
@@ -34,10 +42,16 @@ final class AutoCompaction implements AutoCloseable {
             Thread.ofPlatform().name("paxos-compaction").daemon(true).factory());
     private final CompactionPolicy policy;
 
+    /** The newest revision if it is compacted and the cluster is full, or else 0; and since when. */
+    private long stuckAt;
+
+    private long stuckSince;
+
     /**
      * Creates a compaction that has not started.
      *
      * @param service the node
+     * @param isFull whether the cluster rejects writes that add data
      * @param storage keeps the ages of revisions
      * @param retention how long an old revision stays readable; zero for no limit
      * @param maxRevisions the number of revisions that stay readable; 0 for no limit
@@ -46,6 +60,7 @@ final class AutoCompaction implements AutoCloseable {
      */
     AutoCompaction(
             KeyValueService service,
+            BooleanSupplier isFull,
             NodeStorage storage,
             Duration retention,
             long maxRevisions,
@@ -55,6 +70,7 @@ final class AutoCompaction implements AutoCloseable {
         this.millis = millis;
         this.storage = storage;
         this.service = service;
+        this.isFull = isFull;
         this.nanoTime = nanoTime;
         this.policy = new CompactionPolicy(retention.toNanos(), maxRevisions, nanoTime.getAsLong());
         policy.resume(storage.revisionAges(), nanoTime.getAsLong());
@@ -62,30 +78,67 @@ final class AutoCompaction implements AutoCloseable {
 
     /** Checks every few seconds whether there are revisions to compact. */
     void start() {
-        if (policy.isOn()) {
-            var _ = timer.scheduleWithFixedDelay(
-                    this::look, INTERVAL.toMillis(), INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
-        }
+        var _ = timer.scheduleWithFixedDelay(
+                this::look, INTERVAL.toMillis(), INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
     }
 
     /** Records the current revision, and compacts if that is due. */
     void look() {
-        var _ = service.read(Consistency.STALE).thenAccept(this::compact);
+        var _ = service.read(Consistency.STALE).thenAccept(view -> {
+            if (policy.isOn()) {
+                compact(view);
+            }
+            if (isStuck(view) && service.status().role() == Role.LEADER) {
+                compactLastDeletions(view);
+            }
+        });
     }
 
     private void compact(ReadView view) {
         OptionalLong due = policy.due(nanoTime.getAsLong(), view.revision(), view.compactRevision(), oldEnough(view));
         if (due.isPresent() && service.status().role() == Role.LEADER) {
-            Operation compact = new Operation.Compact(due.getAsLong());
-            boolean needsLogin = view.auth().isEnabled();
-            Operation command = needsLogin ? new Operation.OnBehalf(Principal.NODE, compact) : compact;
-            var _ = service.write(command).whenComplete((reply, failure) -> {
-                if (failure != null) {
-                    LOG.debugf("cannot compact at revision %d: %s", due.getAsLong(), failure.getMessage());
-                }
-            });
+            var _ = write(view, new Operation.Compact(due.getAsLong()));
         }
         storage.saveRevisionAges(policy.ages(nanoTime.getAsLong()));
+    }
+
+    private boolean isStuck(ReadView view) {
+        long revision = isFull.getAsBoolean() && view.compactRevision() == view.revision() ? view.revision() : 0;
+        if (revision != stuckAt) {
+            stuckAt = revision;
+            stuckSince = nanoTime.getAsLong();
+        }
+        return stuckAt != 0 && nanoTime.getAsLong() - stuckSince >= PATIENCE.toNanos();
+    }
+
+    /**
+     * The deletions of the compacted revision stay for watchers, and without puts there may never be a later one. So this adds
+     * an empty revision, by deleting a missing key on the condition that nothing has changed, and compacts there.
+     */
+    private void compactLastDeletions(ReadView view) {
+        long next = view.revision() + 1;
+        try (ReadView.Hold _ = view.hold()) {
+            VersionCursor last = view.changes(view.revision(), 0);
+            if (last.next() && view.get(last.key()) == null) {
+                var _ = write(view, new Operation.TokenWrite(last.key(), new byte[0], next))
+                        .thenAccept(reply -> {
+                            if (reply instanceof Reply.TokenReply) {
+                                LOG.infof(
+                                        "compacting at the empty revision %d to free the space of deleted keys", next);
+                                var _ = write(view, new Operation.Compact(next));
+                            }
+                        });
+            }
+        }
+    }
+
+    private CompletableFuture<Reply> write(ReadView view, Operation operation) {
+        Operation command = view.auth().isEnabled() ? new Operation.OnBehalf(Principal.NODE, operation) : operation;
+        return service.write(command).whenComplete((reply, failure) -> {
+            if (failure != null) {
+                LOG.debugf("cannot compact: %s", failure.getMessage());
+            }
+        });
     }
 
     /** The oldest revision that a time within the retention has; no limit if the times of the revisions do not tell. */

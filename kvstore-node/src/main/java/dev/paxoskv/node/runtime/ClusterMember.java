@@ -249,6 +249,7 @@ final class ClusterMember implements RenewalBackup {
         var _ = running.loaded().thenRun(() -> loaded.complete(null));
         AutoCompaction compacting = new AutoCompaction(
                 service,
+                space::rejectsData,
                 opened,
                 config.retention(),
                 config.maxRevisions(),

@@ -24,6 +24,7 @@ class AutoCompactionTest {
     private static final int RETENTION_MINUTES = 5;
 
     private final LocalKeyValueService service = new LocalKeyValueService();
+    private boolean full;
     private long nanoTime;
     private long millis = 1_800_000_000_000L;
 
@@ -38,7 +39,7 @@ class AutoCompactionTest {
         storage = StorageEngines.named(StorageEngines.DEFAULT)
                 .open(directory, new StorageOptions(StorageOptions.MIN_SEGMENT_BYTES, 1, StorageListener.NONE));
         compaction = new AutoCompaction(
-                service, storage, Duration.ofMinutes(RETENTION_MINUTES), 0, () -> nanoTime, () -> millis);
+                service, () -> full, storage, Duration.ofMinutes(RETENTION_MINUTES), 0, () -> nanoTime, () -> millis);
     }
 
     @AfterEach
@@ -109,6 +110,33 @@ class AutoCompactionTest {
         }
 
         assertThat(view().compactRevision()).isGreaterThanOrEqualTo(view().revision() - RETENTION_MINUTES - 1);
+    }
+
+    @Test
+    void onlyAFullClusterCompactsTheDeletionsOfItsLastRevision() {
+        service.lead(true);
+        writeEachMinute(1);
+        service.write(new Operation.DeleteRange(new byte[] {1}, new byte[0], false))
+                .join();
+        long deleted = view().revision();
+        service.write(new Operation.Compact(deleted)).join();
+        waitMinutes(5);
+        assertThat(view().revision()).isEqualTo(deleted);
+        full = true;
+        waitMinutes(5);
+        assertThat(view().compactRevision()).isEqualTo(view().revision()).isEqualTo(deleted + 1);
+
+        writeEachMinute(1);
+        service.write(new Operation.Compact(deleted + 2)).join();
+        waitMinutes(5);
+        assertThat(view().revision()).as("after a put").isEqualTo(deleted + 2);
+    }
+
+    private void waitMinutes(int minutes) {
+        for (int minute = 0; minute < minutes; minute++) {
+            nanoTime += Duration.ofMinutes(1).toNanos();
+            compaction.look();
+        }
     }
 
     private void writeEachMinute(int minutes) {

@@ -39,7 +39,10 @@ final class Compaction {
     /** The horizon of the last step. */
     private long horizon;
 
-    /** The last change before the revision of the horizon. */
+    /** The highest {@link #limit} so far. */
+    private long reached;
+
+    /** The deletions after this change stay. */
     private long keptDeletions;
 
     private Pass pass = Pass.NONE;
@@ -79,6 +82,16 @@ final class Compaction {
         mostCopiedBytes = urgent ? copyBytes : UNLIMITED;
     }
 
+    /**
+     * Returns how far compaction may go, as a number that is greater if it may remove more.
+     *
+     * @param horizon the last change whose predecessors may be removed
+     * @param isOlder whether it is before the compacted revision, which is empty, so that no watcher needs its revision
+     */
+    static long limit(long horizon, boolean isOlder) {
+        return 2 * horizon + (isOlder ? 1 : 0);
+    }
+
     /** A checkpoint has started. */
     void saved() {
         copiedBytes = 0;
@@ -90,15 +103,17 @@ final class Compaction {
     /**
      * Does a part of the work.
      *
-     * @param newHorizon the last change whose predecessors may be removed
+     * @param limit see {@link #limit}
      * @param maxVersions the approximate maximum number of versions to visit
      * @return whether there is more to do for this horizon
      */
-    boolean step(long newHorizon, int maxVersions) {
-        if (newHorizon > horizon) {
+    boolean step(long limit, int maxVersions) {
+        if (limit > reached) {
             trimmed = Math.min(trimmed, keptDeletions); // visits the deletions that stayed
-            horizon = newHorizon;
-            keptDeletions = blocks.lastChangeBeforeRevisionOf(newHorizon);
+            reached = limit;
+            horizon = limit / 2;
+            // the last change always stays, because reads find the end of a revision in the blocks
+            keptDeletions = limit % 2 == 1 ? horizon - 1 : blocks.lastChangeBeforeRevisionOf(horizon);
         }
         if (trimmed < horizon) {
             trim(maxVersions);

@@ -32,7 +32,7 @@ final class OpenViews {
     /**
      * Returns the group for a view that is published now.
      *
-     * @param horizon the last change of the lowest revision that can be read in the view
+     * @param horizon the {@linkplain Compaction#limit limit} for the lowest revision that can be read in the view
      */
     Group publish(long horizon) {
         long now = nanoTime.getAsLong();
@@ -63,7 +63,7 @@ final class OpenViews {
         return !superseded.isEmpty();
     }
 
-    /** The last change up to which compaction may remove superseded versions. */
+    /** The limit up to which compaction may remove superseded versions. */
     long horizon() {
         removeExpired();
         return superseded.isEmpty() ? newest.horizon : superseded.getFirst().horizon;

@@ -46,7 +46,7 @@ public final class VersionStore implements StateStore {
     private volatile long deletionBytes;
     private volatile long currentBytes;
 
-    /** The last change of the compacted revision that {@link #publish} was called with. */
+    /** The {@linkplain Compaction#limit limit} for the compacted revision that {@link #publish} was called with. */
     private long horizon;
 
     private long horizonRevision;
@@ -220,8 +220,9 @@ public final class VersionStore implements StateStore {
     public StateView publish(long compactRevision) {
         if (compactRevision > horizonRevision) {
             horizonRevision = compactRevision;
-            horizon = blocks.lastChangeByHead(compactRevision);
-            assert horizon <= lastChange : "compacted up to change " + horizon + " of " + lastChange;
+            long last = blocks.lastChangeByHead(compactRevision);
+            assert last <= lastChange : "compacted up to change " + last + " of " + lastChange;
+            horizon = Compaction.limit(last, last > 0 && last == blocks.lastChangeByHead(compactRevision - 1));
         }
         StateView view = new PublishedView(views.publish(horizon));
         measure();

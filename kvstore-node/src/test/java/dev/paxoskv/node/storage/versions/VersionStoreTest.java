@@ -242,6 +242,29 @@ class VersionStoreTest {
         assertThat(view.count(FIRST_KEY, null)).isEqualTo(5_001);
     }
 
+    @Test
+    void aCompactionAtAnEmptyRevisionFreesTheDeletionsBeforeIt() {
+        for (int i = 0; i < 900; i++) {
+            put(key(i), new byte[0]);
+        }
+        revision++;
+        for (int i = 0; i < 900; i++) {
+            store.put(bytes(key(i)), Version.tombstone(revision, i));
+        }
+        allowCompaction();
+        finishCompaction();
+        assertThat(store.versionCount()).isEqualTo(900);
+        revision++;
+        allowCompaction();
+        finishCompaction();
+        assertThat(store.versionCount()).isOne();
+        put("later", new byte[0]);
+        assertThat(store.at(revision - 1).count(FIRST_KEY, null)).isZero();
+        store.save();
+        open();
+        assertThat(store.size()).isOne();
+    }
+
     /** A later command can write the file to the disk before the next checkpoint, and a crash can follow. */
     @Test
     void rollbackKeepsTheVersionsOfTheLastCheckpointInTheFile() {
