@@ -18,7 +18,6 @@ import (
 
 const (
 	smallValue       = 256
-	largeValue       = 100_000
 	listedKeys       = 5000
 	putsOfTxn        = 100
 	watchers         = 1000
@@ -73,7 +72,7 @@ func request(number int) (method string, message proto.Message) {
 	case "small", "watches":
 		return "Put", put(*role, number, smallValue)
 	case "large":
-		return "Put", put(*role, number, largeValue)
+		return "Put", put(*role, number, *largeValue)
 	case "txns":
 		return "Txn", txn(*role, number, 16)
 	case "lists":

@@ -22,6 +22,7 @@ var (
 	connections = flag.Int("connections", 1, "connections of a flood")
 	parallel    = flag.Int("parallel", 256, "open requests of a flood without a rate")
 	rate        = flag.Float64("rate", 0, "requests a second, whether or not they are answered")
+	largeValue  = flag.Int("large-value", 100_000, "bytes of a value in the flood of large puts")
 )
 
 // A result counts errors during the whole run, and all else between from and until.

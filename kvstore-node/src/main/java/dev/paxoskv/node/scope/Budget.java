@@ -9,6 +9,7 @@ public class Budget {
 
     private final LongSupplier limit;
     private final AtomicLong used = new AtomicLong();
+    private volatile boolean isCrowded;
 
     public Budget(long limit) {
         this(() -> limit);
@@ -42,6 +43,15 @@ public class Budget {
         return left - amount >= limit / 8 ? Long.MAX_VALUE : Math.max(ALWAYS_LITTLE, left / 16);
     }
 
+    /** Whether it has refused bytes, and more than half has been in use since then. */
+    final boolean isCrowded() {
+        return isCrowded;
+    }
+
+    final void refused() {
+        isCrowded = used() > limit() / 2;
+    }
+
     final boolean take(long amount) {
         if (used.addAndGet(amount) <= limit()) {
             return true;
@@ -51,6 +61,9 @@ public class Budget {
     }
 
     final void giveBack(long amount) {
-        used.addAndGet(-amount);
+        long rest = used.addAndGet(-amount);
+        if (isCrowded && rest <= limit() / 2) {
+            isCrowded = false;
+        }
     }
 }

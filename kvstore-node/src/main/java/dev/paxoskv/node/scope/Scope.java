@@ -36,11 +36,13 @@ public final class Scope {
     private static final class Share {
         final Budget budget;
         final @Nullable Share next;
+        final boolean isLate;
         long amount;
 
         Share(Budget budget, @Nullable Share next) {
             this.budget = budget;
             this.next = next;
+            isLate = budget.isCrowded();
         }
     }
 
@@ -106,12 +108,23 @@ public final class Scope {
         }
     }
 
-    /** Like {@link #take}, but only within the {@linkplain Budget#shareOfConnection share} of the whole tree. */
+    /**
+     * Like {@link #take}, but only within the {@linkplain Budget#shareOfConnection share} of the whole tree. A scope that begins
+     * while the budget is crowded gets only the last eighth's share. Otherwise, new requests would keep displacing those that
+     * have almost arrived, and none would arrive completely.
+     */
     public boolean takeBytes(Budget budget, long amount) {
         long limit = budget.limit();
-        long share = Budget.shareOfConnection(limit, limit - budget.used(), amount);
+        long left = limit - budget.used();
         synchronized (lock) {
-            return (share == Long.MAX_VALUE || root().held(budget) + amount <= share) && take(budget, amount);
+            Share own = shareOf(budget);
+            boolean yields = budget.isCrowded() && (own == null || own.isLate);
+            long share = Budget.shareOfConnection(limit, yields ? Math.min(left, limit / 8) : left, amount);
+            if (share != Long.MAX_VALUE && root().held(budget) + amount > share) {
+                budget.refused();
+                return false;
+            }
+            return take(budget, amount);
         }
     }
 
