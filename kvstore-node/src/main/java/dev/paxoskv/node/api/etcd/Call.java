@@ -4,6 +4,8 @@ import dev.paxoskv.node.api.etcd.EventLoops.EventLoop;
 import dev.paxoskv.node.service.RequestContext;
 import dev.paxoskv.node.service.metrics.RequestMetrics.Outcome;
 import dev.paxoskv.node.service.metrics.RequestMetrics.Recorder;
+import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
 import java.util.concurrent.CompletableFuture;
@@ -48,6 +50,11 @@ final class Call<T> {
     /** Starts the work when the event loop has read all requests that have arrived, so that the node gets them together. */
     void answerInBatch(Function<RequestContext, CompletableFuture<T>> work) {
         loop.afterReading(() -> answer(work));
+    }
+
+    /** The same, with a function that creates the message. */
+    <V> void answerInBatch(Function<RequestContext, CompletableFuture<V>> work, Function<V, T> message) {
+        loop.afterReading(() -> answer(work, message));
     }
 
     /** Calls a service, and sends its parts as fast as the client reads. */
@@ -104,7 +111,19 @@ final class Call<T> {
     void fail(Throwable failure) {
         if (!request.isCanceled()) {
             request.ended(EtcdErrors.outcomeOf(failure));
-            observer.onError(EtcdErrors.logged(failure).asRuntimeException());
+            observer.onError(new Failure(EtcdErrors.logged(failure)));
+        }
+    }
+
+    /** Only carries a status to gRPC. Under overload most calls fail, so it has no stack trace. */
+    private static final class Failure extends StatusRuntimeException {
+        Failure(Status status) {
+            super(status);
+        }
+
+        @Override
+        public synchronized Throwable fillInStackTrace() {
+            return this;
         }
     }
 }

@@ -77,7 +77,10 @@ final class KvService extends KVGrpc.KVImplBase {
                 ranges.begin(observer),
                 request.getSerializable(),
                 context -> keyValues.range(
-                        context, EtcdRequests.range(request), consistency(request.getSerializable()), replies::range));
+                        context,
+                        EtcdRequests.range(request),
+                        consistency(request.getSerializable()),
+                        reply -> new Handoff<>(replies.range(reply))));
     }
 
     /** Like {@link #range}, but in parts. Kubernetes uses it for lists. */
@@ -108,7 +111,11 @@ final class KvService extends KVGrpc.KVImplBase {
         read(
                 txns.begin(observer),
                 stale,
-                context -> keyValues.txn(context, EtcdRequests.txn(request), consistency(stale), replies::txn));
+                context -> keyValues.txn(
+                        context,
+                        EtcdRequests.txn(request),
+                        consistency(stale),
+                        reply -> new Handoff<>(replies.txn(reply))));
     }
 
     /** The data is always deleted in the background, whether or not the client asks to wait for it. */
@@ -120,11 +127,12 @@ final class KvService extends KVGrpc.KVImplBase {
     }
 
     /** A stale read waits for nothing, so it gains nothing from a batch. */
-    private static <T> void read(Call<T> call, boolean stale, Function<RequestContext, CompletableFuture<T>> work) {
+    private static <T> void read(
+            Call<T> call, boolean stale, Function<RequestContext, CompletableFuture<Handoff<T>>> work) {
         if (stale) {
-            call.answer(work);
+            call.answer(work, Handoff::take);
         } else {
-            call.answerInBatch(work);
+            call.answerInBatch(work, Handoff::take);
         }
     }
 
