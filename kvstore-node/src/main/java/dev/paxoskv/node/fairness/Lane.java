@@ -33,16 +33,21 @@ public final class Lane<T> {
     /** Flows without tickets, the oldest first. They keep their debts and their counts. */
     private final LinkedHashMap<FlowId, Flow<T>> idle = new LinkedHashMap<>();
 
+    /** Over HTTP/1.1, a flood without a user has a connection for each request, so that none of its flows has a long queue. */
+    private final Overrun crowd;
+
+    private long costInCrowd;
     private @Nullable Flow<T> lastSmall;
     private long memory;
     private long flows;
 
-    Lane(Scheduler<T> scheduler, Work work, Window window, long mostMemory, long patience) {
+    Lane(Scheduler<T> scheduler, Work work, Window window, long mostMemory, long patience, long now) {
         this.scheduler = scheduler;
         this.work = work;
         this.window = window;
         this.mostMemory = mostMemory;
         this.patience = patience;
+        crowd = new Overrun(now);
     }
 
     /** Starts work without a ticket if it need not wait. Not for a class with limits. */
@@ -54,17 +59,22 @@ public final class Lane<T> {
         return starts;
     }
 
-    /** Queues work. If the lane is full, it rejects the newest requests of a flow that holds more than its part. */
+    /** Queues work, unless its flow has an {@link Overrun}. If the lane is full, it rejects the newest requests of a flow that holds more than its part. */
     public void add(Ticket<T> ticket, FlowId id, long now, Consumer<T> rejected) {
-        Flow<T> flow = busyFlow(id, now);
+        Flow<T> flow = busyFlow(joinsCrowd(ticket, id, now) ? FlowId.NEW_CONNECTIONS : id, now);
+        boolean isAdmitted = flow.overrun.admits(ticket, flow.memory, now);
         ticket.flow = flow;
         ticket.since = now;
+        flow.hasQueuedSeveral |= !flow.tickets.isEmpty();
         flow.tickets.add(ticket);
         flow.memory += ticket.memory();
         memory += ticket.memory();
         flow.waits.entered();
         flow.ofClass.entered();
-        if (flow.tickets.size() == 1) {
+        if (!isAdmitted) {
+            remove(flow, ticket, true, now);
+            rejected.accept(ticket.task());
+        } else if (flow.tickets.size() == 1) {
             scheduler.allowance(id).admit(flow, false, now);
             lastSmall = flow.isSmall() ? flow : lastSmall;
         }
@@ -79,12 +89,23 @@ public final class Lane<T> {
         }
     }
 
+    /** A request that is much cheaper than those of the crowd overtakes them, and so keeps its own flow. */
+    private boolean joinsCrowd(Ticket<T> ticket, FlowId id, long now) {
+        return crowd.lasts(now)
+                && ticket.isRequest
+                && ticket.cost > costInCrowd / 2
+                && id.isConnection()
+                && !busy.containsKey(id)
+                && !idle.containsKey(id);
+    }
+
     private Flow<T> busyFlow(FlowId id, long now) {
         Flow<T> flow = busy.get(id);
         if (flow == null) {
             flow = idle.remove(id);
             if (flow == null) {
-                flow = new Flow<>(id, this, flows++, scheduler.waits(work, id.requestClass()), now);
+                Overrun overrun = id.equals(FlowId.NEW_CONNECTIONS) ? crowd : new Overrun(now);
+                flow = new Flow<>(id, this, flows++, scheduler.waits(work, id.requestClass()), overrun);
                 flow.finish = rotation.time();
             }
             busy.put(id, flow);
@@ -131,6 +152,7 @@ public final class Lane<T> {
         Ticket<T> ticket = flow.head(now);
         remove(flow, ticket, false, now);
         window.started(ticket.cost, now);
+        flow.overrun.started(ticket);
         Allowance<T> allowance = scheduler.allowance(flow.id);
         allowance.charge(ticket.bytes);
         if (!flow.tickets.isEmpty()) {
@@ -151,6 +173,9 @@ public final class Lane<T> {
     /** Charges the flow of a started ticket for the cost beyond the estimate, and its class for the bytes of the answer. */
     public void correct(Ticket<T> ticket, long extra, long bytes) {
         Flow<T> flow = Objects.requireNonNull(ticket.flow);
+        if (extra != FAILED) {
+            overrunOf(flow).succeeded();
+        }
         flow.debt += Math.max(0, extra);
         scheduler.allowance(flow.id).charge(bytes);
     }
@@ -159,9 +184,22 @@ public final class Lane<T> {
     public void cancel(Ticket<T> ticket, long now) {
         Flow<T> flow = ticket.flow;
         if (flow != null && flow.tickets.contains(ticket)) {
-            flow.givesUp(ticket, now);
+            waitedInVain(ticket, now);
             remove(flow, ticket, false, now);
         }
+    }
+
+    /** Counts a ticket without a result for its client. The driver calls it for those that were given up after their start. */
+    public void waitedInVain(Ticket<T> ticket, long now) {
+        if (ticket.isRequest) {
+            Overrun overrun = overrunOf(Objects.requireNonNull(ticket.flow));
+            overrun.givenUp(now);
+            costInCrowd = overrun.equals(crowd) ? ticket.cost : costInCrowd;
+        }
+    }
+
+    private Overrun overrunOf(Flow<T> flow) {
+        return flow.id.isConnection() && !flow.hasQueuedSeveral ? crowd : flow.overrun;
     }
 
     /** The number of tickets that a flow has waiting. */
@@ -185,7 +223,7 @@ public final class Lane<T> {
         }
         for (Ticket<T> ticket : late) {
             Flow<T> flow = Objects.requireNonNull(ticket.flow);
-            flow.givesUp(ticket, now);
+            waitedInVain(ticket, now);
             remove(flow, ticket, true, now);
             rejected.accept(ticket.task());
         }

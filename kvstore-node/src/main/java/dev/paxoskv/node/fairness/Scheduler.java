@@ -53,18 +53,19 @@ public final class Scheduler<T> {
             counts.put(new Series(work, ""), new Waits());
             lanes.add(
                     switch (work) {
-                        case WRITES -> new Lane<>(this, work, writes, 2 * queueBytes, patience);
+                        case WRITES -> new Lane<>(this, work, writes, 2 * queueBytes, patience, now);
                         case RESERVED ->
-                            new Lane<>(this, work, new TaskWindow(RESERVED_TASKS, 0), queueBytes, patience);
+                            new Lane<>(this, work, new TaskWindow(RESERVED_TASKS, 0), queueBytes, patience, now);
                         case READS, EVENTS ->
-                            new Lane<>(this, work, new TaskWindow(LOOP_TASKS, LOOP_BUDGET), queueBytes, patience);
+                            new Lane<>(this, work, new TaskWindow(LOOP_TASKS, LOOP_BUDGET), queueBytes, patience, now);
                         case LISTS ->
                             new Lane<>(
                                     this,
                                     work,
                                     new TaskWindow(listThreads, 0),
                                     queueBytes,
-                                    PATIENCE_OF_LISTS * patience);
+                                    PATIENCE_OF_LISTS * patience,
+                                    now);
                     });
         }
     }

@@ -6,6 +6,7 @@ import dev.paxoskv.node.replica.request.RequestException;
 import dev.paxoskv.node.statemachine.command.RequestClass;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import org.jspecify.annotations.Nullable;
 
 /** A piece of a client's work that {@link Turns} starts or rejects. */
@@ -65,6 +66,18 @@ abstract class Turn {
     }
 
     final void reject(RequestException reason) {
-        Objects.requireNonNull(answer()).completeExceptionally(reason);
+        Objects.requireNonNull(answer()).completeExceptionally(new Rejection(reason));
+    }
+
+    /** The next stage would otherwise wrap the reason with a stack trace, which costs about as much as decoding the request. */
+    private static final class Rejection extends CompletionException {
+        Rejection(RequestException reason) {
+            super(reason.getMessage(), reason);
+        }
+
+        @Override
+        public synchronized Throwable fillInStackTrace() {
+            return this;
+        }
     }
 }

@@ -179,6 +179,9 @@ public final class Turns {
             Ticket<Turn> ticket = turn.ticket;
             if (ticket != null) {
                 lane.correct(ticket, extra, bytes);
+                if (turn.request.isCanceled()) {
+                    lane.waitedInVain(ticket, now);
+                }
             }
             if (!lane.hasNext(now)) {
                 return;

@@ -16,6 +16,7 @@ import dev.paxoskv.node.statemachine.command.Reply;
 import dev.paxoskv.node.statemachine.command.ReplySize;
 import dev.paxoskv.node.statemachine.command.RequestClass;
 import dev.paxoskv.node.statemachine.store.DamagedStateException;
+import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
@@ -80,7 +81,12 @@ final class WriteTurn extends Turn implements BiConsumer<@Nullable Reply, @Nulla
             case Txn txn ->
                 txn.success().size() == 1
                         && txn.failure().isEmpty()
-                        && isUrgent(node, txn.success().getFirst());
+                        && isUrgent(node, txn.success().getFirst())
+                        && txn.compare().stream()
+                                .allMatch(compare -> compare.rangeEnd().length == 0
+                                        && Arrays.equals(
+                                                compare.key(),
+                                                Cost.firstKey(txn.success().getFirst())));
             case TxnOperation _, TokenWrite _, GrantLease _ -> false;
             case Operation _ -> true;
         };
@@ -93,7 +99,14 @@ final class WriteTurn extends Turn implements BiConsumer<@Nullable Reply, @Nulla
         for (int digits = 0; at > 0 && digits < LEASE_DIGITS && HexFormat.isHexDigit(key[at]); digits++) {
             lease |= (long) HexFormat.fromHexDigit(key[at--]) << (4 * digits);
         }
-        return lease != 0 && key[at] == '/' && state != null && state.leases().find(lease) != null;
+        try {
+            return lease != 0
+                    && key[at] == '/'
+                    && state != null
+                    && state.leases().find(lease) != null;
+        } catch (ReadView.ExpiredException | DamagedStateException unreadable) {
+            return false;
+        }
     }
 
     @Override

@@ -268,6 +268,11 @@ public final class LocalKeyValueService implements KeyValueService, SnapshotServ
                 : CompletableFuture.completedFuture(machine.view().as(reader));
     }
 
+    /** Makes the leases unreadable, as during the load of a snapshot. */
+    public void discardLeases() {
+        machine.discardLeases();
+    }
+
     @Override
     public ReadView applied() {
         return machine.view();

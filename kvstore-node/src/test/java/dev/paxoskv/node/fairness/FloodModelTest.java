@@ -102,6 +102,20 @@ class FloodModelTest {
         assertThat(quiet.failed).isZero();
     }
 
+    @ParameterizedTest
+    @CsvSource({"false, 300", "false, 2000", "true, 300", "true, 2000"})
+    void usefulThroughputSurvivesAQueueInTheClientAndAConnectionForEachRequest(boolean reconnects, int perSecond) {
+        LogModel log = new LogModel(perSecond);
+        Client flood = log.client(0, LARGE);
+        (reconnects ? flood.reconnects() : flood.withStreams(100)).sends(perSecond, SECOND);
+        Client quiet = log.client(0, 256).reconnects().sends(50, SECOND);
+        log.run(5);
+        log.run(30);
+
+        assertThat(flood.done()).isGreaterThan(30 * 160);
+        assertThat(quiet.failed).isZero();
+    }
+
     @Test
     void aFloodAtAnOlderMemberDoesNotStarveTheClientsOfANewerOne() {
         LogModel log = new LogModel(1);

@@ -113,7 +113,7 @@ final class LogModel {
             if (!schedules || lane.tryStart(write.ticket.cost, now + offset)) {
                 start(write);
             } else {
-                lane.add(write.ticket, write.client.flow, now + offset, rejected -> rejected.end(false));
+                lane.add(write.ticket, write.client.flow(), now + offset, rejected -> rejected.end(false));
                 startNext();
             }
         }
@@ -136,6 +136,11 @@ final class LogModel {
         void applied(Write write) {
             if (schedules) {
                 lane.ended(write.ticket.cost, 0, write.started, now + offset);
+                if (write.ticket.flow != null && write.ended) {
+                    lane.waitedInVain(write.ticket, now + offset);
+                } else if (write.ticket.flow != null) {
+                    lane.correct(write.ticket, 0, 0);
+                }
                 startNext();
             }
             write.end(true);
@@ -147,6 +152,7 @@ final class LogModel {
         final long sent = now;
         final Ticket<Write> ticket;
         long started;
+        boolean hasStream;
         boolean ended;
 
         Write(Client client) {
@@ -158,6 +164,10 @@ final class LogModel {
             if (!ended) {
                 ended = true;
                 client.ended(succeeded, now - sent);
+                if (hasStream) {
+                    client.freeStreams++;
+                    after(MILLI / 10, client::sendUnsent);
+                }
             }
         }
     }
@@ -168,12 +178,42 @@ final class LogModel {
         private final FlowId flow;
         private final List<Long> latencies = new ArrayList<>();
         private boolean repeats;
+        private boolean reconnects;
+        private final Queue<Write> unsent = new ArrayDeque<>();
+        private int freeStreams = Integer.MAX_VALUE;
         int failed;
 
         private Client(Member member, int bytes, FlowId flow) {
             this.member = member;
             this.bytes = bytes;
             this.flow = flow;
+        }
+
+        /** Uses a new connection for each write, like HTTP/1.1 after a timeout. */
+        Client reconnects() {
+            reconnects = true;
+            return this;
+        }
+
+        /** Queues the writes beyond this number itself, like HTTP/2. */
+        Client withStreams(int streams) {
+            freeStreams = streams;
+            return this;
+        }
+
+        private FlowId flow() {
+            return reconnects ? FlowId.of(null, "", numbers++) : flow;
+        }
+
+        private void sendUnsent() {
+            while (freeStreams > 0 && !unsent.isEmpty()) {
+                Write write = unsent.remove();
+                if (!write.ended) {
+                    write.hasStream = true;
+                    freeStreams--;
+                    member.arrived(write);
+                }
+            }
         }
 
         /** Keeps this number of writes open. */
@@ -188,7 +228,8 @@ final class LogModel {
         /** Sends at a rate, whatever the answers, and gives each write up after a timeout. */
         Client sends(int perSecond, long timeout) {
             Write write = new Write(this);
-            member.arrived(write);
+            unsent.add(write);
+            sendUnsent();
             after(timeout, () -> {
                 member.lane.cancel(write.ticket, now + member.offset);
                 write.end(false);

@@ -76,6 +76,51 @@ class SchedulerTest {
     }
 
     @Test
+    void aFlowThatWaitsInVainGetsAShortQueueUntilItCalmsDown() {
+        giveUp("flood", SECOND / 100);
+        add("flood", 1000, 1000);
+        add("burst", 1000, 1000);
+        assertThat(rejected).hasSize(1000 - 256).containsOnly("flood");
+        serve(2000);
+        rejected.clear();
+
+        pass(SECOND);
+        add("flood", 1000, 1000);
+
+        assertThat(rejected).isEmpty();
+    }
+
+    @Test
+    void aClientThatDisconnectsDoesNotShortenTheQueueOfItsFlow() {
+        giveUp("shared", 0);
+        add("shared", 1000, 1000);
+
+        assertThat(rejected).isEmpty();
+    }
+
+    @Test
+    void aShortQueueGrowsUntilItHoldsAllRequestsOfPatientClients() {
+        giveUp("flood", SECOND / 100);
+        FlowId flow = new FlowId("flood", "", "");
+        for (int i = 0; i < 50; i++) {
+            rejected.clear();
+            add("flood", 500 - lane.waiting(flow), 1000);
+            serve(100);
+        }
+
+        assertThat(rejected).isEmpty();
+    }
+
+    private void giveUp(String flow, long interval) {
+        for (int i = 0; i < 20; i++) {
+            Ticket<String> ticket = new Ticket<>(flow, 1000, 0, true);
+            lane.add(ticket, new FlowId(flow, "", ""), now, rejected::add);
+            pass(interval);
+            lane.cancel(ticket, now);
+        }
+    }
+
+    @Test
     void aLimitDelaysItsClassAndThenRejectsIt() {
         scheduler.follow(List.of(rule("limited", 10, 10, 0)), now);
         add("limited", 100, 1000);

@@ -10,6 +10,7 @@ import dev.paxoskv.node.replica.KeyValueService;
 import dev.paxoskv.node.replica.ReplicaOptions;
 import dev.paxoskv.node.replica.request.RequestException;
 import dev.paxoskv.node.scope.Scope;
+import dev.paxoskv.node.statemachine.command.Compare;
 import dev.paxoskv.node.statemachine.command.Limits;
 import dev.paxoskv.node.statemachine.command.Operation;
 import dev.paxoskv.node.statemachine.command.Operation.DeleteRange;
@@ -76,6 +77,54 @@ class TurnsTest {
             var _ = turns.write(request("flood", 0), DeleteRange.of(bytes("data/ab13")));
             assertThat(store.lastWrite()).isEqualTo(urgent);
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"lock/ab12, '', true", "other, '', false", "lock/ab12, z, false"})
+    void aReleaseIsUrgentOnlyIfItComparesItsOwnKey(String key, String end, boolean passes) {
+        store.write(new Operation.GrantLease(0xab12, 60)).join();
+        flood(20);
+        Compare compare = Compare.number(bytes(key), Compare.Target.VERSION, Compare.Result.EQUAL, 1)
+                .withRangeEnd(bytes(end));
+
+        var _ = turns.write(
+                request("flood", 0),
+                new Operation.Txn(List.of(compare), List.of(DeleteRange.of(bytes("lock/ab12"))), List.of()));
+
+        assertThat(store.heldAnswers()).isEqualTo(passes ? 4 : 3);
+    }
+
+    @Test
+    void writesThatAreGivenUpAfterTheirStartShortenTheQueueOfTheirFlow() {
+        store.holdAnswers();
+        var requests = IntStream.range(0, 30).mapToObj(i -> request("flood", i)).toList();
+        requests.forEach(request -> {
+            var _ = turns.write(request, put("f", 100_000));
+        });
+        for (RequestContext request : requests.subList(0, 20)) {
+            clock.addAndGet(10_000_000);
+            request.cancel();
+        }
+        flood(10);
+
+        var excess = turns.write(request("flood", 0), put("f", 100_000));
+        var _ = turns.write(request("flood", 0), new Operation.Compact(1));
+
+        assertThat(((RequestException) excess.exceptionNow()).kind()).isEqualTo(RequestException.Kind.OVERLOADED);
+        assertThat(excess.thenApply(Reply::revision)
+                        .handle((_, failure) -> failure.getStackTrace())
+                        .join())
+                .isEmpty();
+        assertThat(store.lastWrite()).isEqualTo(new Operation.Compact(1));
+    }
+
+    @Test
+    void aReleaseWaitsWithTheWritesWhileTheLeasesAreUnreadable() {
+        flood(4);
+        store.discardLeases();
+
+        assertThat(turns.write(request("flood", 0), DeleteRange.of(bytes("lock/ab12"))))
+                .isNotDone();
     }
 
     @Test
