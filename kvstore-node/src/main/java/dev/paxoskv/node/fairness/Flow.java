@@ -15,6 +15,7 @@ final class Flow<T> {
     long memory;
     long lastUsed;
     boolean hasQueuedSeveral;
+    long lastCounted;
 
     // For the Rotation: its weight, the virtual times of its turn, and what its work has cost beyond the estimates.
     int weight;

@@ -233,7 +233,9 @@ public final class Lane<T> {
         flow.tickets.remove(ticket);
         flow.memory -= ticket.memory();
         memory -= ticket.memory();
-        flow.waits.left(now - ticket.since, isRejected);
+        if (recentWaits(flow, now).left(now - ticket.since, isRejected)) {
+            flow.lastCounted = now;
+        }
         flow.ofClass.left(now - ticket.since, isRejected);
         if (flow.tickets.isEmpty()) {
             rotation.remove(flow);
@@ -243,6 +245,14 @@ public final class Lane<T> {
             idle.put(flow.id, flow);
             forgetIdle(now);
         }
+    }
+
+    /** A class with limits takes tickets also while nothing delays it, so its flow can outlive its counts. */
+    private Waits recentWaits(Flow<T> flow, long now) {
+        if (now - flow.lastCounted > IDLE_NANOS) {
+            flow.waits.reset();
+        }
+        return flow.waits;
     }
 
     private void forgetIdle(long now) {
@@ -256,7 +266,7 @@ public final class Lane<T> {
     public List<Map.Entry<FlowId, Waits>> flows(long now) {
         forgetIdle(now);
         return Stream.concat(busy.values().stream(), idle.values().stream())
-                .map(flow -> Map.entry(flow.id, flow.waits))
+                .map(flow -> Map.entry(flow.id, recentWaits(flow, now)))
                 .toList();
     }
 

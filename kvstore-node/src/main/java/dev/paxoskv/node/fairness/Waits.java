@@ -25,19 +25,28 @@ public final class Waits {
         return rejected;
     }
 
+    /** Starts the counts of delays and rejections again. */
+    void reset() {
+        delayed = 0;
+        micros = 0;
+        rejected = 0;
+    }
+
     void entered() {
         waiting++;
     }
 
-    /** A wait below a millisecond is no delay that an operator looks for. */
-    void left(long nanos, boolean isRejected) {
+    /** Returns whether it counts. A wait below a millisecond is no delay that an operator looks for. */
+    boolean left(long nanos, boolean isRejected) {
         waiting--;
-        if (nanos >= 1_000_000) {
+        boolean isDelay = nanos >= 1_000_000;
+        if (isDelay) {
             delayed++;
             micros += nanos / 1000;
         }
         if (isRejected) {
             rejected++;
         }
+        return isDelay || isRejected;
     }
 }

@@ -47,6 +47,8 @@ public final class Browsing {
     /** Finds the largest groups of keys. Needs no quorum. */
     public CompletableFuture<PrefixSizes.Report> sizes(RequestContext request, Grouping grouping, int limit) {
         return access.readLong(
-                request, Consistency.STALE, view -> PrefixSizes.read(view, grouping, limit, request::requireClient));
+                request.withoutClass(),
+                Consistency.STALE,
+                view -> PrefixSizes.read(view, grouping, limit, request::requireClient));
     }
 }

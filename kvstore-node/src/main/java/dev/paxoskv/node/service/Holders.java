@@ -120,7 +120,7 @@ public final class Holders {
     /** Reads the queue of a lock. Needs the right to read all of it. */
     public CompletableFuture<Line> queue(RequestContext request, byte[] name, int limit) {
         Range oldest = Queues.oldest(Queues.prefix(name)).withKeysOnly().withLimit(limit);
-        return access.readLong(request, Consistency.LINEARIZABLE, view -> {
+        return access.readLong(request.about(oldest.key()), Consistency.LINEARIZABLE, view -> {
             try (ReadView.Hold _ = view.hold()) {
                 RangeReply reply = StoreException.unlessFailed(view.range(oldest), RangeReply.class);
                 List<KeyValue> shown = fitting(reply.kvs(), limit, entry -> entry.key().length);

@@ -105,7 +105,10 @@ public final class Locks {
 
     /** Finds what blocks the lock now, or else what blocked it when the call began. */
     private CompletableFuture<Attempt> blocked(RequestContext request, byte[] name, Claim claim) {
-        return access.readLong(request, Consistency.STALE, view -> Optional.ofNullable(Queues.owner(view, name)))
+        return access.readLong(
+                        request.about(Queues.prefix(name)),
+                        Consistency.STALE,
+                        view -> Optional.ofNullable(Queues.owner(view, name)))
                 .exceptionally(_ -> Optional.ofNullable(claim.owner()))
                 .thenApply(owner -> new Attempt(
                         claim,
@@ -151,7 +154,7 @@ public final class Locks {
     /** Finds the owner of a lock, or the leader. */
     public CompletableFuture<AtRevision<Optional<KeyValue>>> owner(RequestContext request, byte[] name) {
         return access.readLong(
-                request,
+                request.about(Queues.prefix(name)),
                 Consistency.LINEARIZABLE,
                 view -> new AtRevision<>(view.revision(), Optional.ofNullable(Queues.owner(view, name))));
     }

@@ -36,7 +36,7 @@ public final class LogPages {
     public CompletableFuture<byte[]> read(
             RequestContext request, long fromSlot, long maxBytes, long keepSlot, Consistency consistency) {
         long now = log.clock().millis();
-        return access.readLong(request, consistency, view -> {
+        return access.readLong(request.withoutClass(), consistency, view -> {
             view.authorization().requireAdministrator();
             if (fromSlot != 0 && isAuditDue(request.principal().user(), now)) {
                 request.audit().administers("read the log");
@@ -68,7 +68,7 @@ public final class LogPages {
     }
 
     private CompletableFuture<Void> asAdministrator(RequestContext request, Runnable change) {
-        return access.readLong(request, Consistency.STALE, view -> {
+        return access.readLong(request.withoutClass(), Consistency.STALE, view -> {
                     view.authorization().requireAdministrator();
                     change.run();
                     return true;

@@ -74,7 +74,11 @@ public final class Maintenance {
                     return new Snapshot(
                             handle.header().genesis().cluster(),
                             handle.header().revision(),
-                            new Parts<>(access, request, () -> Optional.ofNullable(stream.next()), handle::close));
+                            new Parts<>(
+                                    access,
+                                    request.withoutClass(),
+                                    () -> Optional.ofNullable(stream.next()),
+                                    handle::close));
                 });
     }
 

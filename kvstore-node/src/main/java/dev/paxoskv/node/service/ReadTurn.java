@@ -30,12 +30,7 @@ final class ReadTurn<T> extends Turn implements Runnable {
             boolean continues,
             Executor thread,
             Supplier<T> read) {
-        super(
-                turns,
-                work,
-                request,
-                turns.classOf(request, Cost.firstKey(request.operation())),
-                Cost.of(0, keys.orElse(0)));
+        super(turns, work, request, turns.classOf(request, request.classKey()), Cost.of(0, keys.orElse(0)));
         this.thread = thread;
         this.read = read;
         this.continues = continues;

@@ -1,5 +1,6 @@
 package dev.paxoskv.node.service;
 
+import dev.paxoskv.node.fairness.Cost;
 import dev.paxoskv.node.fairness.FlowId;
 import dev.paxoskv.node.insight.Client;
 import dev.paxoskv.node.replica.KeyValueService;
@@ -10,7 +11,9 @@ import dev.paxoskv.node.service.metrics.RequestMetrics.Recorder;
 import dev.paxoskv.node.statemachine.command.Operation;
 import dev.paxoskv.node.statemachine.command.Principal;
 import dev.paxoskv.node.statemachine.command.RequestClass;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.Objects;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
@@ -24,6 +27,9 @@ import org.jspecify.annotations.Nullable;
  * and passes it to each call of a service. It has no rights until {@link Logins} has identified the client. Thread-safe.
  */
 public final class RequestContext {
+    /** What {@code etcdctl endpoint health} and {@code paxoskv health} read. */
+    private static final byte[] PROBED_KEY = "health".getBytes(StandardCharsets.UTF_8);
+
     private final AuditedRequest audit;
     private volatile Principal principal = Principal.ANONYMOUS;
     private volatile Executor thread = Runnable::run;
@@ -41,6 +47,7 @@ public final class RequestContext {
     private @Nullable BiPredicate<Long, Runnable> pace;
     private @Nullable Meter meter;
     private @Nullable Operation operation;
+    private byte @Nullable [] subject = Cost.firstKey(null);
     private boolean write;
     private long sentBytes;
     private long waitedNanos;
@@ -202,6 +209,29 @@ public final class RequestContext {
 
     @Nullable Operation operation() {
         return operation;
+    }
+
+    /** Sets the key that selects the class of a read without an operation. */
+    RequestContext about(byte[] key) {
+        subject = key;
+        return this;
+    }
+
+    /** Marks a read for backups or monitoring, which the limits of a class must not lock out. */
+    RequestContext withoutClass() {
+        subject = null;
+        return this;
+    }
+
+    /** The key that selects the class of its reads; null if they have none. */
+    byte @Nullable [] classKey() {
+        boolean isProbe = operation instanceof Operation.Range range
+                && range.rangeEnd().length == 0
+                && Arrays.equals(range.key(), PROBED_KEY);
+        if (isProbe) {
+            return null;
+        }
+        return operation == null ? subject : Cost.firstKey(operation);
     }
 
     FlowId flow(@Nullable RequestClass rule) {

@@ -54,12 +54,12 @@ public final class Subscription<M> implements AutoCloseable {
 
     private final AtomicReference<@Nullable Delivery> asked = new AtomicReference<>();
 
-    /** Selects the class of the next turn: the first key of a watcher. */
-    private volatile byte[] key = {};
+    /** Selects the class of the next turn: the first key of a watcher. Null if that turn must not wait for a limit. */
+    private volatile byte @Nullable [] key;
 
     private long chargedBytes;
     private boolean reading;
-    private boolean closed;
+    private volatile boolean closed;
 
     /** Encodes and sends what a stream has for its client. */
     public interface Client<M> {
@@ -162,10 +162,13 @@ public final class Subscription<M> implements AutoCloseable {
 
     /** Asks for a turn to pass on what is waiting. Any thread may call. */
     public void send() {
-        if (asked.get() == null) {
+        if (!closed && asked.get() == null) {
             Delivery turn = new Delivery();
             if (asked.compareAndSet(null, turn)) {
                 turns.take(turn);
+                if (closed) {
+                    turns.cancel(turn); // it had no place yet when the stream was closed
+                }
             }
         }
     }
@@ -174,6 +177,9 @@ public final class Subscription<M> implements AutoCloseable {
     private final class Delivery extends Turn implements Runnable {
         private long items;
         private boolean yields;
+
+        /** The last key whose class was compared with that of this turn. */
+        private byte @Nullable [] compared;
 
         Delivery() {
             super(
@@ -216,9 +222,12 @@ public final class Subscription<M> implements AutoCloseable {
         /** Counts the next item, unless the turn is used up or the item belongs to another class. */
         boolean takesNext() {
             Watcher next = large == null ? outbox.nextWatcher() : null;
-            if (next != null && !Arrays.equals(key, next.request().from())) {
-                key = next.request().from();
+            if (next != null && !Arrays.equals(compared, next.request().from())) {
+                compared = next.request().from();
+                key = compared;
                 yields = !Objects.equals(rule, turns.classOf(context, key));
+            } else if (next == null && large == null && isLimited()) {
+                key = null; // the next item may be an answer, the end, or an event of another class
             }
             yields |= used() >= TURN_COST;
             items += next == null || yields ? 0 : 1;

@@ -108,10 +108,10 @@ public final class Turns {
         return WriteTurn.take(this, node, request, operation);
     }
 
-    /** The class of a client's work on a key; null if it has none. */
-    @Nullable RequestClass classOf(RequestContext request, byte[] key) {
+    /** The class of a client's work on a key; null if it has none, or the key is null. */
+    @Nullable RequestClass classOf(RequestContext request, byte @Nullable [] key) {
         ReadView state = node.applied();
-        if (state == null || state.classes().all().isEmpty()) {
+        if (key == null || state == null || state.classes().all().isEmpty()) {
             return null;
         }
         String name = request.principal().user();

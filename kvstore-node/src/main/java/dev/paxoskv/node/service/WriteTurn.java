@@ -16,7 +16,11 @@ import dev.paxoskv.node.statemachine.command.Reply;
 import dev.paxoskv.node.statemachine.command.ReplySize;
 import dev.paxoskv.node.statemachine.command.RequestClass;
 import dev.paxoskv.node.statemachine.store.DamagedStateException;
+import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import dev.paxoskv.node.statemachine.command.Compare;
+import dev.paxoskv.node.statemachine.store.Keys;
+
 import java.util.HexFormat;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
@@ -51,11 +55,12 @@ final class WriteTurn extends Turn implements BiConsumer<@Nullable Reply, @Nulla
 
     static CompletableFuture<Reply> take(Turns turns, KeyValueService node, RequestContext request, Operation command) {
         Operation operation = unwrapped(command);
-        long cost = Cost.of(Cost.bytes(operation), Cost.hasRange(operation) ? keys(node.applied(), operation) : 0);
-        boolean isReserved = cost <= Cost.SMALL
-                && isUrgent(node, operation)
-                && turns.waiting(Work.RESERVED, request.flow(null)) < RESERVED_OF_CLIENT;
-        RequestClass rule = isReserved ? null : turns.classOf(request, Cost.firstKey(operation));
+        long bytes = Cost.bytes(operation);
+        long cost = Cost.of(bytes, Cost.hasRange(operation) ? keys(node.applied(), operation) : 0);
+        boolean isUrgent = bytes <= Cost.SMALL && isUrgent(node, operation);
+        boolean isReserved =
+                isUrgent && cost <= Cost.SMALL && turns.waiting(Work.RESERVED, request.flow(null)) < RESERVED_OF_CLIENT;
+        RequestClass rule = isUrgent ? null : turns.classOf(request, Cost.firstKey(operation));
         WriteTurn turn =
                 new WriteTurn(turns, isReserved ? Work.RESERVED : Work.WRITES, request, rule, cost, node, command);
         turns.take(turn);
@@ -77,19 +82,30 @@ final class WriteTurn extends Turn implements BiConsumer<@Nullable Reply, @Nulla
     /** Whether an operation administers the cluster, or ends a lease or a claim to a lock. */
     private static boolean isUrgent(KeyValueService node, Operation operation) {
         return switch (operation) {
-            case DeleteRange delete -> delete.rangeEnd().length == 0 && isClaim(node.applied(), delete.key());
-            case Txn txn ->
-                txn.success().size() == 1
-                        && txn.failure().isEmpty()
-                        && isUrgent(node, txn.success().getFirst())
-                        && txn.compare().stream()
-                                .allMatch(compare -> compare.rangeEnd().length == 0
-                                        && Arrays.equals(
-                                                compare.key(),
-                                                Cost.firstKey(txn.success().getFirst())));
-            case TxnOperation _, TokenWrite _, GrantLease _ -> false;
+            case TxnOperation change -> releasedClaim(node.applied(), change) != null;
+            case TokenWrite _, GrantLease _ -> false;
             case Operation _ -> true;
         };
+    }
+
+    /** The claim that an operation deletes, if it does nothing else and compares only the claim or its queue. */
+    private static byte @Nullable [] releasedClaim(@Nullable ReadView state, TxnOperation operation) {
+        if (operation instanceof DeleteRange delete) {
+            return delete.rangeEnd().length == 0 && isClaim(state, delete.key()) ? delete.key() : null;
+        }
+        if (!(operation instanceof Txn txn) || txn.success().size() + txn.failure().size() != 1) {
+            return null;
+        }
+        byte[] claim = releasedClaim(state, (txn.success().isEmpty() ? txn.failure() : txn.success()).getFirst());
+        return claim != null && txn.compare().stream().allMatch(compare -> concerns(compare, claim)) ? claim : null;
+    }
+
+    private static boolean concerns(Compare compare, byte[] claim) {
+        if (compare.rangeEnd().length == 0) {
+            return Arrays.equals(compare.key(), claim);
+        }
+        byte[] queue = Arrays.copyOf(claim, new String(claim, StandardCharsets.ISO_8859_1).lastIndexOf('/') + 1);
+        return Arrays.equals(compare.key(), queue) && Arrays.equals(compare.rangeEnd(), Keys.prefixEnd(queue));
     }
 
     /** etcd's libraries release a lock with a plain delete, of a key that ends with a slash and a lease in hexadecimal. */

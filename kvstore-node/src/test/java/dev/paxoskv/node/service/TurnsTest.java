@@ -220,6 +220,7 @@ class TurnsTest {
         }
         store.write(put("a", 1)).join();
         while (turns.flows().isEmpty()) {
+            runLoop();
             Await.nextCheck();
         }
         pass(15);
@@ -252,6 +253,77 @@ class TurnsTest {
         unread.end();
 
         assertThat(list.join()).isEqualTo("keys");
+    }
+
+    @Test
+    void aClassOverItsLimitCanReleaseManyLocksAndLeaveQueues() {
+        store.write(new Operation.GrantLease(0xab12, 60)).join();
+        exhaust("lock");
+        store.holdAnswers();
+        var releases = IntStream.range(0, 100)
+                .mapToObj(i -> DeleteRange.of(bytes("lock" + i + "/ab12")))
+                .map(delete -> turns.write(request("", 1), delete))
+                .toList();
+        byte[] claim = bytes("lock/ab12");
+        var isGone = Compare.number(claim, Compare.Target.MOD_REVISION, Compare.Result.EQUAL, 0);
+        var leave = turns.write(
+                request("", 1), new Operation.Txn(List.of(isGone), List.of(), List.of(DeleteRange.of(claim))));
+
+        store.answer();
+
+        assertThat(releases).allSatisfy(release -> assertThat(release).isCompleted());
+        assertThat(leave).isCompleted();
+    }
+
+    @Test
+    @SuppressWarnings("NullAway") // the read needs no leases
+    void aReadOfALockHasTheClassOfItsKeys() {
+        exhaust("lock/");
+
+        var _ = new Locks(access, null, store.watches()).owner(request("", 1), bytes("lock"));
+
+        assertThat(turns.flows()).containsExactly(new FlowLoad("limited", "", "", "lists", 1, 0, 0, 0));
+    }
+
+    @Test
+    void aStreamWithoutEventsOfALimitedClassDoesNotWaitForIt() throws InterruptedException {
+        limitBytes("a");
+        Received client = new Received(new ArrayList<>());
+        long first = store.write(put("a", 100_000)).join().revision();
+        store.write(put("b", 1)).join();
+        var stream = new Subscriptions(access, store.watches()).open(request("", 1), loop::add, client);
+        stream.watch(WatchRequest.ofKey(bytes("a"), first), 0);
+        while (client.changes.isEmpty()) {
+            loop.take().run();
+        }
+        assertThat(turns.flows()).isEmpty();
+
+        stream.watch(WatchRequest.ofKey(bytes("b"), first), 1);
+        while (client.changes.size() < 2) {
+            loop.take().run();
+        }
+
+        assertThat(client.changes.getLast().key()).isEqualTo(bytes("b"));
+    }
+
+    @Test
+    void aClassIsReportedForAMinuteAfterItsLastDelay() {
+        exhaust("a");
+        var _ = get("a", 1);
+        pass(30);
+        assertThat(turns.flows()).hasSize(1);
+
+        for (int reported : List.of(1, 0)) {
+            var _ = get("absent", 1);
+            pass(40);
+            assertThat(turns.flows()).hasSize(reported);
+        }
+    }
+
+    /** Uses up the limit of a new class for the next seconds. */
+    private void exhaust(String prefix) {
+        limitBytes(prefix);
+        turns.write(request("", 1), put(prefix, 10_000)).join();
     }
 
     private record Received(List<Change> changes) implements Subscription.Client<Void> {

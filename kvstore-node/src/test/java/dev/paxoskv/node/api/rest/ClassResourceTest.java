@@ -66,6 +66,25 @@ class ClassResourceTest extends HttpTestBase {
     }
 
     @Test
+    void anotherMethodIsRejectedWithAdvice() {
+        assertThat(assertProblem(request().get(CLASSES + "/a"), 405, "method_not_allowed")
+                        .getString("detail"))
+                .isEqualTo("GET is not allowed; /q/openapi lists the methods of each path");
+    }
+
+    @Test
+    void aClassOverItsLimitLocksOutNoBackupOrProbe() {
+        set("all", "{\"prefixes\":[\"\"],\"max_bytes_per_second\":1}").then().statusCode(200);
+        request().body("x".repeat(10_000)).put("/api/v1/kv/debt").then().statusCode(201);
+
+        request().get("/api/v1/kv/health").then().statusCode(404);
+        for (String path : new String[] {"admin/snapshot", "admin/log", "usage/sizes"}) {
+            request().get("/api/v1/" + path).then().statusCode(200);
+        }
+        request().delete(CLASSES + "/all").then().statusCode(200);
+    }
+
+    @Test
     void onlyTheFirstValidClassRaisesTheFeatureLevel() {
         assertProblem(request().delete(CLASSES + "/a"), 404, "class_not_found");
         set("a", "{}").then().statusCode(400);

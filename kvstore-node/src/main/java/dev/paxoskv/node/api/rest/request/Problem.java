@@ -86,8 +86,9 @@ public record Problem(int status, String code, String detail, Effect effect) {
         return none(403, "client_certificate_rejected", reason);
     }
 
-    public static Problem methodNotAllowed(String method, String allowed) {
-        return none(405, "method_not_allowed", method + " is not allowed; use " + allowed);
+    public static Problem methodNotAllowed(String method, @Nullable String allowed) {
+        String advice = allowed == null ? "/q/openapi lists the methods of each path" : "use " + allowed;
+        return none(405, "method_not_allowed", method + " is not allowed; " + advice);
     }
 
     public static Problem preconditionFailed(String detail) {

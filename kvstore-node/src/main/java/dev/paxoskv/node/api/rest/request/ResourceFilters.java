@@ -132,10 +132,10 @@ public class ResourceFilters {
     public Response rejection(WebApplicationException rejection, RoutingContext routing) {
         HttpServerRequest request = routing.request();
         int status = rejection.getResponse().getStatus();
-        Object allow = rejection.getResponse().getHeaderString(HttpHeaders.ALLOW);
+        String allow = rejection.getResponse().getHeaderString(HttpHeaders.ALLOW);
         Problem problem = switch (status) {
             case 404 -> Problem.noResource(RequestTarget.pathOf(request.uri()));
-            case 405 -> Problem.methodNotAllowed(request.method().name(), String.valueOf(allow));
+            case 405 -> Problem.methodNotAllowed(request.method().name(), allow);
             case 406 -> Problem.ofStatus(406, "responses are JSON; send Accept: application/json");
             case 415 -> Problem.ofStatus(415, "the request must be JSON, with Content-Type: application/json");
             default -> Problem.ofStatus(status, String.valueOf(rejection.getMessage()));
