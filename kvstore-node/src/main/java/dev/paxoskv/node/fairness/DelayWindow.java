@@ -20,6 +20,13 @@ final class DelayWindow implements Window {
     private static final int BASES_IN_GOAL = 3;
 
     private static final long QUEUE_NANOS = 15_000_000;
+
+    /** Smaller batches cost throughput, so this applies only for a while after a small write has passed much larger ones. */
+    private static final long SHARED_QUEUE_NANOS = 3_000_000;
+
+    private static final long SHARED_NANOS = 2_000_000_000;
+    private static final int MUCH_LARGER = 4;
+
     private static final int BASES_BETWEEN_PROBES = 64;
     private static final int BASES_IN_DOUBT = 16;
     private static final int LEAST_ROUNDS = 3;
@@ -44,6 +51,9 @@ final class DelayWindow implements Window {
     private int samples;
 
     private long passed;
+    private long lastCost;
+    private long sharedUntil;
+    private boolean isShared;
 
     private boolean probing;
     private boolean hasDrained;
@@ -55,6 +65,7 @@ final class DelayWindow implements Window {
         this.most = Math.max(LEAST, most);
         roundStart = now;
         lastEnded = now;
+        sharedUntil = now;
     }
 
     long limit() {
@@ -74,7 +85,12 @@ final class DelayWindow implements Window {
 
     @Override
     public void started(long cost, long now) {
-        passed += hasRoom(now) ? 0 : cost;
+        if (hasRoom(now)) {
+            lastCost = cost;
+        } else {
+            passed += cost;
+            sharedUntil = lastCost > MUCH_LARGER * cost ? now + SHARED_NANOS : sharedUntil;
+        }
         inFlight += cost;
         peak = Math.max(peak, inFlight);
     }
@@ -89,6 +105,10 @@ final class DelayWindow implements Window {
         boolean isBusy = peak >= LEAST;
         latencies += now - started;
         samples++;
+        isShared = sharedUntil - now > 0;
+        if (isShared && now - started < base) {
+            base = (base + now - started) / 2; // on busy processors, a probe is often slower than the fastest write
+        }
         if (started - roundStart >= 0) {
             endRound(isBusy, now - started);
             startRound(now);
@@ -148,7 +168,7 @@ final class DelayWindow implements Window {
     }
 
     private long goal() {
-        return BASES_IN_GOAL * base + QUEUE_NANOS;
+        return BASES_IN_GOAL * base + (isShared ? SHARED_QUEUE_NANOS : QUEUE_NANOS);
     }
 
     /** One slow measurement can be a pause or an election. */

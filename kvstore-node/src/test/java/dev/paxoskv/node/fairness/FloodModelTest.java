@@ -75,6 +75,22 @@ class FloodModelTest {
     }
 
     @Test
+    void theQueueIsShorterWhileSmallWritesPassLargeOnes() {
+        LogModel log = new LogModel(1);
+        log.costPerSecond = 200_000_000;
+        log.client(0, LARGE).floods(256);
+        Client observer = log.client(1, 256).sends(50, SECOND);
+        log.run(3);
+        log.run(3);
+        long alone = observer.p99Millis();
+        log.client(0, 256).sends(50, SECOND);
+        log.run(1);
+        log.run(3);
+
+        assertThat(observer.p99Millis()).isLessThan(alone - 8);
+    }
+
+    @Test
     void theQueueShrinksWhenTheHardwareBecomesFast() {
         LogModel log = new LogModel(1);
         log.roundTrip = 100 * MILLI;
