@@ -62,7 +62,12 @@ public final class Lane<T> {
     /** Queues work, unless its flow has an {@link Overrun}. If the lane is full, it rejects the newest requests of a flow that holds more than its part. */
     public void add(Ticket<T> ticket, FlowId id, long now, Consumer<T> rejected) {
         Flow<T> flow = busyFlow(joinsCrowd(ticket, id, now) ? FlowId.NEW_CONNECTIONS : id, now);
-        boolean isAdmitted = flow.overrun.admits(ticket, flow.memory, now);
+        if (ticket.isRequest && flow.overrun.isFull(flow.memory, now)) {
+            rejected(flow.id, now);
+            rejected.accept(ticket.task());
+            return;
+        }
+        flow.overrun.queued(ticket);
         ticket.flow = flow;
         ticket.since = now;
         flow.hasQueuedSeveral |= !flow.tickets.isEmpty();
@@ -71,10 +76,7 @@ public final class Lane<T> {
         memory += ticket.memory();
         flow.waits.entered();
         flow.ofClass.entered();
-        if (!isAdmitted) {
-            remove(flow, ticket, true, now);
-            rejected.accept(ticket.task());
-        } else if (flow.tickets.size() == 1) {
+        if (flow.tickets.size() == 1) {
             scheduler.allowance(id).admit(flow, false, now);
             lastSmall = flow.isSmall() ? flow : lastSmall;
         }
@@ -91,12 +93,32 @@ public final class Lane<T> {
 
     /** A request that is much cheaper than those of the crowd overtakes them, and so keeps its own flow. */
     private boolean joinsCrowd(Ticket<T> ticket, FlowId id, long now) {
-        return crowd.lasts(now)
-                && ticket.isRequest
-                && ticket.cost > costInCrowd / 2
-                && id.isConnection()
-                && !busy.containsKey(id)
-                && !idle.containsKey(id);
+        return ticket.isRequest && ticket.cost > costInCrowd / 2 && isNewInCrowd(id, now);
+    }
+
+    private boolean isNewInCrowd(FlowId id, long now) {
+        return crowd.lasts(now) && id.isConnection() && !busy.containsKey(id) && !idle.containsKey(id);
+    }
+
+    /** Whether the queue of a flow takes no request now. The cost is unknown, so a new connection counts with its crowd. */
+    public boolean rejects(FlowId id, long now) {
+        Flow<T> flow = queueOf(id, now);
+        return flow != null && flow.overrun.isFull(flow.memory, now);
+    }
+
+    /** Counts a request that got no ticket because of {@link #rejects}. */
+    public void rejected(FlowId id, long now) {
+        Flow<T> flow = queueOf(id, now);
+        if (flow != null) {
+            flow.overrun.rejected(now);
+            flow.waits.entered();
+            flow.ofClass.entered();
+            countWait(flow, 0, true, now);
+        }
+    }
+
+    private @Nullable Flow<T> queueOf(FlowId id, long now) {
+        return busy.get(isNewInCrowd(id, now) ? FlowId.NEW_CONNECTIONS : id);
     }
 
     private Flow<T> busyFlow(FlowId id, long now) {
@@ -152,7 +174,6 @@ public final class Lane<T> {
         Ticket<T> ticket = flow.head(now);
         remove(flow, ticket, false, now);
         window.started(ticket.cost, now);
-        flow.overrun.started(ticket);
         Allowance<T> allowance = scheduler.allowance(flow.id);
         allowance.charge(ticket.bytes);
         if (!flow.tickets.isEmpty()) {
@@ -173,9 +194,6 @@ public final class Lane<T> {
     /** Charges the flow of a started ticket for the cost beyond the estimate, and its class for the bytes of the answer. */
     public void correct(Ticket<T> ticket, long extra, long bytes) {
         Flow<T> flow = Objects.requireNonNull(ticket.flow);
-        if (extra != FAILED) {
-            overrunOf(flow).succeeded();
-        }
         flow.debt += Math.max(0, extra);
         scheduler.allowance(flow.id).charge(bytes);
     }
@@ -187,6 +205,11 @@ public final class Lane<T> {
             waitedInVain(ticket, now);
             remove(flow, ticket, false, now);
         }
+    }
+
+    /** Counts a started ticket whose client has waited until its end. */
+    public void answered(Ticket<T> ticket) {
+        overrunOf(Objects.requireNonNull(ticket.flow)).succeeded(ticket);
     }
 
     /** Counts a ticket without a result for its client. The driver calls it for those that were given up after their start. */
@@ -233,10 +256,7 @@ public final class Lane<T> {
         flow.tickets.remove(ticket);
         flow.memory -= ticket.memory();
         memory -= ticket.memory();
-        if (recentWaits(flow, now).left(now - ticket.since, isRejected)) {
-            flow.lastCounted = now;
-        }
-        flow.ofClass.left(now - ticket.since, isRejected);
+        countWait(flow, now - ticket.since, isRejected, now);
         if (flow.tickets.isEmpty()) {
             rotation.remove(flow);
             scheduler.allowance(flow.id).remove(flow);
@@ -245,6 +265,13 @@ public final class Lane<T> {
             idle.put(flow.id, flow);
             forgetIdle(now);
         }
+    }
+
+    private void countWait(Flow<T> flow, long nanos, boolean isRejected, long now) {
+        if (recentWaits(flow, now).left(nanos, isRejected)) {
+            flow.lastCounted = now;
+        }
+        flow.ofClass.left(nanos, isRejected);
     }
 
     /** A class with limits takes tickets also while nothing delays it, so its flow can outlive its counts. */

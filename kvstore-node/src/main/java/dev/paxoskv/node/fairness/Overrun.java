@@ -8,7 +8,7 @@ package dev.paxoskv.node.fairness;
  * a little more than it serves. So it grows slowly, until it holds all that its clients send, or until they give up again.
  */
 final class Overrun {
-    /** A queue with less memory takes every request. */
+    /** A queue with less memory takes every request, unless many are given up even so. */
     private static final long SHORT_QUEUE = 256 << 10;
 
     private static final int SERVED_FOR_GROWTH = 16;
@@ -39,24 +39,21 @@ final class Overrun {
         return ticket.isRequest && lasts(now) && begun - ticket.since > 0;
     }
 
-    /** Returns whether a request may join a queue that holds this much memory. */
-    boolean admits(Ticket<?> ticket, long queued, long now) {
-        if (!ticket.isRequest || !lasts(now)) {
-            return true;
-        }
-        if (room <= 0 && queued >= SHORT_QUEUE) {
-            end = now + CALM_NANOS;
-            return false;
-        }
+    /** Whether a queue that holds this much memory takes no request. */
+    boolean isFull(long queued, long now) {
+        return lasts(now) && room <= 0 && queued >= (lost < MANY_LOST ? SHORT_QUEUE : SHORT_QUEUE / 8);
+    }
+
+    void rejected(long now) {
+        end = now + CALM_NANOS;
+    }
+
+    void queued(Ticket<?> ticket) {
         room = Math.max(0, room) - ticket.memory();
-        return true;
     }
 
-    void started(Ticket<?> ticket) {
+    void succeeded(Ticket<?> ticket) {
         room += ticket.memory() + ticket.memory() / SERVED_FOR_GROWTH;
-    }
-
-    void succeeded() {
         lost = Math.max(0, lost - 1);
     }
 

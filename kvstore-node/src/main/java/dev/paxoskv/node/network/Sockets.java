@@ -2,6 +2,7 @@ package dev.paxoskv.node.network;
 
 import io.netty.channel.Channel;
 import io.netty.channel.EventLoopGroup;
+import io.netty.channel.MaxMessagesRecvByteBufAllocator;
 import io.netty.channel.ServerChannel;
 import io.netty.channel.epoll.Epoll;
 import io.netty.channel.epoll.EpollEventLoopGroup;
@@ -18,6 +19,7 @@ import io.netty.util.concurrent.DefaultThreadFactory;
  */
 public final class Sockets {
     private static final boolean EPOLL = Epoll.isAvailable();
+    private static final int READS_IN_TURN = 1;
 
     private Sockets() {}
 
@@ -30,6 +32,17 @@ public final class Sockets {
     public static EventLoopGroup eventLoops(int threads, String name) {
         DefaultThreadFactory factory = new DefaultThreadFactory(name, true);
         return EPOLL ? new EpollEventLoopGroup(threads, factory) : new NioEventLoopGroup(threads, factory);
+    }
+
+    /**
+     * Lets an accepted connection read only a little before the other connections of its thread. By default it reads a MiB, which
+     * can be hundreds of requests.
+     */
+    public static void readInTurns(Channel connection) {
+        connection
+                .config()
+                .<MaxMessagesRecvByteBufAllocator>getRecvByteBufAllocator()
+                .maxMessagesPerRead(READS_IN_TURN);
     }
 
     /** The type of an outgoing connection. */

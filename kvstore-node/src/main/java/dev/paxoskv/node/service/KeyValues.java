@@ -30,6 +30,16 @@ public final class KeyValues {
         return access.write(request, operation, Reply.class);
     }
 
+    /** Whether a put of this client would be rejected as overload, whatever its key. Then it need not be decoded. */
+    public boolean rejectsPuts(RequestContext request) {
+        return access.turns().rejectsPuts(request);
+    }
+
+    /** Counts and fails such a request. */
+    public <T> CompletableFuture<T> rejectPut(RequestContext request) {
+        return CompletableFuture.failedFuture(new Turn.Rejection(access.turns().rejectPut(request)));
+    }
+
     /**
      * Reads a range.
      *

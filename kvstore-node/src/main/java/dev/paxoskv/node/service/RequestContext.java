@@ -39,6 +39,7 @@ public final class RequestContext {
     private volatile long timeoutNanos = Long.MAX_VALUE;
     private volatile boolean canceled;
     private volatile @Nullable CompletableFuture<?> awaited;
+    private volatile @Nullable CompletableFuture<?> cancelable;
     private volatile @Nullable Scope scope;
     private volatile @Nullable BooleanSupplier tokenExpired;
 
@@ -129,7 +130,7 @@ public final class RequestContext {
     /** The client has given up. The node skips what it has not started. */
     public void cancel() {
         canceled = true;
-        CompletableFuture<?> unwanted = awaited;
+        CompletableFuture<?> unwanted = cancelable;
         if (unwanted != null) {
             unwanted.cancel(false);
         }
@@ -266,8 +267,13 @@ public final class RequestContext {
 
     /** Remembers what the request waits for, to cancel it with the request. */
     <T> CompletableFuture<T> await(CompletableFuture<T> answer) {
+        return await(answer, true);
+    }
+
+    <T> CompletableFuture<T> await(CompletableFuture<T> answer, boolean cancels) {
         awaited = answer;
-        if (canceled) {
+        cancelable = cancels ? answer : cancelable;
+        if (cancels && canceled) {
             answer.cancel(false);
         }
         return answer;

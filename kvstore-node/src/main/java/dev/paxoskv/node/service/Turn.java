@@ -47,6 +47,10 @@ abstract class Turn {
     }
 
     final boolean isLimited() {
+        return isLimited(rule);
+    }
+
+    static boolean isLimited(@Nullable RequestClass rule) {
         return rule != null && (rule.maxRequestsPerSecond() > 0 || rule.maxBytesPerSecond() > 0);
     }
 
@@ -70,7 +74,7 @@ abstract class Turn {
     }
 
     /** The next stage would otherwise wrap the reason with a stack trace, which costs about as much as decoding the request. */
-    private static final class Rejection extends CompletionException {
+    static final class Rejection extends CompletionException {
         Rejection(RequestException reason) {
             super(reason.getMessage(), reason);
         }

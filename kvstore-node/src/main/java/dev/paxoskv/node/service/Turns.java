@@ -1,5 +1,6 @@
 package dev.paxoskv.node.service;
 
+import dev.paxoskv.node.fairness.Cost;
 import dev.paxoskv.node.fairness.FlowId;
 import dev.paxoskv.node.fairness.Lane;
 import dev.paxoskv.node.fairness.Scheduler;
@@ -52,7 +53,8 @@ public final class Turns {
 
     private volatile Listener listener = new Listener() {};
     private RequestClasses classes = RequestClasses.NONE;
-    private boolean ticking;
+    private boolean hasPrefixes;
+    private volatile boolean ticking;
     private int reportedCounts;
 
     /** Receives what the metrics need. */
@@ -119,6 +121,25 @@ public final class Turns {
         return state.classes().match(name, user == null ? List.of() : user.roles(), key);
     }
 
+    /** See {@link KeyValues#rejectsPuts}. If classes depend on keys, only the decoded request has a flow. */
+    boolean rejectsPuts(RequestContext request) {
+        if (!ticking) {
+            return false;
+        }
+        FlowId flow = request.flow(classOf(request, Cost.firstKey(null)));
+        synchronized (this) {
+            return !hasPrefixes && scheduler.lane(Work.WRITES).rejects(flow, clock.getAsLong());
+        }
+    }
+
+    RequestException rejectPut(RequestContext request) {
+        RequestClass rule = classOf(request, Cost.firstKey(null));
+        synchronized (this) {
+            scheduler.lane(Work.WRITES).rejected(request.flow(rule), clock.getAsLong());
+        }
+        return isCutOff() ? Failures.noLeader() : overload(rule);
+    }
+
     synchronized int waiting(Work work, FlowId flow) {
         return scheduler.lane(work).waiting(flow);
     }
@@ -181,6 +202,8 @@ public final class Turns {
                 lane.correct(ticket, extra, bytes);
                 if (turn.request.isCanceled()) {
                     lane.waitedInVain(ticket, now);
+                } else {
+                    lane.answered(ticket);
                 }
             }
             if (!lane.hasNext(now)) {
@@ -239,16 +262,19 @@ public final class Turns {
     }
 
     /** Without a leader, the error of a write must send its client to another member. */
+    boolean isCutOff() {
+        return node.status().leader().equals(Ballot.ZERO);
+    }
+
     private void reject(List<Turn> rejected) {
-        boolean isCutOff = !rejected.isEmpty() && node.status().leader().equals(Ballot.ZERO);
+        boolean isCutOff = !rejected.isEmpty() && isCutOff();
         for (Turn turn : rejected) {
-            turn.reject(isCutOff && turn instanceof WriteTurn ? Failures.noLeader() : overload(turn));
+            turn.reject(isCutOff && turn instanceof WriteTurn ? Failures.noLeader() : overload(turn.rule));
         }
     }
 
-    private RequestException overload(Turn turn) {
-        RequestClass rule = turn.rule;
-        if (rule != null && turn.isLimited()) {
+    private RequestException overload(@Nullable RequestClass rule) {
+        if (rule != null && Turn.isLimited(rule)) {
             return new RequestException(
                     RequestException.Kind.OVERLOADED,
                     "the class " + rule.name()
@@ -262,6 +288,9 @@ public final class Turns {
         ReadView state = node.applied();
         if (state != null && !state.classes().equals(classes)) {
             classes = state.classes();
+            hasPrefixes = classes.all().stream()
+                    .flatMap(rule -> rule.prefixes().stream())
+                    .anyMatch(prefix -> prefix.length > 0);
             scheduler.follow(classes.all(), now);
         }
     }

@@ -5,6 +5,7 @@ import dev.paxoskv.node.fairness.Lane;
 import dev.paxoskv.node.fairness.Work;
 import dev.paxoskv.node.replica.KeyValueService;
 import dev.paxoskv.node.statemachine.ReadView;
+import dev.paxoskv.node.statemachine.command.Compare;
 import dev.paxoskv.node.statemachine.command.Operation;
 import dev.paxoskv.node.statemachine.command.Operation.DeleteRange;
 import dev.paxoskv.node.statemachine.command.Operation.GrantLease;
@@ -16,11 +17,9 @@ import dev.paxoskv.node.statemachine.command.Reply;
 import dev.paxoskv.node.statemachine.command.ReplySize;
 import dev.paxoskv.node.statemachine.command.RequestClass;
 import dev.paxoskv.node.statemachine.store.DamagedStateException;
+import dev.paxoskv.node.statemachine.store.Keys;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
-import dev.paxoskv.node.statemachine.command.Compare;
-import dev.paxoskv.node.statemachine.store.Keys;
-
 import java.util.HexFormat;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
@@ -93,7 +92,8 @@ final class WriteTurn extends Turn implements BiConsumer<@Nullable Reply, @Nulla
         if (operation instanceof DeleteRange delete) {
             return delete.rangeEnd().length == 0 && isClaim(state, delete.key()) ? delete.key() : null;
         }
-        if (!(operation instanceof Txn txn) || txn.success().size() + txn.failure().size() != 1) {
+        if (!(operation instanceof Txn txn)
+                || txn.success().size() + txn.failure().size() != 1) {
             return null;
         }
         byte[] claim = releasedClaim(state, (txn.success().isEmpty() ? txn.failure() : txn.success()).getFirst());
@@ -131,7 +131,9 @@ final class WriteTurn extends Turn implements BiConsumer<@Nullable Reply, @Nulla
         try {
             request.requireClient();
             request.waited(started - since);
-            reply = request.await(node.write(command));
+            // A write on its way to the log costs as much if its client gives up, so it keeps its place in a full
+            // window.
+            reply = request.await(node.write(command), ticket == null || turns.isCutOff());
         } catch (RuntimeException | Error failure) {
             reply = CompletableFuture.failedFuture(failure);
         }

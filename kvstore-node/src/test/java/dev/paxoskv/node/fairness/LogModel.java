@@ -139,7 +139,7 @@ final class LogModel {
                 if (write.ticket.flow != null && write.ended) {
                     lane.waitedInVain(write.ticket, now + offset);
                 } else if (write.ticket.flow != null) {
-                    lane.correct(write.ticket, 0, 0);
+                    lane.answered(write.ticket);
                 }
                 startNext();
             }

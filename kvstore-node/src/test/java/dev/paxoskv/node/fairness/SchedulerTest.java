@@ -80,7 +80,9 @@ class SchedulerTest {
         giveUp("flood", SECOND / 100);
         add("flood", 1000, 1000);
         add("burst", 1000, 1000);
-        assertThat(rejected).hasSize(1000 - 256).containsOnly("flood");
+        assertThat(rejected)
+                .hasSize(1000 - 256 + 12) // so many of those given up had used its room
+                .containsOnly("flood");
         serve(2000);
         rejected.clear();
 
@@ -198,6 +200,7 @@ class SchedulerTest {
             Ticket<String> ticket = Objects.requireNonNull(lane.next(now));
             served.add(ticket.task());
             lane.ended(ticket.cost, 0, now, now);
+            lane.answered(ticket);
         }
         return served;
     }

@@ -95,8 +95,9 @@ class TurnsTest {
     }
 
     @Test
-    void writesThatAreGivenUpAfterTheirStartShortenTheQueueOfTheirFlow() {
+    void writesThatAreGivenUpKeepTheirPlaceInTheWindowAndShortenTheQueueOfTheirFlow() {
         store.holdAnswers();
+        long before = store.status().revision();
         var requests = IntStream.range(0, 30).mapToObj(i -> request("flood", i)).toList();
         requests.forEach(request -> {
             var _ = turns.write(request, put("f", 100_000));
@@ -106,6 +107,11 @@ class TurnsTest {
             request.cancel();
         }
         flood(10);
+        assertThat(store.status().revision())
+                .as("three without a ticket, and one window")
+                .isEqualTo(before + 6);
+        assertThat(turns.rejectsPuts(request("flood", 0))).isTrue();
+        assertThat(turns.rejectsPuts(request("quiet", 0))).isFalse();
 
         var excess = turns.write(request("flood", 0), put("f", 100_000));
         var _ = turns.write(request("flood", 0), new Operation.Compact(1));
@@ -116,6 +122,14 @@ class TurnsTest {
                         .join())
                 .isEmpty();
         assertThat(store.lastWrite()).isEqualTo(new Operation.Compact(1));
+
+        RequestClass rule = new RequestClass("other", List.of(), List.of(), List.of(bytes("a")), 10, 0, 0);
+        store.featureLevel(Limits.CLASSES_LEVEL);
+        var _ = store.write(new Operation.SetClass(rule));
+        pass(0);
+        assertThat(turns.rejectsPuts(request("flood", 0)))
+                .as("the key may have another class")
+                .isFalse();
     }
 
     @Test

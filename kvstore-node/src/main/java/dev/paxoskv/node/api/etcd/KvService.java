@@ -12,13 +12,12 @@ import dev.paxoskv.etcd.RangeResponse;
 import dev.paxoskv.etcd.RangeStreamResponse;
 import dev.paxoskv.etcd.TxnRequest;
 import dev.paxoskv.etcd.TxnResponse;
+import dev.paxoskv.node.api.etcd.limits.CallLimits;
 import dev.paxoskv.node.replica.KeyValueService.Consistency;
 import dev.paxoskv.node.service.KeyValues;
 import dev.paxoskv.node.service.Maintenance;
 import dev.paxoskv.node.service.RequestContext;
-import io.grpc.MethodDescriptor;
 import io.grpc.ServerServiceDefinition;
-import io.grpc.protobuf.ProtoUtils;
 import io.grpc.stub.ServerCalls;
 import io.grpc.stub.StreamObserver;
 import java.util.concurrent.CompletableFuture;
@@ -26,17 +25,6 @@ import java.util.function.Function;
 
 /** etcd's service {@code KV}. */
 final class KvService extends KVGrpc.KVImplBase {
-
-    /**
-     * Accepts as many levels of nested transactions as the limit of operations allows, in order to reject them with etcd's
-     * error.
-     */
-    private static final int LEVELS_OF_MESSAGES = 300;
-
-    private static final MethodDescriptor<TxnRequest, TxnResponse> DEEP_TXN = KVGrpc.getTxnMethod().toBuilder()
-            .setRequestMarshaller(
-                    ProtoUtils.marshallerWithRecursionLimit(TxnRequest.getDefaultInstance(), LEVELS_OF_MESSAGES))
-            .build();
 
     private final KeyValues keyValues;
     private final Maintenance maintenance;
@@ -60,15 +48,24 @@ final class KvService extends KVGrpc.KVImplBase {
         compactions = calls.of("compact");
     }
 
-    /** The generated service, with a parser for deeper transactions. */
+    /** The generated service, with its own parser for transactions. */
     ServerServiceDefinition definition() {
         ServerServiceDefinition.Builder definition = ServerServiceDefinition.builder(KVGrpc.SERVICE_NAME);
         bindService().getMethods().stream()
                 .filter(method -> !method.getMethodDescriptor().equals(KVGrpc.getTxnMethod()))
                 .forEach(definition::addMethod);
         return definition
-                .addMethod(DEEP_TXN, ServerCalls.asyncUnaryCall(this::txn))
+                .addMethod(
+                        KVGrpc.getTxnMethod().toBuilder()
+                                .setRequestMarshaller(new TxnParser(this::rejectsPuts))
+                                .build(),
+                        ServerCalls.asyncUnaryCall(this::txn))
                 .build();
+    }
+
+    private boolean rejectsPuts() {
+        RequestContext request = CallLimits.arriving();
+        return request != null && keyValues.rejectsPuts(request);
     }
 
     @Override
@@ -107,6 +104,10 @@ final class KvService extends KVGrpc.KVImplBase {
 
     @Override
     public void txn(TxnRequest request, StreamObserver<TxnResponse> observer) {
+        if (TxnParser.isSkipped(request)) {
+            txns.begin(observer).answer(keyValues::rejectPut);
+            return;
+        }
         boolean stale = EtcdRequests.isSerializable(request);
         read(
                 txns.begin(observer),

@@ -62,12 +62,22 @@ public final class CallLimits extends ServerStreamTracer.Factory implements Serv
         this.tls = tls;
     }
 
-    /** Ties an identified request to the call that is starting, if that is a stream or can wait. Other calls own nothing. */
+    /** Ties an identified request to the call that is starting. Only a stream or a call that can wait owns anything. */
     public static void adopt(RequestContext request) {
         LimitedCall<?, ?> call = LASTING.get();
         if (call != null) {
             call.adopt(request);
         }
+        IncomingRequest incoming = IncomingRequest.KEY.get();
+        if (incoming != null) {
+            incoming.context = request;
+        }
+    }
+
+    /** The request whose message this thread is about to decode; null if the transport does not tell. */
+    public static @Nullable RequestContext arriving() {
+        IncomingRequest incoming = IncomingRequest.KEY.get();
+        return incoming == null ? null : incoming.context;
     }
 
     /**

@@ -2,6 +2,7 @@ package dev.paxoskv.node.api.etcd.limits;
 
 import dev.paxoskv.node.api.limits.ClientConnection;
 import dev.paxoskv.node.api.limits.PortBudgets;
+import dev.paxoskv.node.network.Sockets;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
@@ -18,6 +19,7 @@ public final class ConnectionLimit extends ChannelInboundHandlerAdapter {
     public void channelRead(ChannelHandlerContext context, Object accepted) {
         Channel connection = (Channel) accepted;
         if (budgets.admit(ClientConnection.of(connection))) {
+            Sockets.readInTurns(connection);
             context.fireChannelRead(connection);
         } else {
             connection.unsafe().closeForcibly();

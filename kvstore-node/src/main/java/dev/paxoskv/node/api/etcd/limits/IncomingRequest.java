@@ -1,6 +1,7 @@
 package dev.paxoskv.node.api.etcd.limits;
 
 import dev.paxoskv.node.api.limits.MemoryLimits;
+import dev.paxoskv.node.service.RequestContext;
 import io.grpc.Context;
 import io.grpc.ServerStreamTracer;
 import io.grpc.Status;
@@ -24,6 +25,9 @@ final class IncomingRequest extends ServerStreamTracer {
     private long taken;
     private @Nullable LimitedCall<?, ?> call;
     private @Nullable ArrivalDeadlines deadlines;
+
+    /** Set when the client has been identified. */
+    @Nullable RequestContext context;
 
     IncomingRequest(MemoryLimits limits) {
         this.limits = limits;

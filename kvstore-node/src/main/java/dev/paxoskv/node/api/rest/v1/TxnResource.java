@@ -33,6 +33,9 @@ public class TxnResource {
     public CompletionStage<byte[]> run(RoutingContext http, byte[] body) {
         Exchange exchange = Exchange.of(http);
         exchange.target().requireOnly();
+        if (keyValues.rejectsPuts(exchange.context()) && TxnJson.hasPut(body)) {
+            return keyValues.rejectPut(exchange.context());
+        }
         Txn txn = TxnJson.parse(body);
         if (txn.isReadOnly()) {
             exchange.onlyReads();
