@@ -10,6 +10,7 @@ import dev.paxoskv.node.api.limits.MemoryLimits;
 import dev.paxoskv.node.api.limits.UnreadAnswers;
 import dev.paxoskv.node.cluster.Await;
 import dev.paxoskv.node.network.RawHttp2;
+import dev.paxoskv.node.replica.request.RequestException;
 import dev.paxoskv.node.scope.Budget;
 import dev.paxoskv.node.statemachine.command.Operation;
 import io.etcd.jetcd.api.CompactionRequest;
@@ -429,11 +430,21 @@ class ClientLimitsTest {
     }
 
     @Test
+    void theGatewaySaysWhenToRetryAfterAnOverload() throws IOException {
+        etcd.store.failWith(RequestException.Kind.OVERLOADED);
+        assertThat(post("/v3/kv/put", "{\"key\":\"YQ==\"}"))
+                .startsWith("HTTP/1.1 429 ")
+                .contains("retry-after: 1");
+        etcd.store.failWith(null);
+    }
+
+    @Test
     void answersThatAreTooLargeForJsonAreRejected() throws IOException {
         requestBytes.addAndGet(ANSWER_BYTES); // for the large value
         put("a", LARGE);
         assertThat(post("/v3/kv/range", "{\"key\":\"YQ==\"}"))
                 .startsWith("HTTP/1.1 429 ")
+                .doesNotContain("retry-after")
                 .contains("too large for JSON");
         assertThat(post("/v3/watch", "{\"create_request\":{\"key\":\"YQ==\",\"start_revision\":\"2\"}}"))
                 .contains("\"created\":true", "{\"error\":{\"code\":8,", "too large for JSON");

@@ -55,6 +55,10 @@ final class HttpAnswer implements GatewayAnswer {
             HttpResponse response = new DefaultFullHttpResponse(
                     HttpVersion.HTTP_1_1, HttpResponseStatus.valueOf(status), Unpooled.wrappedBuffer(body));
             response.headers().set(HttpHeaderNames.CONTENT_LENGTH, body.length);
+            // a message that is too large has this status too, and no retry helps it
+            if (status == 429 && new String(body, UTF_8).contains("too many requests")) {
+                response.headers().set(HttpHeaderNames.RETRY_AFTER, 1);
+            }
             var _ = context.writeAndFlush(head(response, contentType));
             written.run();
         });
