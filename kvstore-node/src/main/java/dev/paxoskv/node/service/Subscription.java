@@ -241,7 +241,8 @@ public final class Subscription<M> implements AutoCloseable {
     }
 
     private void deliver(Delivery turn) {
-        while (!closed && !reading && client.isReady() && turn.takesNext()) {
+        // takesNext comes first, because it also selects the class of the turn after a pause of the client
+        while (!closed && !reading && turn.takesNext() && client.isReady()) {
             if (large != null) {
                 readPart(large);
                 return;

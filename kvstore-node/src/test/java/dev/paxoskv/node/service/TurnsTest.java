@@ -224,7 +224,7 @@ class TurnsTest {
     @Test
     void theEventsOfALimitedClassAreDelayedAndNotLost() throws InterruptedException {
         limitBytes("a");
-        Received client = new Received(new ArrayList<>());
+        Received client = new Received(new ArrayList<>(), 2);
         long first = store.write(put("a", 20_000)).join().revision();
         new Subscriptions(access, store.watches())
                 .open(request("", 1), loop::add, client)
@@ -299,10 +299,11 @@ class TurnsTest {
         assertThat(turns.flows()).containsExactly(new FlowLoad("limited", "", "", "lists", 1, 0, 0, 0));
     }
 
-    @Test
-    void aStreamWithoutEventsOfALimitedClassDoesNotWaitForIt() throws InterruptedException {
+    @ParameterizedTest
+    @CsvSource({"1", "2"})
+    void aStreamWithoutEventsOfALimitedClassDoesNotWaitForIt(int room) throws InterruptedException {
         limitBytes("a");
-        Received client = new Received(new ArrayList<>());
+        Received client = new Received(new ArrayList<>(), room);
         long first = store.write(put("a", 100_000)).join().revision();
         store.write(put("b", 1)).join();
         var stream = new Subscriptions(access, store.watches()).open(request("", 1), loop::add, client);
@@ -310,10 +311,12 @@ class TurnsTest {
         while (client.changes.isEmpty()) {
             loop.take().run();
         }
+        client.changes.clear();
+        stream.send();
         assertThat(turns.flows()).isEmpty();
 
         stream.watch(WatchRequest.ofKey(bytes("b"), first), 1);
-        while (client.changes.size() < 2) {
+        while (client.changes.isEmpty()) {
             loop.take().run();
         }
 
@@ -340,10 +343,10 @@ class TurnsTest {
         turns.write(request("", 1), put(prefix, 10_000)).join();
     }
 
-    private record Received(List<Change> changes) implements Subscription.Client<Void> {
+    private record Received(List<Change> changes, int room) implements Subscription.Client<Void> {
         @Override
         public boolean isReady() {
-            return true;
+            return changes.size() < room;
         }
 
         @Override
