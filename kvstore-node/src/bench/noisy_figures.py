@@ -30,7 +30,9 @@ OVERLOAD = 10
 OVERLOAD_TIMEOUT = 2  # seconds; shorter than the warm-up, so that requests expire during the whole measurement
 HEAD_START = 0.3  # seconds in which the quiet clients get their leases
 WARM_UP = 3
-FIRST_WARM_UP = 5
+# In the first seconds of a JVM, and of a new kind of load, its compilers take about a third of two cores.
+FIRST_WARM_UP = 20
+LONG_WARM_UPS = {"large": 6, "txns": 8, "overload": 10}
 
 
 class Result(TypedDict):
@@ -65,6 +67,9 @@ def add_options(parser: argparse.ArgumentParser) -> None:
     group.add_argument("--flood-system", choices=(Etcd.name, PaxosKv.name), help="default: both")
     group.add_argument("--flood-member", choices=("follower", "leader"), default="follower", help=default)
     group.add_argument("--flood-connections", type=positive, default=4, help=default)
+    # With tens of thousands of waiting calls, the figure measures the client, which shares the processors.
+    most_open = f"open requests of the overload, beyond which it skips requests; 0 for any number ({default})"
+    group.add_argument("--flood-open", type=int, default=4096, help=most_open)
     group.add_argument("--flood-seconds", type=positive, default=6, help=f"measured seconds ({default})")
 
 
@@ -105,15 +110,17 @@ def measure_floods(cluster: Cluster, options: argparse.Namespace) -> dict[str, l
     useful = 0.0
     for flood in options.floods:
         nodes = members(cluster, options)
+        warm_up = max(WARM_UP, min(LONG_WARM_UPS.get(flood, 0), options.warm_up))
         with ThreadPoolExecutor() as threads:
-            pace = (HEAD_START + WARM_UP, seconds, f"-rate={QUIET_RATE}")
+            pace = (HEAD_START + warm_up, seconds, f"-rate={QUIET_RATE}")
             quiet = [threads.submit(client, "quiet", node, *pace) for node in nodes]
             time.sleep(HEAD_START)
             cells = ["–"] * 3
             if flood != "none":
                 overload = [f"-rate={OVERLOAD * max(1, useful)}", f"-timeout={OVERLOAD_TIMEOUT}s"]
+                overload.append(f"-most-open={options.flood_open}")
                 role, more = ("txns", overload) if flood == "overload" else (flood, [])
-                noisy = client(role, nodes[0], WARM_UP, seconds, *more)
+                noisy = client(role, nodes[0], warm_up, seconds, *more)
                 useful = noisy["useful"] / seconds
                 cells = [f"{useful:,.0f}", f"{noisy['offered'] / seconds:,.0f}", errors(noisy)]
         results[flood] = [each.result() for each in quiet]

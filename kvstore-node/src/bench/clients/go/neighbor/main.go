@@ -8,6 +8,7 @@ import (
 	"os"
 	"runtime/debug"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"google.golang.org/grpc/status"
@@ -22,6 +23,7 @@ var (
 	connections = flag.Int("connections", 1, "connections of a flood")
 	parallel    = flag.Int("parallel", 256, "open requests of a flood without a rate")
 	rate        = flag.Float64("rate", 0, "requests a second, whether or not they are answered")
+	mostOpen    = flag.Int64("most-open", 0, "open requests at a rate, beyond which due ones count as NotSent; 0 for any number")
 	largeValue  = flag.Int("large-value", 100_000, "bytes of a value in the flood of large puts")
 )
 
@@ -58,10 +60,21 @@ func (r *result) fail(err error) {
 // atRate starts requests until the end of the measurement, and returns the group of those that are open.
 func (r *result) atRate(request func(number int, due time.Time)) *sync.WaitGroup {
 	open, start := new(sync.WaitGroup), time.Now()
+	var count atomic.Int64
 	for number := 0; time.Now().Before(r.until); number++ {
 		due := start.Add(time.Duration(float64(number) / *rate * float64(time.Second)))
 		time.Sleep(time.Until(due))
-		open.Go(func() { request(number, due) })
+		if *mostOpen > 0 && count.Load() >= *mostOpen {
+			r.mutex.Lock()
+			r.Errors["NotSent"]++
+			r.mutex.Unlock()
+			continue
+		}
+		count.Add(1)
+		open.Go(func() {
+			defer count.Add(-1)
+			request(number, due)
+		})
 	}
 	return open
 }
