@@ -36,7 +36,7 @@ public final class MemoryPlan {
     /** Enough for usual bursts. A tighter container gets a warning, because all shares are rarely full at once. */
     private static final int LEAST_NETWORK_SHARE = 32 << 20;
 
-    /** The frameworks, the connections, and the cache for the inner pages of the store file. */
+    /** The frameworks, the stored replies of sessions, and the cache for the inner pages of the store file. */
     private static final long PROCESS_BYTES = 32 * MIB;
 
     /** Enough for the largest request and the smallest checkpoint, even if the heap is too small for the plan. */
@@ -58,6 +58,8 @@ public final class MemoryPlan {
     /** What a stream uses on the HTTP port. On the gRPC port, it uses half as much. */
     private static final int LASTING_CALL_BYTES = 8 << 10;
 
+    private static final int CONNECTION_BYTES = 8 << 10;
+
     private static final MemoryPlan OF_PROCESS =
             new MemoryPlan(Runtime.getRuntime().maxMemory(), () -> Container.BYTES);
 
@@ -65,6 +67,8 @@ public final class MemoryPlan {
     private final LongSupplier container;
     private volatile Store store = new Store(0, () -> 0);
     private volatile LongSupplier openLastingCalls = () -> 0;
+    private volatile LongSupplier openConnections = () -> 0;
+    private volatile LongSupplier usedWatcherBytes = () -> 0;
 
     private record Store(long cacheBytes, LongSupplier dataBytes) {}
 
@@ -104,12 +108,45 @@ public final class MemoryPlan {
         openLastingCalls = open;
     }
 
-    /**
-     * The current limit for the streams and waiting calls of all client ports. They take from the shared part, and beyond the
-     * plan an eighth of the heap, since the queues and the response are rarely all full.
-     */
+    /** Makes the shared limits follow the number of connections of clients. */
+    public void followConnections(LongSupplier open) {
+        openConnections = open;
+    }
+
+    /** Makes the shared limits follow the size of the watchers. */
+    public void followWatchers(LongSupplier bytes) {
+        usedWatcherBytes = bytes;
+    }
+
+    /** The current limit for the streams and waiting calls of all client ports. */
     public long lastingCalls() {
-        return Math.clamp(restBytes() - LEAST_SHARED_BYTES + heap / 8, 0, heap / 4) / LASTING_CALL_BYTES;
+        long room = LASTING_CALL_BYTES * openLastingCalls.getAsLong() + leftForClients();
+        return Math.clamp(room, 0, heap / 4) / LASTING_CALL_BYTES;
+    }
+
+    /** The current limit for the connections of all client ports. Some always fit, so that a full node stays reachable. */
+    public long connections() {
+        long room = CONNECTION_BYTES * openConnections.getAsLong() + leftForClients();
+        return Math.max(room, heap / 32) / CONNECTION_BYTES;
+    }
+
+    /** The current limit for the size of all watchers. They leave room for new connections and streams. */
+    public long watcherBytes() {
+        return Math.max(usedWatcherBytes.getAsLong() + leftForClients() - heap / 32, heap / 64);
+    }
+
+    /**
+     * Connections, streams and watchers take from the shared part, and beyond the plan an eighth of the heap, since the queues
+     * and the response are rarely all full.
+     */
+    private long leftForClients() {
+        return restBytes() - LEAST_SHARED_BYTES + heap / 8 - clientBytes();
+    }
+
+    private long clientBytes() {
+        return LASTING_CALL_BYTES * openLastingCalls.getAsLong()
+                + CONNECTION_BYTES * openConnections.getAsLong()
+                + usedWatcherBytes.getAsLong();
     }
 
     /** The limit for the index of all keys and the leases together: half of the heap, or what a small heap has left. */
@@ -177,7 +214,7 @@ public final class MemoryPlan {
     }
 
     private long sixteenthOfShared() {
-        return Math.max(LEAST_SHARED_BYTES, restBytes() - LASTING_CALL_BYTES * openLastingCalls.getAsLong()) / 16;
+        return Math.max(LEAST_SHARED_BYTES, restBytes() - clientBytes()) / 16;
     }
 
     private long restBytes() {

@@ -33,7 +33,7 @@ import java.util.function.Consumer;
  *
  * <ul>
  *   <li>itself as a {@link ServerChannel}, before it accepts a connection;
- *   <li>each connection as a {@link SocketChannel}, before Vert.x sees it and before its first byte is read.
+ *   <li>each connection as a {@link SocketChannel}, before Vert.x sees it and before its first byte is read. An observer may close it.
  * </ul>
  */
 public final class HttpChannels implements Transport {
@@ -110,7 +110,9 @@ public final class HttpChannels implements Transport {
         @Override
         public void channelRead(ChannelHandlerContext port, Object connection) {
             observer.accept((Channel) connection);
-            port.fireChannelRead(connection);
+            if (((Channel) connection).isOpen()) {
+                port.fireChannelRead(connection);
+            }
         }
     }
 }

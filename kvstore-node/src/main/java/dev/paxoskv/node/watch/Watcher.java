@@ -7,7 +7,6 @@ import dev.paxoskv.node.statemachine.command.Principal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,7 +18,7 @@ public final class Watcher {
     private final Outbox<?> outbox;
     private final Principal reader;
     private final long id;
-    private final AtomicInteger open;
+    private final OpenWatchers open;
     private final AtomicBoolean closed = new AtomicBoolean();
 
     /** The users and roles that permitted the reader to read the keys when it got the last event. */
@@ -56,7 +55,7 @@ public final class Watcher {
      * @param reader the principal that receives the events
      * @param open counts the open watchers, this one included
      */
-    Watcher(WatchRequest request, Principal reader, Outbox<?> outbox, long id, AtomicInteger open) {
+    Watcher(WatchRequest request, Principal reader, Outbox<?> outbox, long id, OpenWatchers open) {
         this.open = open;
         this.request = request;
         this.reader = reader;
@@ -89,7 +88,7 @@ public final class Watcher {
     boolean close() {
         boolean first = closed.compareAndSet(false, true);
         if (first) {
-            open.decrementAndGet();
+            open.remove(request);
         }
         return first;
     }

@@ -12,7 +12,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -29,9 +28,6 @@ import org.jspecify.annotations.Nullable;
 public final class Watches implements AutoCloseable {
     private static final Logger LOG = Logger.getLogger(Watches.class);
 
-    /** Each uses about 600 bytes of memory. */
-    private static final int MOST_WATCHERS = 200_000;
-
     private static final int MOST_CLIENTS = 20_000;
 
     private final Supplier<ReadView> newest;
@@ -40,7 +36,7 @@ public final class Watches implements AutoCloseable {
     private final Set<Outbox<?>> clients = ConcurrentHashMap.newKeySet();
     private final Counts counts = new Counts();
     private final Backlog backlog;
-    private final AtomicInteger watchers = new AtomicInteger();
+    private final OpenWatchers watchers = new OpenWatchers();
     private volatile boolean closed;
 
     /**
@@ -66,6 +62,7 @@ public final class Watches implements AutoCloseable {
 
     /** Starts the threads. */
     public void start() {
+        MemoryPlan.ofProcess().followWatchers(watchers::bytes);
         feed.start();
         catchUp.start();
     }
@@ -125,7 +122,7 @@ public final class Watches implements AutoCloseable {
      * @param id the number that the client has for it
      */
     public Watcher watch(WatchRequest request, Principal reader, Outbox<?> outbox, long id) {
-        boolean tooMany = watchers.incrementAndGet() > MOST_WATCHERS;
+        boolean tooMany = !watchers.add(request, MemoryPlan.ofProcess().watcherBytes());
         Watcher watcher = new Watcher(request, reader, outbox, id, watchers);
         if (tooMany) {
             watcher.end("this node has too many watchers");
@@ -190,12 +187,12 @@ public final class Watches implements AutoCloseable {
 
     /** The number of watchers. */
     public int watchers() {
-        return watchers.get();
+        return watchers.count();
     }
 
     /** The number of lagging watchers. */
     public int watchersBehind() {
-        return Math.max(0, watchers.get() - feed.size());
+        return Math.max(0, watchers.count() - feed.size());
     }
 
     /** The number of clients with watchers. */

@@ -94,13 +94,31 @@ class MemoryPlanTest {
     @Test
     void streamsShareTheHeapWithTheDataAndTheRequests() {
         MemoryPlan plan = plan(512 * MIB, DEFAULT_CACHE);
-        plan.followLastingCalls(plan::lastingCalls);
+        plan.followLastingCalls(() -> 16_384);
         assertThat(plan.lastingCalls()).isEqualTo(16_384);
         assertThat(sharedLimits(plan)).containsExactly(9 * MIB, 36 * MIB, 18 * MIB);
         data.set(256 * MIB);
         assertThat(plan.lastingCalls()).isEqualTo(8192);
         data.set(450 * MIB);
         assertThat(plan.lastingCalls()).isZero();
+    }
+
+    @Test
+    void watchersConnectionsAndStreamsShareOneRoom() {
+        MemoryPlan plan = plan(512 * MIB, DEFAULT_CACHE);
+        assertThat(plan.watcherBytes()).isEqualTo(304 * MIB);
+        assertThat(plan.connections()).isEqualTo(40_960);
+
+        plan.followWatchers(() -> 304 * MIB);
+        assertThat(plan.watcherBytes()).isEqualTo(304 * MIB);
+        assertThat(plan.lastingCalls()).isEqualTo(2048);
+        assertThat(sharedLimits(plan)).containsExactly(MIB, 4 * MIB, 2 * MIB);
+
+        plan.followConnections(() -> 1024);
+        assertThat(plan.lastingCalls()).isEqualTo(1024);
+        data.set(450 * MIB);
+        assertThat(plan.connections()).isEqualTo(2048);
+        assertThat(plan.watcherBytes()).isEqualTo(8 * MIB);
     }
 
     private static List<Long> sharedLimits(MemoryPlan plan) {

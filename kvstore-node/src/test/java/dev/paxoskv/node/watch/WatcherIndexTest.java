@@ -7,7 +7,6 @@ import dev.paxoskv.node.statemachine.store.Keys;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
-import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -47,7 +46,7 @@ class WatcherIndexTest {
                 Principal.NODE,
                 new Outbox<>(() -> {}, _ -> {}, new Counts(), new Backlog(List.of(), () -> 0)),
                 0,
-                new AtomicInteger());
+                new OpenWatchers());
         index.add(watcher);
         all.add(watcher);
     }

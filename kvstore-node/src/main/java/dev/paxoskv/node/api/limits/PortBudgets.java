@@ -4,6 +4,7 @@ import dev.paxoskv.node.memory.MemoryPlan;
 import dev.paxoskv.node.scope.Budget;
 import dev.paxoskv.node.scope.Scope;
 import dev.paxoskv.node.service.metrics.RequestMetrics;
+import io.netty.channel.Channel;
 import java.util.EnumMap;
 import java.util.Map;
 import java.util.Objects;
@@ -21,9 +22,11 @@ public final class PortBudgets {
     private static final int ASSURED_FRACTION = 16;
 
     private static final Budget LASTING_OF_PROCESS = new Budget(MemoryPlan.ofProcess()::lastingCalls);
+    private static final Budget CONNECTIONS_OF_PROCESS = new Budget(MemoryPlan.ofProcess()::connections);
 
     static {
         MemoryPlan.ofProcess().followLastingCalls(LASTING_OF_PROCESS::used);
+        MemoryPlan.ofProcess().followConnections(CONNECTIONS_OF_PROCESS::used);
     }
 
     private final Budget lastingOfNode;
@@ -53,9 +56,15 @@ public final class PortBudgets {
         return memory;
     }
 
-    /** Counts a new connection until it closes. Returns false if the port has too many. */
-    public boolean admit(ClientConnection connection) {
-        return connection.scope().take(connections, 1);
+    /** Counts a connection that has no event loop yet. Closes it and returns false if the port or the node has too many. */
+    public boolean admit(Channel accepted) {
+        Scope scope = ClientConnection.of(accepted).scope();
+        if (scope.take(connections, 1) && scope.take(CONNECTIONS_OF_PROCESS, 1)) {
+            return true;
+        }
+        scope.end();
+        accepted.unsafe().closeForcibly();
+        return false;
     }
 
     /**

@@ -1,7 +1,6 @@
 package dev.paxoskv.node.api.rest;
 
 import dev.paxoskv.node.api.limits.CallKind;
-import dev.paxoskv.node.api.limits.ClientConnection;
 import dev.paxoskv.node.api.limits.HeadLimit;
 import dev.paxoskv.node.api.limits.MemoryLimits;
 import dev.paxoskv.node.api.limits.PortBudgets;
@@ -64,7 +63,9 @@ public final class RequestLimits {
 
     /** Observes {@link HttpChannels}. */
     void accept(@Observes SocketChannel connection) {
-        var _ = budgets.admit(ClientConnection.of(connection)); // Quarkus closes those above the limit
+        if (!budgets.admit(connection)) {
+            return;
+        }
         connection
                 .pipeline()
                 .addFirst(new HeadLimit(

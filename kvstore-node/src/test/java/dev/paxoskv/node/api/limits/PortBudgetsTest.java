@@ -27,6 +27,19 @@ class PortBudgetsTest {
         assertThat(ofNode.used()).isZero();
     }
 
+    @Test
+    void aConnectionAboveTheLimitIsClosedAndDoesNotCount() {
+        PortBudgets port = new PortBudgets(1, 1600, 12_000, MemoryLimits.ofPort(), ofNode);
+        EmbeddedChannel first = new EmbeddedChannel();
+        EmbeddedChannel second = new EmbeddedChannel();
+        assertThat(port.admit(first)).isTrue();
+        assertThat(port.admit(second)).isFalse();
+        assertThat(second.isOpen()).isFalse();
+
+        first.finish();
+        assertThat(port.admit(new EmbeddedChannel())).isTrue();
+    }
+
     private PortBudgets port() {
         return new PortBudgets(10_000, 1600, 12_000, MemoryLimits.ofPort(), ofNode);
     }

@@ -1,6 +1,5 @@
 package dev.paxoskv.node.api.etcd.limits;
 
-import dev.paxoskv.node.api.limits.ClientConnection;
 import dev.paxoskv.node.api.limits.PortBudgets;
 import dev.paxoskv.node.network.Sockets;
 import io.netty.channel.Channel;
@@ -18,11 +17,9 @@ public final class ConnectionLimit extends ChannelInboundHandlerAdapter {
     @Override
     public void channelRead(ChannelHandlerContext context, Object accepted) {
         Channel connection = (Channel) accepted;
-        if (budgets.admit(ClientConnection.of(connection))) {
+        if (budgets.admit(connection)) {
             Sockets.readInTurns(connection);
             context.fireChannelRead(connection);
-        } else {
-            connection.unsafe().closeForcibly();
         }
     }
 }
