@@ -10,7 +10,7 @@ import java.util.function.Consumer;
 
 /**
  * The lanes of a node, and the classes that they share. After each change, the driver starts what {@link Lane#next} returns.
- * Unless the scheduler is idle, the driver also calls {@link #tick} every few milliseconds.
+ * Unless the scheduler is idle, the driver also calls {@link #tick} every 100 ms, and with classes every few milliseconds.
  *
  * <p>The clock must be monotonic. It should agree with those of the other members: see {@link DelayWindow}.
  *

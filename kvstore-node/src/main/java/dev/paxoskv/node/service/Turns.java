@@ -72,7 +72,14 @@ public final class Turns {
                 node,
                 options,
                 alignedClock(),
-                CompletableFuture.delayedExecutor(TICK_MILLIS, TimeUnit.MILLISECONDS, Runnable::run));
+                tick -> CompletableFuture.delayedExecutor(tickMillis(node), TimeUnit.MILLISECONDS, Runnable::run)
+                        .execute(tick));
+    }
+
+    /** Each tick wakes a thread. Only the limits of classes need fine steps; other ticks end long waits. */
+    private static long tickMillis(KeyValueService node) {
+        ReadView state = node.applied();
+        return state == null || state.classes().all().isEmpty() ? 10 * TICK_MILLIS : TICK_MILLIS;
     }
 
     /**

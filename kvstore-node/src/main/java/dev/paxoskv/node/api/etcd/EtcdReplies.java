@@ -65,8 +65,9 @@ final class EtcdReplies {
                 .setHeader(header)
                 .setCount(reply.count())
                 .setMore(reply.more());
+        KeyValue.Builder each = KeyValue.newBuilder();
         for (var entry : reply.kvs()) {
-            response.addKvs(keyValue(entry));
+            response.addKvs(keyValue(entry, each));
         }
         return response.build();
     }
@@ -115,8 +116,11 @@ final class EtcdReplies {
     }
 
     static KeyValue keyValue(dev.paxoskv.node.statemachine.command.KeyValue entry) {
-        return KeyValue.newBuilder()
-                .setKey(wrap(entry.key()))
+        return keyValue(entry, KeyValue.newBuilder());
+    }
+
+    private static KeyValue keyValue(dev.paxoskv.node.statemachine.command.KeyValue entry, KeyValue.Builder builder) {
+        return builder.setKey(wrap(entry.key()))
                 .setValue(wrap(entry.value()))
                 .setCreateRevision(entry.createRevision())
                 .setModRevision(entry.modRevision())

@@ -50,7 +50,9 @@ public final class Congestion implements BiPredicate<Long, Runnable> {
             bytes -= size;
             resumed = bytes > MOST_BYTES ? List.of() : takeWaiting();
         }
-        resume(resumed);
+        if (!resumed.isEmpty()) {
+            resume(resumed);
+        }
     }
 
     /** The oldest go first, because most of them have to wait again. */

@@ -76,6 +76,7 @@ public abstract class IndexReader {
     /** A cursor over keys in ascending order, which returns copies. */
     public static final class Entries {
         private final Cursor rows;
+        private final Cursor.Decoder<KeyEntry> decoder = new KeyEntry()::read;
 
         private Entries(Cursor rows) {
             this.rows = rows;
@@ -89,8 +90,9 @@ public abstract class IndexReader {
             return rows.key(IndexRows.KEY_PREFIX_BYTES);
         }
 
+        /** The next call overwrites the result. */
         public KeyEntry entry() {
-            return rows.value(KeyEntry::new);
+            return rows.value(decoder);
         }
     }
 }

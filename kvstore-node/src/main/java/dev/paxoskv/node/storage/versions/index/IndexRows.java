@@ -39,7 +39,7 @@ final class IndexRows {
     /** Returns the entry of a key, which has no changes if the index does not know the key. */
     static KeyEntry entry(PackedView map, byte[] key) {
         byte[] packed = map.get(ofKey(key));
-        return packed == null ? new KeyEntry() : new KeyEntry(packed, 0, packed.length);
+        return packed == null ? new KeyEntry() : new KeyEntry().read(packed, 0, packed.length);
     }
 
     private static byte[] ofChange(long name, long number) {

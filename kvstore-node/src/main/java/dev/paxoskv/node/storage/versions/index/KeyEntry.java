@@ -45,7 +45,8 @@ public final class KeyEntry {
     /** Creates the entry of a key without changes. */
     KeyEntry() {}
 
-    KeyEntry(byte[] packed, int from, int to) {
+    /** Replaces all fields with those of a packed entry, and returns this one. */
+    KeyEntry read(byte[] packed, int from, int to) {
         Numbers in = new Numbers(packed, from + 1);
         int flags = packed[from];
         number = in.next();
@@ -57,13 +58,16 @@ public final class KeyEntry {
             version = (flags & UPDATED) == 0 ? 1 : in.next();
             lease = (flags & LEASED) == 0 ? 0 : in.next();
             place = (flags & CACHED) == 0 ? PackedCache.NOWHERE : (int) in.next();
+        } else {
+            modRevision = createRevision = version = lease = 0;
+            valueBytes = subRevision = 0;
+            place = PackedCache.NOWHERE;
         }
         first = (flags & OLDER) == 0 ? newest() : Changes.of(number - in.next(), in.next());
         middle = (flags & OLDER) == 0 ? 0 : in.next();
         buried = (flags & BURIED) == 0 ? 0 : in.next();
-        if (in.position() < to) {
-            recent = new ChangeList(packed, in.position(), to);
-        }
+        recent = in.position() < to ? new ChangeList(packed, in.position(), to) : ChangeList.EMPTY;
+        return this;
     }
 
     byte[] pack(Numbers out) {
