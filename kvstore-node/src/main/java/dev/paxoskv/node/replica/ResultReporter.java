@@ -1,6 +1,7 @@
 package dev.paxoskv.node.replica;
 
 import dev.paxoskv.node.apply.EntryApplier;
+import dev.paxoskv.node.apply.OwnResults;
 import dev.paxoskv.node.paxos.model.Command;
 import dev.paxoskv.node.paxos.model.Configuration;
 import dev.paxoskv.node.paxos.model.MemberId;

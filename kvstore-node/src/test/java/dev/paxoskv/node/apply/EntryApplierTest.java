@@ -3,7 +3,6 @@ package dev.paxoskv.node.apply;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.paxoskv.node.codec.OperationCodec;
 import dev.paxoskv.node.paxos.model.ClusterId;
 import dev.paxoskv.node.paxos.model.Command;
 import dev.paxoskv.node.paxos.model.Configuration;
@@ -11,6 +10,7 @@ import dev.paxoskv.node.paxos.model.Entry;
 import dev.paxoskv.node.paxos.model.Genesis;
 import dev.paxoskv.node.paxos.model.Member;
 import dev.paxoskv.node.paxos.model.MemberId;
+import dev.paxoskv.node.simulation.clients.Operations;
 import dev.paxoskv.node.statemachine.StateMachine;
 import dev.paxoskv.node.statemachine.command.Limits;
 import dev.paxoskv.node.statemachine.command.Operation;
@@ -29,13 +29,14 @@ class EntryApplierTest {
     private static final Genesis GENESIS =
             new Genesis(new ClusterId(7), 64, new Configuration(1, List.of(FIRST, SECOND)));
 
+    private final List<Operation> operations = new ArrayList<>();
     private final List<Outcome> outcomes = new ArrayList<>();
     private final List<Configuration> valid = new ArrayList<>();
     private final EntryApplier applier = new EntryApplier(
             new StateMachine(new MemoryStateStore(), Limits.DEFAULT),
             GENESIS,
             new TreeMap<>(),
-            command -> OperationCodec.decode(command.payload()));
+            command -> operations.get(Operations.payload(command)[0]));
     private long slot;
 
     private static Member member(long id) {
@@ -57,7 +58,9 @@ class EntryApplierTest {
     }
 
     private Outcome run(Operation operation) {
-        apply(Entry.Batch.of(List.of(new Command(SESSION, slot, slot, OperationCodec.encode(operation)))));
+        byte[] index = {(byte) operations.size()};
+        operations.add(operation);
+        apply(Entry.Batch.of(List.of(new Command(SESSION, slot, slot, index))));
         return outcomes.getLast();
     }
 

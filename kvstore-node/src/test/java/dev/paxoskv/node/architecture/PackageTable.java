@@ -46,7 +46,7 @@ final class PackageTable {
                             "codec")),
             // a client of a cluster: writes the continuous archive, and replays it
             entry("archive", Set.of("apply", "input", "paxos.model", "statemachine", "storage", "snapshot", "codec")),
-            entry("apply", Set.of("paxos.model", "statemachine")),
+            entry("apply", Set.of("paxos.model", "paxos.session", "statemachine")),
             entry("watch", Set.of("statemachine", "memory")),
             entry("codec", Set.of("paxos.model", "paxos.message", "paxos.formation", "statemachine")),
             entry("insight", Set.of("input", "service.metrics", "browse", "paxos.model", "replica", "statemachine")),

@@ -15,7 +15,7 @@ import dev.paxoskv.node.paxos.model.Stamp;
 import dev.paxoskv.node.paxos.session.SessionEffect;
 import dev.paxoskv.node.paxos.session.SessionInput;
 import dev.paxoskv.node.paxos.session.SessionNode;
-import dev.paxoskv.node.replica.core.WallClock;
+import dev.paxoskv.node.paxos.session.WallClock;
 import dev.paxoskv.node.simulation.clients.Operations;
 import dev.paxoskv.node.simulation.faults.Tamper;
 import dev.paxoskv.node.statemachine.command.Reply;

@@ -1,6 +1,7 @@
 package dev.paxoskv.node.simulation;
 
 import dev.paxoskv.node.apply.EntryApplier;
+import dev.paxoskv.node.apply.OwnResults;
 import dev.paxoskv.node.paxos.model.Command;
 import dev.paxoskv.node.paxos.model.Configuration;
 import dev.paxoskv.node.paxos.model.Entry;
@@ -8,7 +9,6 @@ import dev.paxoskv.node.paxos.model.Genesis;
 import dev.paxoskv.node.paxos.model.MemberId;
 import dev.paxoskv.node.paxos.session.SessionInput.ApplyOutcome;
 import dev.paxoskv.node.paxos.session.SessionInput.CommandResult;
-import dev.paxoskv.node.replica.OwnResults;
 import dev.paxoskv.node.simulation.clients.Operations;
 import dev.paxoskv.node.statemachine.ReadView;
 import dev.paxoskv.node.statemachine.StateMachine;

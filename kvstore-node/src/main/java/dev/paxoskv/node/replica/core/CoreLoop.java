@@ -10,6 +10,7 @@ import dev.paxoskv.node.paxos.session.SessionEffect;
 import dev.paxoskv.node.paxos.session.SessionEffect.WriteOutcome;
 import dev.paxoskv.node.paxos.session.SessionInput;
 import dev.paxoskv.node.paxos.session.SessionNode;
+import dev.paxoskv.node.paxos.session.WallClock;
 import dev.paxoskv.node.replica.request.RequestFuture;
 import dev.paxoskv.node.replica.thread.Mailbox;
 import dev.paxoskv.node.replica.thread.Worker;

@@ -24,6 +24,7 @@ import dev.paxoskv.node.paxos.session.SessionInput;
 import dev.paxoskv.node.paxos.session.SessionInput.ApplyOutcome;
 import dev.paxoskv.node.paxos.session.SessionInput.CommandResult;
 import dev.paxoskv.node.paxos.session.SessionNode;
+import dev.paxoskv.node.paxos.session.WallClock;
 import dev.paxoskv.node.replica.request.RequestFuture;
 import dev.paxoskv.node.statemachine.ReadView;
 import dev.paxoskv.node.statemachine.StateMachine;

@@ -1,11 +1,14 @@
 package dev.paxoskv.node.simulation.driver;
 
+import dev.paxoskv.node.replica.Replica;
 import dev.paxoskv.node.simulation.mutation.Patch;
 import dev.paxoskv.node.simulation.mutation.PatchedCore;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiFunction;
+import org.h2.mvstore.MVStore;
+import org.jboss.logging.Logger;
 
 /**
  * Loads the classes of the node and of MVStore again, so that they run in a {@link Scheduler}. The production code needs no
@@ -23,7 +26,7 @@ public final class SimulatedClasses extends PatchedCore {
      * @param patches the changes; an empty list for the unchanged classes
      */
     public SimulatedClasses(List<Patch> patches) {
-        super(patches, List.of("dev.paxoskv.node.", "org.h2."));
+        super(patches, List.of("dev.paxoskv.node.", "org.h2."), Replica.class, Logger.class, MVStore.class);
     }
 
     /** Returns a function that runs a seed of {@link DriverRun} on these classes. */

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.paxoskv.node.simulation.PeacefulSeed;
 import dev.paxoskv.node.simulation.Seed;
-import dev.paxoskv.node.simulation.ServiceSeed;
 import dev.paxoskv.node.simulation.Simulation;
 import dev.paxoskv.node.simulation.Violation;
 import java.util.HashMap;
@@ -25,10 +24,9 @@ class MutationTest {
 
     private static final LongFunction<String> INTACT = remembering(new Seed());
     private static final LongFunction<String> INTACT_PEACEFUL = remembering(new PeacefulSeed());
-    private static final LongFunction<String> INTACT_SERVICE = remembering(new ServiceSeed());
 
     /** Runs each seed once, because many defects are found with the same seeds. */
-    private static LongFunction<String> remembering(LongFunction<String> run) {
+    static LongFunction<String> remembering(LongFunction<String> run) {
         Map<Long, String> oracles = new HashMap<>();
         return seed -> oracles.computeIfAbsent(seed, run::apply);
     }
@@ -156,23 +154,7 @@ class MutationTest {
                 new PatchedCore(defect.patches()).create(PeacefulSeed.class, LongFunction.class)::apply);
     }
 
-    static Stream<MembershipDefects.Defect> serviceDefects() {
-        return ServiceDefects.all().stream();
-    }
-
-    @ParameterizedTest
-    @MethodSource("serviceDefects")
-    void findsServiceDefect(MembershipDefects.Defect defect) {
-        search(
-                defect.name(),
-                defect.rule(),
-                defect.firstSeed(),
-                INTACT_SERVICE,
-                new PatchedCore(defect.patches()).create(ServiceSeed.class, LongFunction.class)::apply);
-    }
-
-    private static void search(
-            String name, String source, long first, LongFunction<String> intact, LongFunction<?> run) {
+    static void search(String name, String source, long first, LongFunction<String> intact, LongFunction<?> run) {
         for (long seed = first; seed < first + SEEDS; seed++) {
             Object oracle = run.apply(seed);
             // "simulator" is a run that lost too many disks to continue, which says nothing about the defect

@@ -27,8 +27,6 @@ import javax.tools.JavaFileObject;
 import javax.tools.SimpleJavaFileObject;
 import javax.tools.StandardLocation;
 import javax.tools.ToolProvider;
-import org.h2.mvstore.MVStore;
-import org.jboss.logging.Logger;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -55,11 +53,12 @@ public class PatchedCore extends ClassLoader {
     /**
      * Compiles the patched files.
      *
+     * @param libraries a class of each module or library that the patched files need, besides the core
      * @throws IllegalStateException if a patch does not match the source or does not compile
      */
     @SuppressWarnings("this-escape") // see the other constructor
-    public PatchedCore(List<Patch> patches) {
-        this(patches, RELOADED);
+    public PatchedCore(List<Patch> patches, Class<?>... libraries) {
+        this(patches, RELOADED, libraries);
     }
 
     /**
@@ -68,12 +67,12 @@ public class PatchedCore extends ClassLoader {
      * @param reloaded name prefixes of the classes to load again
      */
     @SuppressWarnings("this-escape") // no subclass overrides the setter
-    protected PatchedCore(List<Patch> patches, List<String> reloaded) {
+    protected PatchedCore(List<Patch> patches, List<String> reloaded, Class<?>... libraries) {
         super(PatchedCore.class.getClassLoader());
         // As in a node. Surefire enables assertions only in its own class loader.
         setPackageAssertionStatus("dev.paxoskv", true);
         this.reloaded = reloaded;
-        patched = patches.isEmpty() ? Map.of() : compile(patches);
+        patched = patches.isEmpty() ? Map.of() : compile(patches, classPath(libraries));
     }
 
     /** Whether this class comes from a patched file. */
@@ -138,17 +137,13 @@ public class PatchedCore extends ClassLoader {
         return texts;
     }
 
-    private static Map<String, byte[]> compile(List<Patch> patches) {
+    private static Map<String, byte[]> compile(List<Patch> patches, String classPath) {
         List<JavaFileObject> sources = new ArrayList<>();
         patchedTexts(patches).forEach((file, text) -> sources.add(new Source(file, text)));
         JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();
         StringWriter messages = new StringWriter();
         try (Classes classes = new Classes(compiler)) {
-            List<String> options = List.of(
-                    "-proc:none",
-                    "-nowarn",
-                    "-cp",
-                    classPath(PaxosNode.class, NullMarked.class, Logger.class, MVStore.class));
+            List<String> options = List.of("-proc:none", "-nowarn", "-cp", classPath);
             if (!compiler.getTask(messages, classes, null, options, null, sources)
                     .call()) {
                 throw new IllegalStateException("a patch does not compile: " + messages);
@@ -159,16 +154,20 @@ public class PatchedCore extends ClassLoader {
         }
     }
 
+    /** Tests run in the directory of their module. Those of the node also patch the core. */
     private static String source(String file) {
+        Path own = Path.of("src/main/java/dev/paxoskv/node", file);
         try {
-            return Files.readString(Path.of("src/main/java/dev/paxoskv/node").resolve(file));
+            return Files.readString(Files.exists(own) ? own : Path.of("core").resolve(own));
         } catch (IOException unreadable) {
             throw new UncheckedIOException(unreadable);
         }
     }
 
-    private static String classPath(Class<?>... types) {
-        return Stream.of(types).map(type -> location(type).toString()).collect(Collectors.joining(File.pathSeparator));
+    private static String classPath(Class<?>... libraries) {
+        return Stream.concat(Stream.of(PaxosNode.class, NullMarked.class), Stream.of(libraries))
+                .map(type -> location(type).toString())
+                .collect(Collectors.joining(File.pathSeparator));
     }
 
     /** The directory or archive that a class comes from. */

@@ -3,7 +3,6 @@ package dev.paxoskv.node.simulation.mutation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.paxoskv.node.simulation.mutation.MembershipDefects.Defect;
-import java.util.function.Function;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -12,9 +11,7 @@ class PatchesTest {
 
     @Test
     void eachDefectFitsTheSource() {
-        Stream<Defect> defects = Stream.of(
-                        MutationTest.sourceDefects(), MutationTest.peaceDefects(), MutationTest.serviceDefects())
-                .flatMap(Function.identity());
+        Stream<Defect> defects = Stream.concat(MutationTest.sourceDefects(), MutationTest.peaceDefects());
 
         assertThat(defects)
                 .allSatisfy(defect ->

@@ -1,4 +1,4 @@
-package dev.paxoskv.node.replica.core;
+package dev.paxoskv.node.paxos.session;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,7 +1,6 @@
-package dev.paxoskv.node.replica.core;
+package dev.paxoskv.node.paxos.session;
 
 import dev.paxoskv.node.paxos.model.Stamp;
-import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
 /**
@@ -12,6 +11,8 @@ public final class WallClock {
 
     /** Smaller steps are within the precision of the times of revisions. */
     private static final long JUMP_MILLIS = 1_000;
+
+    private static final long NANOS_PER_MILLI = 1_000_000;
 
     private final LongSupplier millis;
     private final LongSupplier nanoTime;
@@ -49,6 +50,6 @@ public final class WallClock {
     }
 
     private long monotonicMillis() {
-        return TimeUnit.NANOSECONDS.toMillis(nanoTime.getAsLong());
+        return nanoTime.getAsLong() / NANOS_PER_MILLI;
     }
 }

@@ -1,4 +1,4 @@
-package dev.paxoskv.node.replica;
+package dev.paxoskv.node.apply;
 
 import dev.paxoskv.node.paxos.model.MemberId;
 import dev.paxoskv.node.paxos.session.SessionInput.ApplyOutcome;
