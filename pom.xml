@@ -19,6 +19,8 @@
   </licenses>
 
   <modules>
+    <module>kvstore-node/core</module>
+    <module>kvstore-node/clients/java</module>
     <module>kvstore-node</module>
     <module>kvstore-operator</module>
     <module>kvstore-node/api-test</module>
@@ -74,10 +76,14 @@
     <nullaway.version>0.14.3</nullaway.version>
     <palantir-java-format.version>2.103.0</palantir-java-format.version>
 
+    <build-helper-plugin.version>3.6.1</build-helper-plugin.version>
     <compiler-plugin.version>3.14.1</compiler-plugin.version>
     <cyclonedx-plugin.version>2.9.3</cyclonedx-plugin.version>
     <dependency-plugin.version>3.7.0</dependency-plugin.version>
     <enforcer-plugin.version>3.6.2</enforcer-plugin.version>
+    <flatten-plugin.version>1.7.3</flatten-plugin.version>
+    <jar-plugin.version>3.5.0</jar-plugin.version>
+    <source-plugin.version>3.4.0</source-plugin.version>
     <spotless-plugin.version>3.11.0</spotless-plugin.version>
     <surefire-plugin.version>3.5.6</surefire-plugin.version>
 
@@ -106,6 +112,7 @@
     <test.compiler/>
     <!-- Tests do not configure the log. Without a minimum, gRPC creates a log record for each frame on the network. -->
     <test.log.level>INFO</test.log.level>
+    <test.log.manager>org.jboss.logmanager.LogManager</test.log.manager>
     <!-- Seconds after which Maven ends tests that hang. Only long fuzzing needs more. 0 means no limit. -->
     <test.timeout>4500</test.timeout>
     <!-- In the default tier, a single test that hangs fails after this time, with a dump of all threads. -->
@@ -484,6 +491,10 @@
           <artifactId>quarkus-maven-plugin</artifactId>
           <version>${quarkus.version}</version>
           <extensions>true</extensions>
+          <configuration>
+            <!-- quarkus:dev also visits the core and the client, and only compiles them. -->
+            <warnIfBuildGoalMissing>false</warnIfBuildGoalMissing>
+          </configuration>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
@@ -530,7 +541,7 @@
             <!-- Without jdk.trackAllThreads=false, the threads of killed processes in simulations would stay in memory. -->
             <argLine>@{argLine} ${test.compiler} -Xmx${test.heap} -XX:+EnableDynamicAgentLoading -Djdk.trackAllThreads=false --add-opens java.base/java.lang=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow --enable-native-access=ALL-UNNAMED</argLine>
             <systemPropertyVariables>
-              <java.util.logging.manager>org.jboss.logmanager.LogManager</java.util.logging.manager>
+              <java.util.logging.manager>${test.log.manager}</java.util.logging.manager>
               <test.tier>${test.tier}</test.tier>
               <logging.initial-configurator.min-level>${test.log.level}</logging.initial-configurator.min-level>
               <junit.jupiter.execution.timeout.default>${test.methodTimeout}</junit.jupiter.execution.timeout.default>
@@ -730,6 +741,41 @@
         <test.methodTimeout>7 d</test.methodTimeout>
         <test.excludedTags/>
       </properties>
+      <build>
+        <plugins>
+          <!--
+            With -pl, Maven also builds the modules that the named one needs (.mvn/maven.config), and any of them may have
+            the test. Only the last module reports an unknown name, and only if no other module has run a test.
+          -->
+          <plugin>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>build-helper-maven-plugin</artifactId>
+            <version>${build-helper-plugin.version}</version>
+            <executions>
+              <execution>
+                <id>find-named-test</id>
+                <phase>process-test-classes</phase>
+                <goals>
+                  <goal>bsh-property</goal>
+                </goals>
+                <configuration>
+                  <source>
+                    modules = new ArrayList(session.getProjects());
+                    required = project.equals(modules.getLast());
+                    for (module : modules) {
+                      reports = new File(module.getBuild().getDirectory(), "surefire-reports");
+                      for (report : reports.isDirectory() ? reports.listFiles() : new File[0]) {
+                        if (report.lastModified() > session.getStartTime().getTime()) required = false;
+                      }
+                    }
+                    project.getProperties().setProperty("surefire.failIfNoSpecifiedTests", "" + required);
+                  </source>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
     </profile>
     <profile>
       <id>named-integration-test</id>

@@ -17,9 +17,20 @@
   <properties>
     <!-- What `quarkus:dev` runs: a single node. -->
     <quarkus.args>node</quarkus.args>
+    <console.libraries>${project.build.directory}/console-libraries/META-INF/resources/_static</console.libraries>
   </properties>
 
   <dependencies>
+    <dependency>
+      <groupId>dev.paxoskv</groupId>
+      <artifactId>kvstore-core</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>dev.paxoskv</groupId>
+      <artifactId>paxoskv-client</artifactId>
+      <version>${project.version}</version>
+    </dependency>
     <dependency>
       <groupId>io.quarkus</groupId>
       <artifactId>quarkus-rest-jackson</artifactId>
@@ -222,6 +233,14 @@
       </exclusions>
     </dependency>
 
+    <!-- The core simulator, and the models of the state machine. -->
+    <dependency>
+      <groupId>dev.paxoskv</groupId>
+      <artifactId>kvstore-core</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
     <dependency>
       <groupId>io.quarkus</groupId>
       <artifactId>quarkus-junit5</artifactId>
@@ -276,8 +295,20 @@
         <directory>src/main/resources</directory>
       </resource>
       <resource>
-        <directory>${project.build.directory}/console-libraries</directory>
-        <targetPath>console/lib</targetPath>
+        <directory>${console.libraries}/lit/${lit.version}</directory>
+        <targetPath>console/lib/lit</targetPath>
+      </resource>
+      <resource>
+        <directory>${console.libraries}/lit-html/${lit.version}</directory>
+        <targetPath>console/lib/lit-html</targetPath>
+      </resource>
+      <resource>
+        <directory>${console.libraries}/lit-element/${lit-element.version}</directory>
+        <targetPath>console/lib/lit-element</targetPath>
+      </resource>
+      <resource>
+        <directory>${console.libraries}/reactive-element/${reactive-element.version}</directory>
+        <targetPath>console/lib/reactive-element</targetPath>
       </resource>
     </resources>
     <plugins>
@@ -290,19 +321,31 @@
             <id>console-libraries</id>
             <phase>generate-resources</phase>
             <goals>
-              <goal>unpack-dependencies</goal>
+              <!-- unpack-dependencies would ask for the tests of the core, which `mvnw compile` does not build. -->
+              <goal>unpack</goal>
             </goals>
             <configuration>
-              <includeArtifactIds>lit,lit-html,lit-element,reactive-element</includeArtifactIds>
+              <artifactItems>
+                <artifactItem>
+                  <groupId>org.mvnpm</groupId>
+                  <artifactId>lit</artifactId>
+                </artifactItem>
+                <artifactItem>
+                  <groupId>org.mvnpm</groupId>
+                  <artifactId>lit-html</artifactId>
+                </artifactItem>
+                <artifactItem>
+                  <groupId>org.mvnpm</groupId>
+                  <artifactId>lit-element</artifactId>
+                </artifactItem>
+                <artifactItem>
+                  <groupId>org.mvnpm.at.lit</groupId>
+                  <artifactId>reactive-element</artifactId>
+                </artifactItem>
+              </artifactItems>
               <includes>**/_static/*/*/*.js,**/_static/*/*/directives/*.js,**/_static/*/*/LICENSE</includes>
               <overWriteReleases>true</overWriteReleases>
               <outputDirectory>${project.build.directory}/console-libraries</outputDirectory>
-              <fileMappers>
-                <fileMapper implementation="org.codehaus.plexus.components.io.filemappers.RegExpFileMapper">
-                  <pattern>^META-INF/resources/_static/([^/]+)/[^/]+/</pattern>
-                  <replacement>$1/</replacement>
-                </fileMapper>
-              </fileMappers>
             </configuration>
           </execution>
         </executions>

@@ -22,6 +22,11 @@
 
   <dependencies>
     <dependency>
+      <groupId>dev.paxoskv</groupId>
+      <artifactId>paxoskv-client</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
       <groupId>io.quarkiverse.operatorsdk</groupId>
       <artifactId>quarkus-operator-sdk</artifactId>
       <exclusions>

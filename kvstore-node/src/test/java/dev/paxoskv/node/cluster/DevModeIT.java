@@ -33,6 +33,10 @@ class DevModeIT {
             "pom.xml",
             "kvstore-node/pom.xml",
             "kvstore-node/src/main",
+            "kvstore-node/core/pom.xml",
+            "kvstore-node/core/src/main",
+            "kvstore-node/clients/java/pom.xml",
+            "kvstore-node/clients/java/src/main",
             "kvstore-node/api-test/pom.xml",
             "kvstore-operator/pom.xml");
 

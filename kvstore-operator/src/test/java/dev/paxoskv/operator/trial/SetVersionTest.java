@@ -27,6 +27,7 @@ class SetVersionTest {
                 "kvstore-node/pom.xml",
                 "kvstore-node/api-test/pom.xml",
                 "kvstore-node/clients",
+                "kvstore-node/core/pom.xml",
                 "kvstore-node/src/main",
                 "kvstore-operator/pom.xml",
                 "kvstore-operator/src/main",

@@ -66,7 +66,7 @@ class SimulationTest {
             throw new AssertionError("""
                     seed %d without faults: %s
                     Replay it with its trace:
-                      ./mvnw test -pl kvstore-node -Dtest=SimulationTest#nothingFailsInPeace -Dsimulation.peace.seed=%d -Dsimulation.trace=true""".formatted(seed, violation.getMessage(), seed), violation);
+                      ./mvnw test -pl kvstore-node/core -Dtest=SimulationTest#nothingFailsInPeace -Dsimulation.peace.seed=%d -Dsimulation.trace=true""".formatted(seed, violation.getMessage(), seed), violation);
         }
         if (replays(seed)) {
             assertThat(PeacefulRun.runHashed(seed).hash())
@@ -99,7 +99,7 @@ class SimulationTest {
                 seed %d: %s
                 %d of its %d faults are enough to cause it: %s
                 Replay it with its trace:
-                  ./mvnw test -pl kvstore-node -Dtest=SimulationTest -Dsimulation.seed=%d -Dsimulation.trace=true""".formatted(
+                  ./mvnw test -pl kvstore-node/core -Dtest=SimulationTest -Dsimulation.seed=%d -Dsimulation.trace=true""".formatted(
                         result.seed(),
                         violation.getMessage(),
                         fewest.size(),
