@@ -1,6 +1,6 @@
 package dev.paxoskv.node.config;
 
-import dev.paxoskv.node.input.Durations;
+import dev.paxoskv.client.internal.input.Durations;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import org.eclipse.microprofile.config.spi.Converter;

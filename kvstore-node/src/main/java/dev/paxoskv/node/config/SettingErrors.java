@@ -1,6 +1,6 @@
 package dev.paxoskv.node.config;
 
-import dev.paxoskv.node.input.Spelling;
+import dev.paxoskv.client.internal.input.Spelling;
 import io.smallrye.config.ConfigValidationException;
 import java.util.Map;
 import java.util.regex.Matcher;

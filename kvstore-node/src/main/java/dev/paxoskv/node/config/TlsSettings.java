@@ -1,6 +1,6 @@
 package dev.paxoskv.node.config;
 
-import dev.paxoskv.node.tls.TlsException;
+import dev.paxoskv.client.internal.tls.TlsException;
 import dev.paxoskv.node.tls.TlsIdentity;
 import dev.paxoskv.node.tls.TlsOptions;
 import dev.paxoskv.node.tls.TlsOptions.Mode;

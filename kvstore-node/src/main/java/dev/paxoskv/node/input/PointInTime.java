@@ -1,5 +1,6 @@
 package dev.paxoskv.node.input;
 
+import dev.paxoskv.client.internal.input.Durations;
 import java.time.Clock;
 import java.time.DateTimeException;
 import java.time.Duration;

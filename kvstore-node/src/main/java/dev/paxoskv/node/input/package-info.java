@@ -1,4 +1,4 @@
-/** Reads text, durations and sizes as people save and type them. Input that could be misread is rejected. */
+/** Reads times and sizes as people type them. Input that could be misread is rejected. */
 @NullMarked
 package dev.paxoskv.node.input;
 

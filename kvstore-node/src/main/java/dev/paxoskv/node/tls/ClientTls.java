@@ -1,15 +1,17 @@
 package dev.paxoskv.node.tls;
 
+import dev.paxoskv.client.internal.tls.Credentials;
+import dev.paxoskv.client.internal.tls.CurrentKeyManager;
+import dev.paxoskv.client.internal.tls.Pem;
+import dev.paxoskv.client.internal.tls.TlsContexts;
+import dev.paxoskv.client.internal.tls.TlsException;
 import io.grpc.netty.GrpcSslContexts;
 import io.grpc.netty.NettyChannelBuilder;
 import io.netty.handler.ssl.SslProvider;
 import java.nio.file.Path;
-import java.security.GeneralSecurityException;
 import java.util.function.Consumer;
-import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLException;
-import javax.net.ssl.TrustManager;
 import javax.net.ssl.X509ExtendedKeyManager;
 import javax.net.ssl.X509ExtendedTrustManager;
 import org.jspecify.annotations.Nullable;
@@ -50,16 +52,7 @@ public record ClientTls(
 
     /** Returns the context for HTTPS. */
     public SSLContext context() {
-        try {
-            SSLContext context = SSLContext.getInstance("TLS");
-            context.init(
-                    keys == null ? null : new KeyManager[] {keys},
-                    trust == null ? null : new TrustManager[] {trust},
-                    null);
-            return context;
-        } catch (GeneralSecurityException unsupported) {
-            throw new IllegalStateException("this Java does not support TLS", unsupported);
-        }
+        return TlsContexts.of(trust, keys);
     }
 
     /** Returns the context for gRPC. */

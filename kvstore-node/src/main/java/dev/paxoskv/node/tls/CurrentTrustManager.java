@@ -1,16 +1,14 @@
 package dev.paxoskv.node.tls;
 
-import java.io.IOException;
+import dev.paxoskv.client.internal.tls.Revocations;
+import dev.paxoskv.client.internal.tls.TlsContexts;
 import java.net.Socket;
-import java.security.GeneralSecurityException;
-import java.security.KeyStore;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.util.List;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLSession;
-import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509ExtendedTrustManager;
 
 /** Verifies certificates with the current CA certificates and revocation lists. Thread-safe. */
@@ -26,7 +24,7 @@ final class CurrentTrustManager extends X509ExtendedTrustManager {
     CurrentTrustManager(List<X509Certificate> authorities, Supplier<Revocations> revocations) {
         this.revocations = revocations;
         this.authorities = authorities;
-        current = trusting(authorities);
+        current = TlsContexts.trusting(authorities);
     }
 
     List<X509Certificate> authorities() {
@@ -34,23 +32,8 @@ final class CurrentTrustManager extends X509ExtendedTrustManager {
     }
 
     void trust(List<X509Certificate> next) {
-        current = trusting(next);
+        current = TlsContexts.trusting(next);
         authorities = next;
-    }
-
-    private static X509ExtendedTrustManager trusting(List<X509Certificate> authorities) {
-        try {
-            KeyStore store = KeyStore.getInstance("PKCS12");
-            store.load(null, null);
-            for (int i = 0; i < authorities.size(); i++) {
-                store.setCertificateEntry("ca" + i, authorities.get(i));
-            }
-            TrustManagerFactory factory = TrustManagerFactory.getInstance("PKIX");
-            factory.init(store);
-            return (X509ExtendedTrustManager) factory.getTrustManagers()[0];
-        } catch (GeneralSecurityException | IOException impossible) {
-            throw new IllegalStateException("this Java has no PKIX trust manager", impossible);
-        }
     }
 
     @Override

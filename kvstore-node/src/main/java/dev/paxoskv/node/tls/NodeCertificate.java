@@ -1,9 +1,11 @@
 package dev.paxoskv.node.tls;
 
+import dev.paxoskv.client.internal.tls.CertificateHosts;
+import dev.paxoskv.client.internal.tls.CertificateRules;
+import dev.paxoskv.client.internal.tls.Credentials;
+import dev.paxoskv.client.internal.tls.TlsException;
 import java.nio.file.Path;
-import java.security.cert.CertificateParsingException;
 import java.security.cert.X509Certificate;
-import java.util.List;
 import java.util.Optional;
 
 /**
@@ -11,10 +13,6 @@ import java.util.Optional;
  * the quorum only days after it was loaded.
  */
 final class NodeCertificate {
-    private static final String SERVER_AUTH = "1.3.6.1.5.5.7.3.1";
-    private static final String CLIENT_AUTH = "1.3.6.1.5.5.7.3.2";
-    private static final String ANY_USAGE = "2.5.29.37.0";
-    private static final int DIGITAL_SIGNATURE = 0;
 
     private NodeCertificate() {}
 
@@ -31,33 +29,15 @@ final class NodeCertificate {
             throw new TlsException("the certificate in " + file + " is not valid for " + options.host()
                     + ", the address for other members: add this host to its subject alternative names");
         }
-        boolean[] usages = certificate.getKeyUsage();
-        if (usages != null && !usages[DIGITAL_SIGNATURE]) {
-            throw new TlsException("the certificate in " + file
-                    + " lacks the key usage digitalSignature, which a TLS handshake needs: issue one that has it");
-        }
-        if (!hasExtendedUsage(certificate, SERVER_AUTH)) {
-            throw new TlsException(lacks(file, "serverAuth"));
+        Optional<String> missing = CertificateRules.missingServerUsage(certificate, "the certificate in " + file);
+        if (missing.isPresent()) {
+            throw new TlsException(missing.get());
         }
         return credentials;
     }
 
     /** Returns why a node cannot connect to other members with this certificate; empty if its usages permit that. */
     static Optional<String> missingClientUsage(X509Certificate certificate, Path file) {
-        return hasExtendedUsage(certificate, CLIENT_AUTH) ? Optional.empty() : Optional.of(lacks(file, "clientAuth"));
-    }
-
-    private static boolean hasExtendedUsage(X509Certificate certificate, String usage) {
-        try {
-            List<String> usages = certificate.getExtendedKeyUsage();
-            return usages == null || usages.contains(usage) || usages.contains(ANY_USAGE);
-        } catch (CertificateParsingException damaged) {
-            return false;
-        }
-    }
-
-    private static String lacks(Path file, String usage) {
-        return "the certificate in " + file + " lacks the extended key usage " + usage
-                + ": issue one with serverAuth and clientAuth, because members connect to each other";
+        return CertificateRules.missingClientUsage(certificate, "the certificate in " + file);
     }
 }

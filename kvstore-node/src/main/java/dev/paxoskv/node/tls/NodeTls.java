@@ -1,6 +1,8 @@
 package dev.paxoskv.node.tls;
 
 import com.google.common.collect.MapMaker;
+import dev.paxoskv.client.internal.tls.CertificateHosts;
+import dev.paxoskv.client.internal.tls.TlsException;
 import dev.paxoskv.node.network.PortProtocols;
 import io.grpc.Grpc;
 import io.grpc.ManagedChannel;

@@ -1,5 +1,10 @@
 package dev.paxoskv.node.tls;
 
+import dev.paxoskv.client.internal.tls.Credentials;
+import dev.paxoskv.client.internal.tls.CurrentKeyManager;
+import dev.paxoskv.client.internal.tls.Pem;
+import dev.paxoskv.client.internal.tls.Revocations;
+import dev.paxoskv.client.internal.tls.TlsException;
 import java.nio.file.Path;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;

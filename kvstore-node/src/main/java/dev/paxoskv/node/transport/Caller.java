@@ -1,7 +1,7 @@
 package dev.paxoskv.node.transport;
 
+import dev.paxoskv.client.internal.tls.CertificateHosts;
 import dev.paxoskv.node.paxos.formation.ListedPeer;
-import dev.paxoskv.node.tls.CertificateHosts;
 import io.grpc.Context;
 import io.grpc.Contexts;
 import io.grpc.Grpc;

@@ -5,6 +5,8 @@ import static java.nio.file.StandardOpenOption.APPEND;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
+import dev.paxoskv.client.internal.tls.Pem;
+import dev.paxoskv.client.internal.tls.TlsException;
 import dev.paxoskv.node.tls.TestAuthority.Extension;
 import dev.paxoskv.node.tls.TestAuthority.Issued;
 import java.io.IOException;

@@ -1,5 +1,9 @@
 package dev.paxoskv.node.tls;
 
+import dev.paxoskv.client.internal.tls.Credentials;
+import dev.paxoskv.client.internal.tls.CurrentKeyManager;
+import dev.paxoskv.client.internal.tls.TlsException;
+
 /** The certificate of a client that renews it while it runs, and keeps its TLS context with the cached sessions. */
 public final class RenewableKeys {
     private final CurrentKeyManager keys;

@@ -2,6 +2,8 @@ package dev.paxoskv.node.tls;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
+import dev.paxoskv.client.internal.tls.Der;
+import dev.paxoskv.client.internal.tls.TlsException;
 import dev.paxoskv.node.tls.TlsOptions.Mode;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

@@ -3,6 +3,10 @@ package dev.paxoskv.node.tls;
 import static java.nio.file.StandardOpenOption.CREATE;
 import static java.nio.file.StandardOpenOption.WRITE;
 
+import dev.paxoskv.client.internal.tls.Credentials;
+import dev.paxoskv.client.internal.tls.CurrentKeyManager;
+import dev.paxoskv.client.internal.tls.Pem;
+import dev.paxoskv.client.internal.tls.TlsException;
 import dev.paxoskv.node.tls.LocalAuthority.Subject;
 import dev.paxoskv.node.tls.TlsOptions.Mode;
 import java.io.IOException;

@@ -3,6 +3,11 @@ package dev.paxoskv.node.tls;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
+import dev.paxoskv.client.internal.tls.CertificateHosts;
+import dev.paxoskv.client.internal.tls.Credentials;
+import dev.paxoskv.client.internal.tls.CurrentKeyManager;
+import dev.paxoskv.client.internal.tls.Pem;
+import dev.paxoskv.client.internal.tls.TlsException;
 import dev.paxoskv.node.tls.TlsOptions.Mode;
 import java.io.IOException;
 import java.nio.charset.Charset;

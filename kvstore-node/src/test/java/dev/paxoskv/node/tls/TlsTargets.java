@@ -1,5 +1,8 @@
 package dev.paxoskv.node.tls;
 
+import dev.paxoskv.client.internal.tls.CertificateHosts;
+import dev.paxoskv.client.internal.tls.Pem;
+import dev.paxoskv.client.internal.tls.TlsException;
 import dev.paxoskv.node.fuzzing.FuzzTarget;
 import java.io.IOException;
 import java.io.UncheckedIOException;

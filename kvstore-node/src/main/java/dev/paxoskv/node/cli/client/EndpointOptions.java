@@ -1,5 +1,6 @@
 package dev.paxoskv.node.cli.client;
 
+import dev.paxoskv.client.internal.input.Durations;
 import dev.paxoskv.node.cli.console.CommandFailure;
 import dev.paxoskv.node.cli.console.Console;
 import dev.paxoskv.node.cli.console.ExitCode;
@@ -11,7 +12,6 @@ import dev.paxoskv.node.cli.http.Http;
 import dev.paxoskv.node.cli.login.Credentials;
 import dev.paxoskv.node.cli.login.LoginOptions;
 import dev.paxoskv.node.cli.usage.Quantities;
-import dev.paxoskv.node.input.Durations;
 import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;

@@ -1,7 +1,7 @@
 package dev.paxoskv.node.cli.console;
 
-import dev.paxoskv.node.input.InvalidTextException;
-import dev.paxoskv.node.input.TextReader;
+import dev.paxoskv.client.internal.input.InvalidTextException;
+import dev.paxoskv.client.internal.input.TextReader;
 import dev.paxoskv.node.storage.PrivateFiles;
 import java.io.IOException;
 import java.io.StringReader;

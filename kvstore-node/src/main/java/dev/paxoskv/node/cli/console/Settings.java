@@ -1,6 +1,6 @@
 package dev.paxoskv.node.cli.console;
 
-import dev.paxoskv.node.input.Spelling;
+import dev.paxoskv.client.internal.input.Spelling;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;

@@ -1,7 +1,7 @@
 package dev.paxoskv.node.cli.console;
 
-import dev.paxoskv.node.input.InvalidTextException;
-import dev.paxoskv.node.input.TextReader;
+import dev.paxoskv.client.internal.input.InvalidTextException;
+import dev.paxoskv.client.internal.input.TextReader;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;

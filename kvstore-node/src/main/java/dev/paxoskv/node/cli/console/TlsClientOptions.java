@@ -1,7 +1,7 @@
 package dev.paxoskv.node.cli.console;
 
+import dev.paxoskv.client.internal.tls.TlsException;
 import dev.paxoskv.node.tls.ClientTls;
-import dev.paxoskv.node.tls.TlsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;

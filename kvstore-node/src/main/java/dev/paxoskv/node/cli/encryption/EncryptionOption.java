@@ -1,10 +1,10 @@
 package dev.paxoskv.node.cli.encryption;
 
+import dev.paxoskv.client.internal.input.Spelling;
 import dev.paxoskv.node.cli.console.Causes;
 import dev.paxoskv.node.cli.console.CommandFailure;
 import dev.paxoskv.node.cli.console.Console;
 import dev.paxoskv.node.cli.console.ExitCode;
-import dev.paxoskv.node.input.Spelling;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

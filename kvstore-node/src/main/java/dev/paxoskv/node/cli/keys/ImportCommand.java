@@ -1,6 +1,7 @@
 package dev.paxoskv.node.cli.keys;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.paxoskv.client.internal.input.TextReader;
 import dev.paxoskv.node.cli.client.ClientCommand;
 import dev.paxoskv.node.cli.client.Json;
 import dev.paxoskv.node.cli.client.OneLine;
@@ -14,7 +15,6 @@ import dev.paxoskv.node.cli.imports.ExportFormat;
 import dev.paxoskv.node.cli.imports.ExportReader;
 import dev.paxoskv.node.cli.imports.ImportEntry;
 import dev.paxoskv.node.cli.imports.InvalidExportException;
-import dev.paxoskv.node.input.TextReader;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,5 +1,6 @@
 package dev.paxoskv.node.cli.shell;
 
+import dev.paxoskv.client.internal.input.TextReader;
 import dev.paxoskv.node.cli.client.ClientCommand;
 import dev.paxoskv.node.cli.client.EndpointOptions;
 import dev.paxoskv.node.cli.console.CommandFailure;
@@ -7,7 +8,6 @@ import dev.paxoskv.node.cli.console.Console;
 import dev.paxoskv.node.cli.console.ExitCode;
 import dev.paxoskv.node.cli.console.TextInput;
 import dev.paxoskv.node.cli.usage.CommandWords;
-import dev.paxoskv.node.input.TextReader;
 import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;

@@ -1,6 +1,6 @@
 package dev.paxoskv.node.cli.usage;
 
-import dev.paxoskv.node.input.Durations;
+import dev.paxoskv.client.internal.input.Durations;
 import dev.paxoskv.node.input.Sizes;
 import java.math.BigInteger;
 import java.time.Duration;

@@ -1,6 +1,6 @@
 package dev.paxoskv.node.cli.usage;
 
-import dev.paxoskv.node.input.Spelling;
+import dev.paxoskv.client.internal.input.Spelling;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;

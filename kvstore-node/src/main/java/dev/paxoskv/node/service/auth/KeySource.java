@@ -1,6 +1,6 @@
 package dev.paxoskv.node.service.auth;
 
-import dev.paxoskv.node.input.TextReader;
+import dev.paxoskv.client.internal.input.TextReader;
 import dev.paxoskv.node.tls.ClientTls;
 import io.vertx.core.json.DecodeException;
 import io.vertx.core.json.JsonObject;

@@ -1,6 +1,6 @@
 package dev.paxoskv.node.api.rest.request;
 
-import dev.paxoskv.node.input.Durations;
+import dev.paxoskv.client.internal.input.Durations;
 import dev.paxoskv.node.paxos.model.ClusterId;
 import dev.paxoskv.node.paxos.model.MemberId;
 import java.time.temporal.ChronoUnit;

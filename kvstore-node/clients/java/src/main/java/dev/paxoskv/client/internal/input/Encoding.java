@@ -1,4 +1,4 @@
-package dev.paxoskv.node.input;
+package dev.paxoskv.client.internal.input;
 
 import java.nio.ByteBuffer;
 import java.nio.charset.Charset;

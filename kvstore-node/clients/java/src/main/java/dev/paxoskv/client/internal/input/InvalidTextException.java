@@ -1,4 +1,4 @@
-package dev.paxoskv.node.input;
+package dev.paxoskv.client.internal.input;
 
 import java.io.IOException;
 

@@ -1,6 +1,6 @@
-package dev.paxoskv.node.tls;
+package dev.paxoskv.client.internal.tls;
 
-import dev.paxoskv.node.input.TextReader;
+import dev.paxoskv.client.internal.input.TextReader;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -26,7 +26,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Reads certificates, private keys and revocation lists from PEM files. */
-final class Pem {
+public final class Pem {
     private static final Pattern BLOCK =
             Pattern.compile("-----BEGIN ([A-Z0-9 ]+)-----(.*?)-----END \\1-----", Pattern.DOTALL);
 
@@ -52,12 +52,12 @@ final class Pem {
      *
      * @throws TlsException if it cannot be read or contains none
      */
-    static List<X509Certificate> certificates(Path file) throws TlsException {
-        return certificates(file, _ -> {});
+    public static List<X509Certificate> certificates(Path file) throws TlsException {
+        return certificates(file, ignored -> {});
     }
 
     /** The same, and reports a truncated block. */
-    static List<X509Certificate> certificates(Path file, Consumer<String> truncated) throws TlsException {
+    public static List<X509Certificate> certificates(Path file, Consumer<String> truncated) throws TlsException {
         List<X509Certificate> certificates = new ArrayList<>();
         for (Block block : blocks(content(file), file, truncated)) {
             if (block.label().equals("CERTIFICATE")) {
@@ -75,11 +75,11 @@ final class Pem {
      *
      * @throws TlsException if it cannot be read, or would change them although it is truncated
      */
-    static List<X509Certificate> reload(Path file, List<X509Certificate> current) throws TlsException {
+    public static List<X509Certificate> reload(Path file, List<X509Certificate> current) throws TlsException {
         List<String> truncated = new ArrayList<>();
         List<X509Certificate> next = certificates(file, truncated::add);
         if (!truncated.isEmpty() && !next.equals(current)) {
-            throw new TlsException(truncated.getFirst());
+            throw new TlsException(truncated.get(0));
         }
         return next;
     }
@@ -98,7 +98,7 @@ final class Pem {
      *
      * @throws TlsException if it cannot be read or contains none
      */
-    static List<X509CRL> revocationLists(Path file) throws TlsException {
+    public static List<X509CRL> revocationLists(Path file) throws TlsException {
         byte[] content = content(file);
         List<X509CRL> lists = new ArrayList<>();
         List<String> truncated = new ArrayList<>();
@@ -108,7 +108,7 @@ final class Pem {
             }
         }
         if (!truncated.isEmpty()) {
-            throw new TlsException(truncated.getFirst());
+            throw new TlsException(truncated.get(0));
         }
         return lists.isEmpty() ? List.of(revocationList(content, file)) : List.copyOf(lists);
     }
@@ -133,8 +133,8 @@ final class Pem {
      * @param certified the matching public key, which determines the algorithm
      * @throws TlsException if it cannot be read, is encrypted or has another algorithm
      */
-    static PrivateKey key(Path file, PublicKey certified) throws TlsException {
-        for (Block block : blocks(content(file), file, _ -> {})) {
+    public static PrivateKey key(Path file, PublicKey certified) throws TlsException {
+        for (Block block : blocks(content(file), file, ignored -> {})) {
             if (block.label().endsWith("PRIVATE KEY")) {
                 if (block.label().startsWith("ENCRYPTED") || block.text().contains("ENCRYPTED")) {
                     throw new TlsException(

@@ -1,4 +1,4 @@
-package dev.paxoskv.node.input;
+package dev.paxoskv.client.internal.input;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_16LE;
@@ -10,6 +10,7 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.SequenceInputStream;
+import java.io.StringWriter;
 import java.nio.charset.Charset;
 import java.util.Arrays;
 import java.util.List;
@@ -29,7 +30,7 @@ class TextReaderTest {
         for (String mark : List.of("", MARK)) {
             for (String end : List.of("\n", "\r\n", "\r")) {
                 byte[] saved = (mark + TEXT.replace("\n", end)).getBytes(Charset.forName(encoding));
-                assertThat(reader(saved).readAllAsString()).isEqualTo(TEXT);
+                assertThat(readInBlocks(saved)).isEqualTo(TEXT);
                 assertThat(new TextReader(byteByByte(saved), "in").readRest(TEXT.length()))
                         .isEqualTo(TEXT);
             }
@@ -97,8 +98,14 @@ class TextReaderTest {
 
     private static void rejects(byte[] bytes, String reason) {
         assertThatExceptionOfType(InvalidTextException.class)
-                .isThrownBy(() -> reader(bytes).readAllAsString())
+                .isThrownBy(() -> readInBlocks(bytes))
                 .withMessageContaining(reason);
+    }
+
+    private static String readInBlocks(byte[] bytes) throws IOException {
+        StringWriter text = new StringWriter();
+        reader(bytes).transferTo(text);
+        return text.toString();
     }
 
     private static TextReader reader(byte[] bytes) {

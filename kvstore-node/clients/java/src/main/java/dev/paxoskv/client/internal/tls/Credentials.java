@@ -1,13 +1,12 @@
-package dev.paxoskv.node.tls;
+package dev.paxoskv.client.internal.tls;
 
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.PrivateKey;
 import java.security.Signature;
-import java.security.cert.CertificateExpiredException;
-import java.security.cert.CertificateNotYetValidException;
 import java.security.cert.X509Certificate;
+import java.time.Instant;
 import java.util.List;
 
 /**
@@ -16,18 +15,18 @@ import java.util.List;
  * @param chain its certificate, followed by intermediate CA certificates
  * @param key the private key of its certificate
  */
-record Credentials(List<X509Certificate> chain, PrivateKey key) {
+public record Credentials(List<X509Certificate> chain, PrivateKey key) {
 
     /**
      * Reads PEM files.
      *
      * @throws TlsException if a file cannot be read, the certificate is not valid now, or the key does not match it
      */
-    static Credentials read(Path certificate, Path key) throws TlsException {
+    public static Credentials read(Path certificate, Path key) throws TlsException {
         List<X509Certificate> chain = Pem.certificates(certificate);
-        requireValid(chain.getFirst(), certificate);
+        requireValid(chain.get(0), certificate);
         Credentials credentials =
-                new Credentials(chain, Pem.key(key, chain.getFirst().getPublicKey()));
+                new Credentials(chain, Pem.key(key, chain.get(0).getPublicKey()));
         if (!credentials.isPair()) {
             throw new TlsException("the private key in " + key + " does not match the certificate in " + certificate);
         }
@@ -35,22 +34,23 @@ record Credentials(List<X509Certificate> chain, PrivateKey key) {
     }
 
     private static void requireValid(X509Certificate certificate, Path file) throws TlsException {
-        try {
-            certificate.checkValidity();
-        } catch (CertificateExpiredException expired) {
+        Instant now = Instant.now();
+        if (CertificateRules.hasExpired(certificate, now)) {
             throw new TlsException("the certificate in " + file + " expired on "
                     + certificate.getNotAfter().toInstant() + ": renew it");
-        } catch (CertificateNotYetValidException early) {
+        }
+        if (CertificateRules.isNotYetValid(certificate, now)) {
             throw new TlsException("the certificate in " + file + " is valid only from "
                     + certificate.getNotBefore().toInstant() + ": check the clock of this host");
         }
     }
 
-    X509Certificate certificate() {
-        return chain.getFirst();
+    public X509Certificate certificate() {
+        return chain.get(0);
     }
 
-    private boolean isPair() {
+    /** Whether the key belongs to the certificate. */
+    public boolean isPair() {
         byte[] message = "pair".getBytes(StandardCharsets.US_ASCII);
         try {
             Signature signature = Signature.getInstance(signatureAlgorithm());
@@ -68,7 +68,7 @@ record Credentials(List<X509Certificate> chain, PrivateKey key) {
     private String signatureAlgorithm() {
         return switch (key.getAlgorithm()) {
             case "RSA" -> "SHA256withRSA";
-            case "EC" -> "SHA256withECDSA";
+            case "EC", "ECDSA" -> "SHA256withECDSA";
             default -> key.getAlgorithm();
         };
     }

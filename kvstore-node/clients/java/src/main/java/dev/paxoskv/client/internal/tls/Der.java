@@ -1,25 +1,25 @@
-package dev.paxoskv.node.tls;
+package dev.paxoskv.client.internal.tls;
 
 import java.io.ByteArrayOutputStream;
 import java.util.Arrays;
 
 /** The parts of ASN.1 DER that are needed to convert an older format of private keys to PKCS #8. */
-final class Der {
+public final class Der {
     private static final int INTEGER = 0x02;
     private static final int OCTET_STRING = 0x04;
     private static final int SEQUENCE = 0x30;
 
     private Der() {}
 
-    static byte[] integer(int small) {
+    public static byte[] integer(int small) {
         return element(INTEGER, new byte[] {(byte) small});
     }
 
-    static byte[] octets(byte[] content) {
+    public static byte[] octets(byte[] content) {
         return element(OCTET_STRING, content);
     }
 
-    static byte[] sequence(byte[]... elements) {
+    public static byte[] sequence(byte[]... elements) {
         ByteArrayOutputStream content = new ByteArrayOutputStream();
         for (byte[] element : elements) {
             content.writeBytes(element);

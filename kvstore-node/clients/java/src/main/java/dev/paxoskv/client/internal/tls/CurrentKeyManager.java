@@ -1,4 +1,4 @@
-package dev.paxoskv.node.tls;
+package dev.paxoskv.client.internal.tls;
 
 import java.net.Socket;
 import java.security.Principal;
@@ -15,21 +15,21 @@ import org.jspecify.annotations.Nullable;
  * <p>A handshake requests the certificate and the key separately. The alias contains the number of the credentials, so that
  * both match even if they are replaced in between.
  */
-final class CurrentKeyManager extends X509ExtendedKeyManager {
+public final class CurrentKeyManager extends X509ExtendedKeyManager {
 
     private record Held(int number, Credentials credentials, Credentials previous) {}
 
     private volatile Held held;
 
-    CurrentKeyManager(Credentials credentials) {
+    public CurrentKeyManager(Credentials credentials) {
         held = new Held(0, credentials, credentials);
     }
 
-    Credentials credentials() {
+    public Credentials credentials() {
         return held.credentials();
     }
 
-    synchronized void present(Credentials next) {
+    public synchronized void present(Credentials next) {
         held = new Held(held.number() + 1, next, held.credentials());
     }
 

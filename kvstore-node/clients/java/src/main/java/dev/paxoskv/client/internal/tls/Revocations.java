@@ -1,4 +1,4 @@
-package dev.paxoskv.node.tls;
+package dev.paxoskv.client.internal.tls;
 
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -16,8 +16,8 @@ import java.util.Optional;
  *
  * @param lists have the signatures of trusted CAs
  */
-record Revocations(List<X509CRL> lists) {
-    static final Revocations NONE = new Revocations(List.of());
+public record Revocations(List<X509CRL> lists) {
+    public static final Revocations NONE = new Revocations(List.of());
 
     /**
      * Reads the lists of a file.
@@ -25,20 +25,30 @@ record Revocations(List<X509CRL> lists) {
      * @param authorities the CA certificates that may have signed them
      * @throws TlsException if the file cannot be read, or if a list has expired or has no trusted signature
      */
-    static Revocations read(Path file, List<X509Certificate> authorities) throws TlsException {
+    public static Revocations read(Path file, List<X509Certificate> authorities) throws TlsException {
         List<X509CRL> lists = Pem.revocationLists(file);
         for (X509CRL list : lists) {
             String name = "the revocation list of " + list.getIssuerX500Principal() + " in " + file;
-            if (authorities.stream().noneMatch(authority -> hasSigned(authority, list))) {
+            if (!isSignedByAny(list, authorities)) {
                 throw new TlsException(name + " is not signed by a trusted CA: add the certificate of its issuer to"
                         + " the CA file, or remove the list");
             }
-            Optional<Instant> expiry = expiryOf(list);
-            if (expiry.isPresent() && expiry.get().isBefore(Instant.now())) {
+            Optional<Instant> expiry = expiryBefore(list, Instant.now());
+            if (expiry.isPresent()) {
                 throw new TlsException(name + " expired on " + expiry.get() + ": get a current one from the CA");
             }
         }
         return new Revocations(lists);
+    }
+
+    /** Whether one of these CAs has issued the list. */
+    public static boolean isSignedByAny(X509CRL list, List<X509Certificate> authorities) {
+        return authorities.stream().anyMatch(authority -> hasSigned(authority, list));
+    }
+
+    /** Returns when a list expired; empty if it is still valid. */
+    public static Optional<Instant> expiryBefore(X509CRL list, Instant now) {
+        return expiryOf(list).filter(now::isAfter);
     }
 
     private static boolean hasSigned(X509Certificate authority, X509CRL list) {
@@ -58,12 +68,12 @@ record Revocations(List<X509CRL> lists) {
     }
 
     /** Returns when the first list expires; empty if none does. */
-    Optional<Instant> expiry() {
+    public Optional<Instant> expiry() {
         return lists.stream().flatMap(list -> expiryOf(list).stream()).min(Comparator.naturalOrder());
     }
 
     /** Whether a certificate of this chain is revoked. */
-    boolean includeAny(List<X509Certificate> chain) {
+    public boolean includeAny(List<X509Certificate> chain) {
         for (X509CRL list : lists) {
             for (X509Certificate certificate : chain) {
                 if (list.getRevokedCertificate(certificate) != null) {

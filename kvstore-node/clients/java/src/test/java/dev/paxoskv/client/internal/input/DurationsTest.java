@@ -1,4 +1,4 @@
-package dev.paxoskv.node.input;
+package dev.paxoskv.client.internal.input;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;

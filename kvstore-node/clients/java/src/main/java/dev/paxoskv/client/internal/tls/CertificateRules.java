@@ -1,0 +1,61 @@
+package dev.paxoskv.client.internal.tls;
+
+import java.security.cert.CertificateParsingException;
+import java.security.cert.X509Certificate;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * When and for what a certificate can be used. Nodes and the operator apply the same rules, so that the operator adopts no
+ * certificate that stops members. A certificate without an extension for usages permits all usages of that kind.
+ */
+public final class CertificateRules {
+    private static final String SERVER_AUTH = "1.3.6.1.5.5.7.3.1";
+    private static final String CLIENT_AUTH = "1.3.6.1.5.5.7.3.2";
+    private static final String ANY_USAGE = "2.5.29.37.0";
+    private static final int DIGITAL_SIGNATURE = 0;
+
+    private CertificateRules() {}
+
+    public static boolean hasExpired(X509Certificate certificate, Instant now) {
+        return now.isAfter(certificate.getNotAfter().toInstant());
+    }
+
+    public static boolean isNotYetValid(X509Certificate certificate, Instant now) {
+        return now.isBefore(certificate.getNotBefore().toInstant());
+    }
+
+    /**
+     * Returns why a member cannot accept connections with this certificate; empty if its usages permit that.
+     *
+     * @param name what the message calls the certificate
+     */
+    public static Optional<String> missingServerUsage(X509Certificate certificate, String name) {
+        boolean[] usages = certificate.getKeyUsage();
+        if (usages != null && !usages[DIGITAL_SIGNATURE]) {
+            return Optional.of(
+                    name + " lacks the key usage digitalSignature, which a TLS handshake needs: issue one that has it");
+        }
+        return hasExtendedUsage(certificate, SERVER_AUTH) ? Optional.empty() : Optional.of(lacks(name, "serverAuth"));
+    }
+
+    /** Like {@link #missingServerUsage}, for what a member also needs to connect to other members. */
+    public static Optional<String> missingClientUsage(X509Certificate certificate, String name) {
+        return hasExtendedUsage(certificate, CLIENT_AUTH) ? Optional.empty() : Optional.of(lacks(name, "clientAuth"));
+    }
+
+    private static boolean hasExtendedUsage(X509Certificate certificate, String usage) {
+        try {
+            List<String> usages = certificate.getExtendedKeyUsage();
+            return usages == null || usages.contains(usage) || usages.contains(ANY_USAGE);
+        } catch (CertificateParsingException damaged) {
+            return false;
+        }
+    }
+
+    private static String lacks(String name, String usage) {
+        return name + " lacks the extended key usage " + usage
+                + ": issue one with serverAuth and clientAuth, because members connect to each other";
+    }
+}
