@@ -6,7 +6,6 @@ import com.tngtech.archunit.core.domain.JavaAccess;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
-import com.tngtech.archunit.core.importer.ImportOption;
 import io.vertx.core.Context;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -18,9 +17,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Keeps each use of the internals of a library in its one place. The page on the design lists them with their tests. */
 class LibraryInternalsTest {
     private static final String ROOT = "dev.paxoskv.node.";
-    private static final JavaClasses NODE = new ClassFileImporter()
-            .withImportOption(new ImportOption.DoNotIncludeTests())
-            .importPackages("dev.paxoskv.node");
+    private static final JavaClasses NODE = MainCode.classes("dev.paxoskv.node");
 
     /** Only Vert.x 4 has these methods of a context with any object as the key. */
     private static final List<String> LOCALS = List.of("putLocal", "getLocal", "removeLocal");
@@ -51,7 +48,7 @@ class LibraryInternalsTest {
     @Test
     void noClassUsesOtherInternals() {
         assertThat(usersOf(
-                        "(?!io\\.(vertx|grpc)\\.).*\\.(impl|internal)\\..*|sun\\..*|io\\.quarkus\\..+\\.runtime\\..*"))
+                        "(?!io\\.(vertx|grpc)\\.|dev\\.paxoskv\\.).*\\.(impl|internal)\\..*|sun\\..*|io\\.quarkus\\..+\\.runtime\\..*"))
                 .isEmpty();
     }
 

@@ -33,7 +33,7 @@ final class PackageRules {
 
     /** What a service returns after it has checked the permission, and classes with only functions on data. */
     private static final Set<String> HANDED_TO_ADAPTERS =
-            Set.of("Membership", "MemberChanges", "Watcher", "Change", "Quota", "VersionCursor", "Keys", "EtcdProbe");
+            Set.of("MemberChanges", "Watcher", "Change", "Quota", "VersionCursor", "Keys", "EtcdProbe");
 
     private final PackageTable table;
 
@@ -112,6 +112,11 @@ final class PackageRules {
                 .allowEmptyShould(true);
     }
 
+    /** Counts a package and its subpackages as one, so that {@code a} cannot use {@code b.c} if {@code b} uses {@code a}. */
+    ArchRule topLevelPackagesAreFreeOfCycles() {
+        return slices().matching(table.root() + ".(*)..").should().beFreeOfCycles();
+    }
+
     /**
      * The core and the state machine are deterministic. They use no clock, randomness, threads, logs, disks, network or
      * libraries, and no collections whose order differs between runs.
@@ -119,7 +124,10 @@ final class PackageRules {
     ArchRule theCoreAndTheStateMachineArePure() {
         return classes()
                 .that(resideInAnyPackage(
-                        table.root() + ".paxos..", table.root() + ".statemachine..", table.root() + ".fairness.."))
+                        table.root() + ".paxos..",
+                        table.root() + ".statemachine..",
+                        table.root() + ".apply..",
+                        table.root() + ".fairness.."))
                 .should(new ArchCondition<>("be pure") {
                     @Override
                     public void check(JavaClass user, ConditionEvents events) {

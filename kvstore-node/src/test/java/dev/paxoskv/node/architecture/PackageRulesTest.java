@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
-import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.lang.ArchRule;
 import java.util.List;
 import java.util.function.Predicate;
@@ -25,9 +24,7 @@ class PackageRulesTest {
     private static final String ROOT = "dev.paxoskv.node";
     private static final String BROKEN = ROOT + ".architecture.broken";
 
-    private final JavaClasses node = new ClassFileImporter()
-            .withImportOption(new ImportOption.DoNotIncludeTests())
-            .importPackages(ROOT);
+    private final JavaClasses node = MainCode.classes(ROOT);
     private final JavaClasses broken = new ClassFileImporter().importPackages(BROKEN);
 
     private final PackageRules rules = new PackageRules(ROOT);
@@ -54,6 +51,16 @@ class PackageRulesTest {
     @Test
     void packagesAreFreeOfCycles() {
         rules.packagesAreFreeOfCycles().check(node);
+        rules.topLevelPackagesAreFreeOfCycles().check(node);
+    }
+
+    @Test
+    void theClientIsFreeOfCyclesAndNullMarked() {
+        JavaClasses client = MainCode.classes("dev.paxoskv.client");
+        PackageRules ofAllModules = new PackageRules("dev.paxoskv");
+
+        ofAllModules.packagesAreFreeOfCycles().check(client);
+        ofAllModules.packagesAreNullMarked().check(client);
     }
 
     @Test
@@ -70,6 +77,7 @@ class PackageRulesTest {
     void checksOnlyProductionClasses() {
         assertThat(node).anyMatch(type -> type.getPackageName().equals(ROOT + ".paxos.model"));
         assertThat(node).noneMatch(type -> type.getPackageName().startsWith(ROOT + ".architecture"));
+        assertThat(node).noneMatch(type -> type.getPackageName().startsWith(ROOT + ".simulation"));
     }
 
     @ParameterizedTest
@@ -113,6 +121,8 @@ class PackageRulesTest {
     @Test
     void aCycleIsReported() {
         assertThat(failures(rulesOfBroken.packagesAreFreeOfCycles()))
+                .anyMatch(failure -> failure.contains("storage") && failure.contains("replica"));
+        assertThat(failures(rulesOfBroken.topLevelPackagesAreFreeOfCycles()))
                 .anyMatch(failure -> failure.contains("storage") && failure.contains("replica"));
     }
 

@@ -97,7 +97,8 @@ class DocumentedCommandsTest {
 
     private static String sourcesOfOtherTests() throws IOException {
         StringBuilder sources = new StringBuilder();
-        for (String module : List.of("kvstore-node", "kvstore-operator")) {
+        for (String module :
+                List.of("kvstore-node", "kvstore-node/core", "kvstore-node/clients/java", "kvstore-operator")) {
             try (Stream<Path> files = Files.walk(ShellBlock.REPOSITORY.resolve(module + "/src/test/java"))) {
                 for (Path file : files.filter(Files::isRegularFile).toList()) {
                     sources.append(file.endsWith("DocumentedCommandsTest.java") ? "" : Files.readString(file));

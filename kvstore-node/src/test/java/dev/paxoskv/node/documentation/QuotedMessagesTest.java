@@ -2,18 +2,17 @@ package dev.paxoskv.node.documentation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.paxoskv.node.architecture.MainCode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Checks that the troubleshooting page quotes messages as the program prints them, so that users find them. */
 class QuotedMessagesTest {
     private static final Path PAGE = Path.of("..", "src-docs", "operations", "troubleshooting.md");
-    private static final Path SOURCES = Path.of("src", "main", "java");
     private static final Path BUILD_SCRIPT = Path.of("..", ".mvn", "find-jdk.sh");
 
     private static final String MESSAGE_OF_THE_JDK = "Address already in use";
@@ -49,10 +48,8 @@ class QuotedMessagesTest {
     /** Returns the code without comments, and with joined string literals. */
     private static String sources() throws IOException {
         StringBuilder code = new StringBuilder();
-        try (Stream<Path> files = Files.walk(SOURCES)) {
-            for (Path file : files.filter(Files::isRegularFile).toList()) {
-                code.append(COMMENT.matcher(Files.readString(file)).replaceAll(""));
-            }
+        for (Path file : MainCode.sources()) {
+            code.append(COMMENT.matcher(Files.readString(file)).replaceAll(""));
         }
         return BETWEEN_LITERALS.matcher(code).replaceAll("");
     }

@@ -2,13 +2,13 @@ package dev.paxoskv.node.memory;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.paxoskv.node.architecture.MainCode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -141,12 +141,10 @@ class MemoryPlanTest {
     @Test
     void noOtherClassReadsTheSizeOfTheHeap() throws IOException {
         List<String> readers = new ArrayList<>();
-        try (Stream<Path> files = Files.walk(Path.of("src", "main", "java"))) {
-            for (Path file : files.filter(Files::isRegularFile).toList()) {
-                String code = Files.readString(file);
-                if (code.contains("maxMemory") || code.contains("getHeapMemoryUsage")) {
-                    readers.add(file.getFileName().toString());
-                }
+        for (Path file : MainCode.sources()) {
+            String code = Files.readString(file);
+            if (code.contains("maxMemory") || code.contains("getHeapMemoryUsage")) {
+                readers.add(file.getFileName().toString());
             }
         }
         assertThat(readers).containsExactly("MemoryPlan.java");

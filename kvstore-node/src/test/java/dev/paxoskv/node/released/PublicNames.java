@@ -70,7 +70,10 @@ public final class PublicNames {
     /** The environment variables that the code and the launcher name. */
     static Set<String> environment(Path module) throws IOException {
         Set<String> names = new TreeSet<>();
-        for (String sources : new String[] {"src/main/java", "src/main/jib"}) {
+        for (String sources : new String[] {"src/main/java", "src/main/jib", "clients/java/src/main/java"}) {
+            if (Files.notExists(module.resolve(sources))) {
+                continue; // a release without the Java client
+            }
             try (Stream<Path> files = Files.walk(module.resolve(sources))) {
                 for (Path file : files.filter(Files::isRegularFile).toList()) {
                     VARIABLE.matcher(Files.readString(file, StandardCharsets.ISO_8859_1))

@@ -1,5 +1,7 @@
 package dev.paxoskv.node.storage.mvstore;
 
+import dev.paxoskv.client.internal.input.Durations;
+import dev.paxoskv.node.paxos.PaxosNode;
 import java.io.File;
 import java.net.URI;
 import java.nio.file.Path;
@@ -8,6 +10,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.h2.mvstore.MVStore;
+import org.jspecify.annotations.Nullable;
 
 /** Builds the command that runs a class in a separate JVM. */
 public final class ChildJvm {
@@ -18,14 +21,14 @@ public final class ChildJvm {
         return command(List.of(MvStoreEngine.class, MVStore.class), options, main, arguments);
     }
 
-    /** Returns the command line for this main class, with the modules that contain the given classes. */
+    /** Returns the command line for this main class, with the core, the client and the modules of the given classes. */
     public static List<String> command(
             List<Class<?>> modules, List<String> options, Class<?> main, String... arguments) {
         List<String> command = new ArrayList<>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         command.addAll(List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-Xshare:auto"));
         command.addAll(options);
-        String classPath = classPath(Stream.concat(Stream.of(main), modules.stream()));
+        String classPath = classPath(Stream.concat(Stream.of(main, PaxosNode.class, Durations.class, Nullable.class), modules.stream()));
         command.addAll(List.of("-cp", classPath, main.getName()));
         command.addAll(List.of(arguments));
         return command;
