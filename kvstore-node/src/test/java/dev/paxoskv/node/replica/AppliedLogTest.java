@@ -12,7 +12,7 @@ import dev.paxoskv.node.replica.KeyValueService.Consistency;
 import dev.paxoskv.node.statemachine.StateMachine;
 import dev.paxoskv.node.statemachine.command.Limits;
 import dev.paxoskv.node.statemachine.command.Operation;
-import dev.paxoskv.node.storage.memory.MemoryStateStore;
+import dev.paxoskv.node.statemachine.memory.MemoryStateStore;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;

@@ -17,7 +17,7 @@ import dev.paxoskv.node.snapshot.FrameSource;
 import dev.paxoskv.node.snapshot.SnapshotFormat;
 import dev.paxoskv.node.statemachine.StateMachine;
 import dev.paxoskv.node.statemachine.command.Limits;
-import dev.paxoskv.node.storage.memory.MemoryStateStore;
+import dev.paxoskv.node.statemachine.memory.MemoryStateStore;
 import java.time.Duration;
 import java.util.List;
 import java.util.TreeMap;

@@ -8,7 +8,7 @@ import dev.paxoskv.node.statemachine.CapturedState;
 import dev.paxoskv.node.statemachine.StateMachine;
 import dev.paxoskv.node.statemachine.command.Limits;
 import dev.paxoskv.node.statemachine.command.Operation;
-import dev.paxoskv.node.storage.memory.MemoryStateStore;
+import dev.paxoskv.node.statemachine.memory.MemoryStateStore;
 import dev.paxoskv.node.storage.versions.BlockSizes;
 import dev.paxoskv.node.storage.versions.HeapStateFile;
 import dev.paxoskv.node.storage.versions.VersionStore;

@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.paxoskv.node.statemachine.StateMachine;
 import dev.paxoskv.node.statemachine.command.Limits;
+import dev.paxoskv.node.statemachine.memory.MemoryStateStore;
 import dev.paxoskv.node.statemachine.store.Version;
 import dev.paxoskv.node.storage.NodeStorage;
 import dev.paxoskv.node.storage.StorageEngines;
 import dev.paxoskv.node.storage.StorageOptions;
-import dev.paxoskv.node.storage.memory.MemoryStateStore;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;

@@ -1,7 +1,7 @@
 package dev.paxoskv.node.snapshot;
 
 import dev.paxoskv.node.fuzzing.FuzzTarget;
-import dev.paxoskv.node.storage.memory.MemoryStateStore;
+import dev.paxoskv.node.statemachine.memory.MemoryStateStore;
 import java.io.ByteArrayInputStream;
 import java.nio.ByteBuffer;
 import java.util.List;

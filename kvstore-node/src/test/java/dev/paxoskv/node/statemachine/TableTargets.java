@@ -19,8 +19,8 @@ import dev.paxoskv.node.statemachine.command.Outcome;
 import dev.paxoskv.node.statemachine.command.Permission;
 import dev.paxoskv.node.statemachine.command.Reply;
 import dev.paxoskv.node.statemachine.command.RequestClass;
+import dev.paxoskv.node.statemachine.memory.MemoryStateStore;
 import dev.paxoskv.node.statemachine.session.SessionTable;
-import dev.paxoskv.node.storage.memory.MemoryStateStore;
 import java.util.List;
 import java.util.Set;
 

@@ -20,7 +20,7 @@ import dev.paxoskv.node.statemachine.command.Reply.Failure;
 import dev.paxoskv.node.statemachine.command.Reply.PutReply;
 import dev.paxoskv.node.statemachine.command.Reply.RangeReply;
 import dev.paxoskv.node.statemachine.command.Reply.SessionReply;
-import dev.paxoskv.node.storage.memory.MemoryStateStore;
+import dev.paxoskv.node.statemachine.memory.MemoryStateStore;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

@@ -12,8 +12,8 @@ import dev.paxoskv.node.statemachine.command.Outcome.Applied;
 import dev.paxoskv.node.statemachine.command.Reply;
 import dev.paxoskv.node.statemachine.command.Reply.Failure;
 import dev.paxoskv.node.statemachine.command.Reply.RangeReply;
+import dev.paxoskv.node.statemachine.memory.MemoryStateStore;
 import dev.paxoskv.node.statemachine.store.Keys;
-import dev.paxoskv.node.storage.memory.MemoryStateStore;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 

@@ -9,7 +9,7 @@ import dev.paxoskv.node.statemachine.command.Operation.Range;
 import dev.paxoskv.node.statemachine.command.Outcome;
 import dev.paxoskv.node.statemachine.command.Outcome.Applied;
 import dev.paxoskv.node.statemachine.command.Reply;
-import dev.paxoskv.node.storage.memory.MemoryStateStore;
+import dev.paxoskv.node.statemachine.memory.MemoryStateStore;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;

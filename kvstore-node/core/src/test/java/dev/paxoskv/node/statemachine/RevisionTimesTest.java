@@ -8,7 +8,7 @@ import dev.paxoskv.node.statemachine.RevisionTimes.TooEarly;
 import dev.paxoskv.node.statemachine.RevisionTimes.Uncertain;
 import dev.paxoskv.node.statemachine.command.Limits;
 import dev.paxoskv.node.statemachine.command.Operation;
-import dev.paxoskv.node.storage.memory.MemoryStateStore;
+import dev.paxoskv.node.statemachine.memory.MemoryStateStore;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 

@@ -6,6 +6,7 @@ import dev.paxoskv.node.paxos.model.Configuration;
 import dev.paxoskv.node.paxos.model.Genesis;
 import dev.paxoskv.node.paxos.model.LogRecord;
 import dev.paxoskv.node.paxos.model.MemberId;
+import dev.paxoskv.node.statemachine.memory.MemoryStateStore;
 import dev.paxoskv.node.statemachine.store.StateSink;
 import dev.paxoskv.node.statemachine.store.StateStore;
 import dev.paxoskv.node.storage.InstallChecks;

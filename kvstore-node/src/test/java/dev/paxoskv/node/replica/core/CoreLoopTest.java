@@ -30,7 +30,7 @@ import dev.paxoskv.node.statemachine.ReadView;
 import dev.paxoskv.node.statemachine.StateMachine;
 import dev.paxoskv.node.statemachine.command.Limits;
 import dev.paxoskv.node.statemachine.command.Reply;
-import dev.paxoskv.node.storage.memory.MemoryStateStore;
+import dev.paxoskv.node.statemachine.memory.MemoryStateStore;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;

@@ -10,7 +10,7 @@ import dev.paxoskv.node.statemachine.command.Operation.GrantLease;
 import dev.paxoskv.node.statemachine.command.Operation.KeepLeases;
 import dev.paxoskv.node.statemachine.command.Operation.LeaseTime;
 import dev.paxoskv.node.statemachine.command.Operation.OpenSession;
-import dev.paxoskv.node.storage.memory.MemoryStateStore;
+import dev.paxoskv.node.statemachine.memory.MemoryStateStore;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;

@@ -18,7 +18,7 @@ import dev.paxoskv.node.statemachine.command.Operation;
 import dev.paxoskv.node.statemachine.command.Permission;
 import dev.paxoskv.node.statemachine.command.Permission.Access;
 import dev.paxoskv.node.statemachine.command.Reply;
-import dev.paxoskv.node.storage.memory.MemoryStateStore;
+import dev.paxoskv.node.statemachine.memory.MemoryStateStore;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

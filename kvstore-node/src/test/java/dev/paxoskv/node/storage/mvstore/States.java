@@ -1,8 +1,8 @@
 package dev.paxoskv.node.storage.mvstore;
 
+import dev.paxoskv.node.statemachine.memory.MemoryStateStore;
 import dev.paxoskv.node.statemachine.store.StateView;
 import dev.paxoskv.node.statemachine.store.VersionCursor;
-import dev.paxoskv.node.storage.memory.MemoryStateStore;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;

@@ -1,4 +1,4 @@
-package dev.paxoskv.node.storage.memory;
+package dev.paxoskv.node.statemachine.memory;
 
 import dev.paxoskv.node.statemachine.store.Keys;
 import dev.paxoskv.node.statemachine.store.Version;

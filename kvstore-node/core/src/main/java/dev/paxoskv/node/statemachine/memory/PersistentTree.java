@@ -1,4 +1,4 @@
-package dev.paxoskv.node.storage.memory;
+package dev.paxoskv.node.statemachine.memory;
 
 import java.util.ArrayList;
 import java.util.Comparator;
