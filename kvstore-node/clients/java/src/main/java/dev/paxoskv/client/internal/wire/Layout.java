@@ -1,0 +1,113 @@
+package dev.paxoskv.client.internal.wire;
+
+import com.fasterxml.jackson.annotation.JsonAlias;
+import com.fasterxml.jackson.annotation.JsonFormat;
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import java.lang.reflect.Constructor;
+import java.lang.reflect.Method;
+import java.lang.reflect.ParameterizedType;
+import java.lang.reflect.RecordComponent;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/** The JSON fields of a record class, by the rules of {@link Wire}. */
+public final class Layout {
+    private static final Pattern CAPITAL = Pattern.compile("[A-Z]");
+
+    private static final ClassValue<Layout> KNOWN = new ClassValue<>() {
+        @Override
+        protected Layout computeValue(Class<?> type) {
+            return new Layout(type);
+        }
+    };
+
+    private final List<Field> fields;
+    private final Constructor<?> constructor;
+    private final @Nullable Texts texts;
+
+    /**
+     * A component of the record.
+     *
+     * @param type that of the elements, if it is a list
+     */
+    public record Field(
+            String name,
+            @Nullable String alias,
+            Class<?> type,
+            boolean list,
+            boolean nullable,
+            boolean unwrapped,
+            boolean number,
+            boolean writesNull,
+            Method accessor) {
+
+        @Nullable Object valueIn(Object record) {
+            try {
+                return accessor.invoke(record);
+            } catch (ReflectiveOperationException e) {
+                throw new IllegalStateException(e);
+            }
+        }
+    }
+
+    private Layout(Class<?> type) {
+        RecordComponent[] components = type.getRecordComponents();
+        Class<?>[] types = new Class<?>[components.length];
+        List<Field> all = new ArrayList<>();
+        for (int i = 0; i < components.length; i++) {
+            types[i] = components[i].getType();
+            all.add(fieldOf(components[i]));
+        }
+        fields = List.copyOf(all);
+        texts = type.getAnnotation(Texts.class);
+        try {
+            constructor = type.getDeclaredConstructor(types);
+        } catch (NoSuchMethodException e) {
+            throw new IllegalStateException(e);
+        }
+        constructor.setAccessible(true);
+    }
+
+    private static Field fieldOf(RecordComponent component) {
+        Method accessor = component.getAccessor();
+        accessor.setAccessible(true);
+        JsonAlias alias = accessor.getAnnotation(JsonAlias.class);
+        return new Field(
+                CAPITAL.matcher(component.getName()).replaceAll("_$0").toLowerCase(Locale.ROOT),
+                alias == null ? null : alias.value()[0],
+                component.getGenericType() instanceof ParameterizedType list
+                        ? (Class<?>) list.getActualTypeArguments()[0]
+                        : component.getType(),
+                component.getType() == List.class,
+                component.getAnnotatedType().isAnnotationPresent(Nullable.class),
+                accessor.isAnnotationPresent(JsonUnwrapped.class),
+                accessor.isAnnotationPresent(JsonFormat.class),
+                accessor.isAnnotationPresent(JsonInclude.class),
+                accessor);
+    }
+
+    public static Layout of(Class<?> record) {
+        return KNOWN.get(record);
+    }
+
+    public List<Field> fields() {
+        return fields;
+    }
+
+    public @Nullable Texts texts() {
+        return texts;
+    }
+
+    /** Returns a record with a value for each field. */
+    public Object create(List<@Nullable Object> values) {
+        try {
+            return constructor.newInstance(values.toArray());
+        } catch (ReflectiveOperationException e) {
+            throw new IllegalStateException(e);
+        }
+    }
+}

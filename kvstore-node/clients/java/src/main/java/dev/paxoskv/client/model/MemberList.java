@@ -1,0 +1,13 @@
+package dev.paxoskv.client.model;
+
+import com.fasterxml.jackson.annotation.JsonAlias;
+import java.util.List;
+
+/**
+ * The members of a cluster.
+ *
+ * @param configEpoch grows with each change of the members; a change names the epoch that it applies to
+ * @param configCommitted false while a change is in progress
+ * @param removed the ids of former members
+ */
+public record MemberList(long configEpoch, @JsonAlias("settled") boolean configCommitted, List<MemberInfo> members, List<String> removed) {}
