@@ -35,4 +35,7 @@ public final class AdminWire {
 
     /** A class of requests, in the list and as a body. A limit of 0 is none. */
     public record ClassRule(String name, List<String> users, List<String> roles, List<Bytes> prefixes, int weight, long maxRequestsPerSecond, long maxBytesPerSecond) {}
+
+    /** The body for a class whose weight may be the default of the server. */
+    public record NewClass(List<String> users, List<String> roles, List<Bytes> prefixes, @Nullable Integer weight, long maxRequestsPerSecond, long maxBytesPerSecond) {}
 }

@@ -41,11 +41,11 @@ public final class Layout {
             boolean list,
             boolean nullable,
             boolean unwrapped,
-            boolean number,
+            JsonFormat.Shape shape,
             boolean writesNull,
             Method accessor) {
 
-        @Nullable Object valueIn(Object record) {
+        public @Nullable Object valueIn(Object record) {
             try {
                 return accessor.invoke(record);
             } catch (ReflectiveOperationException e) {
@@ -76,6 +76,7 @@ public final class Layout {
         Method accessor = component.getAccessor();
         accessor.setAccessible(true);
         JsonAlias alias = accessor.getAnnotation(JsonAlias.class);
+        JsonFormat format = accessor.getAnnotation(JsonFormat.class);
         return new Field(
                 CAPITAL.matcher(component.getName()).replaceAll("_$0").toLowerCase(Locale.ROOT),
                 alias == null ? null : alias.value()[0],
@@ -85,7 +86,7 @@ public final class Layout {
                 component.getType() == List.class,
                 component.getAnnotatedType().isAnnotationPresent(Nullable.class),
                 accessor.isAnnotationPresent(JsonUnwrapped.class),
-                accessor.isAnnotationPresent(JsonFormat.class),
+                format == null ? JsonFormat.Shape.ANY : format.shape(),
                 accessor.isAnnotationPresent(JsonInclude.class),
                 accessor);
     }

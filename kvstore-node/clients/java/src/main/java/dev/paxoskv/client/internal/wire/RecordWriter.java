@@ -1,5 +1,6 @@
 package dev.paxoskv.client.internal.wire;
 
+import com.fasterxml.jackson.annotation.JsonFormat;
 import com.fasterxml.jackson.core.JsonGenerator;
 import dev.paxoskv.client.internal.wire.Layout.Field;
 import dev.paxoskv.client.model.Bytes;
@@ -38,7 +39,7 @@ final class RecordWriter {
         if (field.unwrapped()) {
             fields(value, json);
         } else if (value instanceof Bytes bytes) {
-            boolean text = bytes.isText();
+            boolean text = bytes.isText() && !(field.shape() == JsonFormat.Shape.BINARY && isShorterInBase64(bytes));
             json.writeStringField(text ? field.name() : field.name() + Wire.BASE64, text ? bytes.text() : base64(bytes));
         } else if (field.type() == Bytes.class) {
             byteStrings(field, (List<?>) value, json);
@@ -67,6 +68,21 @@ final class RecordWriter {
         }
     }
 
+    /** The escapes of control characters could make a valid request too large. */
+    private static boolean isShorterInBase64(Bytes text) {
+        long escapes = 0;
+        for (byte each : text.toByteArray()) {
+            if (each >= 0 && each < ' ') {
+                escapes += 5;
+            } else if (each == '"' || each == '\\') {
+                escapes++;
+            } else if ((each & 0xF8) == 0xF0) {
+                escapes += 8; // four bytes become an escaped surrogate pair
+            }
+        }
+        return escapes > text.size() / 3;
+    }
+
     private static String base64(Bytes bytes) {
         return Base64.getEncoder().encodeToString(bytes.toByteArray());
     }
@@ -89,7 +105,7 @@ final class RecordWriter {
             json.writeBoolean(flag);
         } else if (value instanceof Double fraction) {
             json.writeNumber(fraction);
-        } else if (value instanceof Integer || field.number()) {
+        } else if (value instanceof Integer || field.shape() == JsonFormat.Shape.NUMBER) {
             json.writeNumber(((Number) value).longValue());
         } else {
             json.writeString(value.toString());
