@@ -1,5 +1,8 @@
 package dev.paxoskv.node.insight;
 
+import dev.paxoskv.client.internal.wire.Alarm;
+import dev.paxoskv.client.internal.wire.MemberStatus;
+import dev.paxoskv.client.model.Cluster;
 import dev.paxoskv.node.paxos.model.Member;
 import dev.paxoskv.node.replica.NodeStatus;
 import java.util.Comparator;
@@ -44,10 +47,10 @@ public record ClusterStatus(NodeStatus node, List<Reported> members) {
     }
 
     /** The ballot of the leader, else the promise of this node. */
-    public MemberStatus.Promise ballot() {
+    public Cluster.Ballot ballot() {
         return leader().map(Reported::status)
                 .map(MemberStatus::ballot)
-                .orElseGet(() -> new MemberStatus.Promise(
+                .orElseGet(() -> new Cluster.Ballot(
                         node.promised().round(), node.promised().member().toString()));
     }
 
@@ -157,7 +160,7 @@ public record ClusterStatus(NodeStatus node, List<Reported> members) {
         Member member = reported.member();
         MemberStatus status = reported.status();
         if (!reported.reachable()) {
-            return Optional.of(Alarm.of(
+            return Optional.of(alarm(
                     member,
                     "unreachable",
                     "is not reachable from " + node.name() + ": " + reported.error() + ".",
@@ -169,18 +172,18 @@ public record ClusterStatus(NodeStatus node, List<Reported> members) {
         }
         if (isFull(status)) {
             return Optional.of(
-                    Alarm.of(member, "no_space", "has no space for more data.", SpaceAdvice.of(status.space())));
+                    alarm(member, "no_space", "has no space for more data.", SpaceAdvice.of(status.space())));
         }
         if (!status.state().equals("serving") || (!status.ready() && leader().isPresent())) {
             String reason = status.detail().isEmpty() ? "its state is " + status.state() : status.detail();
-            return Optional.of(Alarm.of(
+            return Optional.of(alarm(
                     member,
                     "not_serving",
                     "is not ready: " + reason + ".",
                     "Wait if it has just started. Otherwise check its log."));
         }
         if (lag(status) > MAX_LAG) {
-            return Optional.of(Alarm.of(
+            return Optional.of(alarm(
                     member,
                     "lagging",
                     "is " + lag(status) + " log entries behind.",
@@ -188,7 +191,7 @@ public record ClusterStatus(NodeStatus node, List<Reported> members) {
         }
         MemberStatus.Space space = status.space();
         return space.quotaBytes() > 0 && space.usedBytes() > space.quotaBytes() / 10 * 9
-                ? Optional.of(Alarm.of(member, "low_space", "uses more than 90 % of its space.", SpaceAdvice.of(space)))
+                ? Optional.of(alarm(member, "low_space", "uses more than 90 % of its space.", SpaceAdvice.of(space)))
                 : Optional.empty();
     }
 
@@ -202,5 +205,9 @@ public record ClusterStatus(NodeStatus node, List<Reported> members) {
 
     private Stream<MemberStatus> statuses() {
         return members.stream().map(Reported::status).filter(Objects::nonNull);
+    }
+
+    static Alarm alarm(Member member, String code, String problem, String action) {
+        return new Alarm(code, "warning", member.id().toString(), member.name() + " " + problem, action);
     }
 }

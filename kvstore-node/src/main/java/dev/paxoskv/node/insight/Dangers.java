@@ -1,5 +1,7 @@
 package dev.paxoskv.node.insight;
 
+import dev.paxoskv.client.internal.wire.Alarm;
+import dev.paxoskv.client.internal.wire.MemberStatus;
 import dev.paxoskv.node.input.Times;
 import java.time.Duration;
 import java.util.Comparator;
@@ -25,13 +27,13 @@ final class Dangers {
         return Stream.concat(
                 expiry(security.certificateMillisLeft(), CERTIFICATE_NOTICE, expired)
                         .map(
-                                when -> Alarm.of(
+                                when -> ClusterStatus.alarm(
                                         reported.member(),
                                         "certificate_expires",
                                         "has a certificate that " + when,
                                         "Replace its files, which needs no restart. Members and clients reject an expired certificate.")),
                 expiry(security.crlMillisLeft(), CRL_NOTICE, expired)
-                        .map(when -> Alarm.of(
+                        .map(when -> ClusterStatus.alarm(
                                 reported.member(),
                                 "crl_expires",
                                 "has a revocation list that " + when,

@@ -1,5 +1,6 @@
 package dev.paxoskv.node.insight;
 
+import dev.paxoskv.client.internal.wire.Alarm;
 import dev.paxoskv.node.statemachine.Authorization;
 import org.jspecify.annotations.Nullable;
 

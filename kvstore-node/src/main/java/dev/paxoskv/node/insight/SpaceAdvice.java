@@ -1,5 +1,6 @@
 package dev.paxoskv.node.insight;
 
+import dev.paxoskv.client.internal.wire.MemberStatus;
 import java.util.Locale;
 
 /** Says what takes the space of a member, and what frees it. */

@@ -1,5 +1,7 @@
 package dev.paxoskv.node.insight;
 
+import dev.paxoskv.client.internal.wire.Alarm;
+import dev.paxoskv.client.internal.wire.MemberStatus;
 import dev.paxoskv.node.paxos.model.Member;
 import java.util.ArrayList;
 import java.util.List;

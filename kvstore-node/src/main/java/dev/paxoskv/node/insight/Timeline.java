@@ -1,5 +1,6 @@
 package dev.paxoskv.node.insight;
 
+import dev.paxoskv.client.internal.wire.Figures;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -48,7 +49,7 @@ public final class Timeline {
             measured = last;
         } else if (Math.abs(millis - measured.millis()) >= LEAST_STEP_MILLIS) {
             figures.tailMap(millis).clear(); // the clock was set back
-            figures.put(millis, Figures.between(measured.status(), status));
+            figures.put(millis, Intervals.between(measured.status(), status));
             figures.headMap(millis - SPAN_MILLIS).clear();
             measured = last;
         }

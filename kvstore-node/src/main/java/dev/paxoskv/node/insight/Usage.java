@@ -1,5 +1,6 @@
 package dev.paxoskv.node.insight;
 
+import dev.paxoskv.client.internal.wire.Rates;
 import dev.paxoskv.node.browse.Grouping;
 import dev.paxoskv.node.browse.Place;
 import dev.paxoskv.node.statemachine.Authorization;
@@ -45,28 +46,6 @@ public record Usage(
     /** The same with the worst of these flows. */
     public Usage withFlows(List<FlowLoad> all, int limit) {
         return new Usage(sampled, total, groups, keys, clients, slow, watchers, Flows.worst(all.stream(), limit));
-    }
-
-    /** Operations and bytes per second. */
-    public record Rates(double reads, double writes, double writtenBytes, double readBytes) {
-        static final Rates NONE = new Rates(0, 0, 0, 0);
-
-        Rates plus(Rates other) {
-            return new Rates(
-                    reads + other.reads,
-                    writes + other.writes,
-                    writtenBytes + other.writtenBytes,
-                    readBytes + other.readBytes);
-        }
-
-        /** Without digits that mean nothing. */
-        public Rates rounded() {
-            return new Rates(round(reads), round(writes), round(writtenBytes), round(readBytes));
-        }
-
-        static double round(double rate) {
-            return Math.round(rate * 1000) / 1000.0;
-        }
     }
 
     public record Row<T>(T of, Rates rates) {}

@@ -1,5 +1,7 @@
 package dev.paxoskv.node.insight;
 
+import dev.paxoskv.client.internal.wire.MemberStatus;
+import dev.paxoskv.client.model.Cluster;
 import dev.paxoskv.node.paxos.model.Ballot;
 import dev.paxoskv.node.paxos.model.MemberId;
 import dev.paxoskv.node.replica.NodeStatus;
@@ -117,7 +119,7 @@ public final class Vitals {
                 node.leader().equals(Ballot.ZERO)
                         ? null
                         : node.leader().member().toString(),
-                new MemberStatus.Promise(
+                new Cluster.Ballot(
                         node.promised().round(), node.promised().member().toString()),
                 node.commitIndex(),
                 node.appliedIndex(),

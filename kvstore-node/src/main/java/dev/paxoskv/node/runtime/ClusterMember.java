@@ -1,7 +1,7 @@
 package dev.paxoskv.node.runtime;
 
+import dev.paxoskv.client.internal.wire.MemberStatus;
 import dev.paxoskv.node.config.NodeConfig;
-import dev.paxoskv.node.insight.MemberStatus;
 import dev.paxoskv.node.memory.MemoryPlan;
 import dev.paxoskv.node.paxos.Recovered;
 import dev.paxoskv.node.paxos.formation.Formation;

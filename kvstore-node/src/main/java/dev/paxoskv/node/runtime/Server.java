@@ -1,10 +1,10 @@
 package dev.paxoskv.node.runtime;
 
+import dev.paxoskv.client.internal.wire.MemberStatus;
 import dev.paxoskv.node.api.etcd.EtcdServer;
 import dev.paxoskv.node.api.sites.KnownHosts;
 import dev.paxoskv.node.config.Address;
 import dev.paxoskv.node.config.NodeConfig;
-import dev.paxoskv.node.insight.MemberStatus;
 import dev.paxoskv.node.memory.MemoryPlan;
 import dev.paxoskv.node.replica.KeyValueService.Consistency;
 import dev.paxoskv.node.replica.lease.LeaseKeeper;

@@ -2,11 +2,11 @@ package dev.paxoskv.node.service;
 
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.paxoskv.client.internal.wire.MemberStatus;
 import dev.paxoskv.node.browse.Grouping;
 import dev.paxoskv.node.insight.ClusterStatus;
 import dev.paxoskv.node.insight.FlowLoad;
 import dev.paxoskv.node.insight.Flows;
-import dev.paxoskv.node.insight.MemberStatus;
 import dev.paxoskv.node.insight.Timeline;
 import dev.paxoskv.node.insight.Usage;
 import dev.paxoskv.node.insight.Vitals;
@@ -57,7 +57,7 @@ public final class Overview {
     private @Nullable CompletableFuture<ClusterStatus> collecting;
 
     /** Holds the mapper, so that the start of a node does not wait for it. */
-    private static final class Wire {
+    private static final class PeerJson {
         static final ObjectMapper MAPPER =
                 new ObjectMapper().disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES);
     }
@@ -286,7 +286,7 @@ public final class Overview {
 
     private static byte[] encode(Object value) {
         try {
-            return Wire.MAPPER.writeValueAsBytes(value);
+            return PeerJson.MAPPER.writeValueAsBytes(value);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -294,7 +294,7 @@ public final class Overview {
 
     private static <T> T decode(byte[] json, Class<T> type) {
         try {
-            return Wire.MAPPER.readValue(json, type);
+            return PeerJson.MAPPER.readValue(json, type);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -1,5 +1,6 @@
 package dev.paxoskv.node.service;
 
+import dev.paxoskv.client.internal.wire.AuthWire;
 import dev.paxoskv.node.replica.KeyValueService.Consistency;
 import dev.paxoskv.node.service.auth.Authenticator;
 import dev.paxoskv.node.service.auth.EtcdPassword;
@@ -26,17 +27,14 @@ public final class Users {
         this.authenticator = authenticator;
     }
 
-    /** Whether clients have to log in, and the number of changes of users and roles. */
-    public record AuthStatus(boolean enabled, long authRevision) {}
-
     /** A user without its secrets. */
     public record Account(boolean hasPassword, List<String> roles) {}
 
     /** Needs no login: clients ask first whether they need one. */
-    public CompletableFuture<AtRevision<AuthStatus>> status(RequestContext request) {
+    public CompletableFuture<AtRevision<AuthWire.Status>> status(RequestContext request) {
         return read(
                 request,
-                view -> new AuthStatus(view.auth().isEnabled(), view.auth().revision()));
+                view -> new AuthWire.Status(view.auth().isEnabled(), view.auth().revision()));
     }
 
     /** The names of all users. */

@@ -2,6 +2,8 @@ package dev.paxoskv.node.insight;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.paxoskv.client.internal.wire.Alarm;
+import dev.paxoskv.client.internal.wire.MemberStatus;
 import dev.paxoskv.node.insight.ClusterStatus.Reported;
 import dev.paxoskv.node.paxos.Effect;
 import dev.paxoskv.node.paxos.model.Ballot;

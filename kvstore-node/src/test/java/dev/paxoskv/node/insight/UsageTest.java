@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.withinPercentage;
 
+import dev.paxoskv.client.internal.wire.Rates;
 import dev.paxoskv.node.browse.Grouping;
 import dev.paxoskv.node.browse.Place;
 import dev.paxoskv.node.service.metrics.RequestMetrics.Outcome;
@@ -80,7 +81,7 @@ class UsageTest {
         assertThat(usage.sampled()).isFalse();
         assertThat(names(usage.groups()))
                 .containsExactly("/registry/leases/*", "/registry/pods/*", "/registry/nodes/*");
-        assertThat(usage.keys().getFirst().rates().rounded()).isEqualTo(new Usage.Rates(0, 2, 56, 0));
+        assertThat(usage.keys().getFirst().rates().rounded()).isEqualTo(new Rates(0, 2, 56, 0));
         assertThat(Usage.merge(List.of(usage, usage), 1)
                         .clients()
                         .getFirst()

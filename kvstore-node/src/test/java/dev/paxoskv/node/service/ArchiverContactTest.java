@@ -2,7 +2,7 @@ package dev.paxoskv.node.service;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.paxoskv.node.insight.MemberStatus;
+import dev.paxoskv.client.internal.wire.MemberStatus;
 import java.nio.file.Path;
 import java.time.Instant;
 import org.junit.jupiter.api.Test;

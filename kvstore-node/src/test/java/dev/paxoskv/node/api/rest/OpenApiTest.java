@@ -4,6 +4,15 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.paxoskv.client.internal.wire.AdminWire;
+import dev.paxoskv.client.internal.wire.FolderPage;
+import dev.paxoskv.client.internal.wire.KeyCount;
+import dev.paxoskv.client.internal.wire.ProblemDetails;
+import dev.paxoskv.client.internal.wire.TxnBody;
+import dev.paxoskv.client.model.Entry;
+import dev.paxoskv.client.model.HistoryPage;
+import dev.paxoskv.client.model.KeyPage;
+import dev.paxoskv.client.model.TxnResult;
 import dev.paxoskv.node.api.rest.openapi.Document;
 import dev.paxoskv.node.api.rest.openapi.Fields;
 import dev.paxoskv.node.api.rest.openapi.ResourceMethod;
@@ -199,9 +208,31 @@ class OpenApiTest extends HttpTestBase {
         compareWithRecord(
                 "errors",
                 document.schema("Problem"),
-                Class.forName("dev.paxoskv.node.api.rest.request.Problem$Document"));
+                ProblemDetails.class);
         assertNoDifferences();
     }
+
+/** The server streams these answers, and parses these requests, without the records of its clients. */
+@Test
+void hasTheFieldsOfTheRecordsThatOnlyClientsUse() throws Exception {
+compareWithRecords(document.answer("GET /api/v1/kv"), KeyPage.class, KeyCount.class, FolderPage.class);
+compareWithRecords(document.answer("GET /api/v1/history"), HistoryPage.class);
+compareWithRecords(document.request("POST /api/v1/txn"), TxnBody.class);
+compareWithRecords(document.request("PUT /api/v1/admin/classes/{name}"), AdminWire.ClassRule.class, AdminWire.NewClass.class);
+compareWithRecords(document.answer("GET /api/v1/kv/{key}"), Entry.class, FolderPage.Item.class);
+Map<String, String> results = document.fields(document.answer("POST /api/v1/txn"));
+results.remove("results[].items[].size"); // only folders have sizes
+compare("TxnResult", results, Fields.ofAnswer(TxnResult.class, true));
+assertNoDifferences();
+}
+
+private void compareWithRecords(JsonNode schema, Class<?>... records) throws Exception {
+Map<String, String> fields = new TreeMap<>();
+for (Class<?> record : records) {
+fields.putAll(Fields.ofAnswer(record, true));
+}
+compare(records[0].getSimpleName(), document.fields(schema), fields);
+}
 
     private void compareWithRecord(String what, JsonNode schema, Class<?> record) throws Exception {
         compare(what, document.fields(schema), Fields.ofAnswer(record, true));

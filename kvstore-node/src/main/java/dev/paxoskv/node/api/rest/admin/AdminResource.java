@@ -2,10 +2,14 @@ package dev.paxoskv.node.api.rest.admin;
 
 import static dev.paxoskv.node.api.rest.request.Exchange.context;
 
-import com.fasterxml.jackson.annotation.JsonInclude;
-import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import dev.paxoskv.client.internal.wire.AdminWire.Bootstrap;
+import dev.paxoskv.client.internal.wire.AdminWire.Compacted;
+import dev.paxoskv.client.internal.wire.AdminWire.Compaction;
+import dev.paxoskv.client.internal.wire.AdminWire.Formed;
+import dev.paxoskv.client.internal.wire.AdminWire.Hash;
+import dev.paxoskv.client.internal.wire.AdminWire.Scrub;
+import dev.paxoskv.client.internal.wire.AdminWire.Status;
 import dev.paxoskv.node.api.rest.request.Exchange;
-import dev.paxoskv.node.api.rest.request.JsonBody;
 import dev.paxoskv.node.api.rest.request.Measured;
 import dev.paxoskv.node.api.rest.request.Parameters;
 import dev.paxoskv.node.api.rest.request.Problem;
@@ -31,7 +35,6 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
 import org.jboss.resteasy.reactive.RestResponse;
-import org.jspecify.annotations.Nullable;
 
 /** Maintenance of the store, and of a single node with or without a cluster. */
 @Singleton
@@ -48,32 +51,6 @@ public class AdminResource {
         maintenance = services.maintenance();
     }
 
-    record Status(
-            @JsonUnwrapped ClusterJson.Node node,
-
-            @JsonInclude(JsonInclude.Include.ALWAYS) @Nullable String clusterId,
-
-            String membership,
-            String peerAddress,
-            String httpAddress,
-            String grpcAddress,
-            @JsonUnwrapped ClusterJson.Configured configuration,
-            int featureLevel,
-            String version) {}
-
-    @JsonBody.Texts
-    public record Bootstrap(String clusterId, String memberId) {}
-
-    record Formed(String clusterId, String memberId, long configEpoch) {}
-
-    record Scrub(boolean started) {}
-
-    public record Compaction(long revision) {}
-
-    record Compacted(long compactRevision, long revision) {}
-
-    record Hash(String hash, long revision, long compactRevision, String memberId) {}
-
     /** Returns the identity, addresses and progress of this node. Needs no other node, and works in every state. */
     @GET
     @Path("/status")
@@ -81,16 +58,19 @@ public class AdminResource {
         NodeIdentity identity = maintenance.identity(context(http));
         return services.members()
                 .view(context(http), false)
-                .thenApply(view -> new Status(
-                        new ClusterJson.Node(view.node()),
-                        ClusterJson.clusterId(view.node()).orElse(null),
+                .thenApply(view -> encode(view, identity));
+}
+
+private Status encode(ClusterView view, NodeIdentity identity) {
+NodeStatus node = view.node();
+return new Status(node.member().toString(), node.name(), ClusterJson.role(node), ClusterJson.lowerCase(node.state()), node.detail(), node.isReady(), node.commitIndex(), node.appliedIndex(), node.revision(), ClusterJson.clusterId(node).orElse(null),
                         membership(view),
                         identity.peerAddress(),
                         identity.httpAddress(),
                         identity.grpcAddress(),
-                        new ClusterJson.Configured(view),
+                        ClusterJson.members(view),
                         view.featureLevel(),
-                        version));
+                        version);
     }
 
     /** Returns this node's role in the newest configuration that it knows, unless it has learned of its removal. */

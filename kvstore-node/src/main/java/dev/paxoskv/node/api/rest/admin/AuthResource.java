@@ -2,7 +2,11 @@ package dev.paxoskv.node.api.rest.admin;
 
 import static dev.paxoskv.node.api.rest.request.Exchange.context;
 
-import dev.paxoskv.node.api.rest.admin.RoleResource.Permitted;
+import dev.paxoskv.client.internal.wire.AuthWire;
+import dev.paxoskv.client.internal.wire.AuthWire.Changed;
+import dev.paxoskv.client.internal.wire.AuthWire.Login;
+import dev.paxoskv.client.internal.wire.AuthWire.Me;
+import dev.paxoskv.client.internal.wire.AuthWire.Token;
 import dev.paxoskv.node.api.rest.request.Exchange;
 import dev.paxoskv.node.api.rest.request.Measured;
 import dev.paxoskv.node.api.rest.request.Problem;
@@ -11,7 +15,6 @@ import dev.paxoskv.node.service.AtRevision;
 import dev.paxoskv.node.service.Logins;
 import dev.paxoskv.node.service.Rights;
 import dev.paxoskv.node.service.Services;
-import dev.paxoskv.node.service.Users;
 import dev.paxoskv.node.statemachine.DeniedException;
 import dev.paxoskv.node.statemachine.command.ErrorCode;
 import dev.paxoskv.node.statemachine.command.Operation.SwitchAuth;
@@ -24,10 +27,8 @@ import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.MediaType;
-import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import org.jspecify.annotations.Nullable;
 
 /** Logins, whether clients need one, and what a client may do. */
 @Singleton
@@ -41,28 +42,9 @@ public class AuthResource {
         this.services = services;
     }
 
-    /** The answer to a change of users or roles: the number of changes until then. */
-    record Changed(long authRevision) {
-        Changed(AuthReply reply) {
-            this(reply.authRevision());
-        }
-    }
-
-    public record Login(String user, String password) {}
-
-    record Token(String token, long expiresIn) {}
-
-    record Me(
-            boolean authEnabled,
-            @Nullable String user,
-            List<String> roles,
-            boolean administrator,
-            boolean clusterAdministrator,
-            List<Permitted> permissions) {}
-
     /** Whether clients have to log in. Needs no login. */
     @GET
-    public CompletionStage<Users.AuthStatus> status(RoutingContext http) {
+    public CompletionStage<AuthWire.Status> status(RoutingContext http) {
         return services.users().status(context(http)).thenApply(AtRevision::value);
     }
 
@@ -70,14 +52,14 @@ public class AuthResource {
     @POST
     @Path("/enable")
     public CompletionStage<Changed> enable(RoutingContext http) {
-        return services.users().change(context(http), new SwitchAuth(true)).thenApply(Changed::new);
+        return services.users().change(context(http), new SwitchAuth(true)).thenApply(AuthResource::changed);
     }
 
     /** From now on, clients do not have to log in. */
     @POST
     @Path("/disable")
     public CompletionStage<Changed> disable(RoutingContext http) {
-        return services.users().change(context(http), new SwitchAuth(false)).thenApply(Changed::new);
+        return services.users().change(context(http), new SwitchAuth(false)).thenApply(AuthResource::changed);
     }
 
     /** Only a certificate can name a user that does not exist. */
@@ -105,7 +87,7 @@ public class AuthResource {
                 rights.roles(),
                 rights.administrator(),
                 rights.clusterAdministrator(),
-                rights.permissions().stream().map(Permitted::of).toList()));
+                rights.permissions().stream().map(RoleResource::encode).toList()));
     }
 
     /** Issues a token for a user name and a password. */
@@ -117,4 +99,8 @@ public class AuthResource {
                 .login(context(http), body.user(), body.password())
                 .thenApply(token -> new Token(token, Logins.TOKEN_LIFE.toSeconds()));
     }
+
+static Changed changed(AuthReply reply) {
+return new Changed(reply.authRevision());
+}
 }

@@ -2,13 +2,14 @@ package dev.paxoskv.node.api.rest.admin;
 
 import static dev.paxoskv.node.api.rest.request.Exchange.context;
 
-import com.fasterxml.jackson.annotation.JsonInclude;
+import dev.paxoskv.client.internal.wire.AdminWire.ClassList;
+import dev.paxoskv.client.internal.wire.AdminWire.ClassRule;
+import dev.paxoskv.client.internal.wire.Revision;
+import dev.paxoskv.client.model.Bytes;
 import dev.paxoskv.node.api.rest.request.Exchange;
 import dev.paxoskv.node.api.rest.request.JsonFields;
 import dev.paxoskv.node.api.rest.request.Measured;
 import dev.paxoskv.node.api.rest.request.Problem;
-import dev.paxoskv.node.api.rest.request.Revision;
-import dev.paxoskv.node.api.rest.request.Utf8;
 import dev.paxoskv.node.service.Classes;
 import dev.paxoskv.node.service.Services;
 import dev.paxoskv.node.statemachine.command.RequestClass;
@@ -20,9 +21,7 @@ import jakarta.ws.rs.PUT;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.MediaType;
-import java.util.List;
 import java.util.concurrent.CompletionStage;
-import java.util.stream.Stream;
 import org.jboss.resteasy.reactive.RestPath;
 
 /** Classes: the shares and limits of requests. */
@@ -37,39 +36,11 @@ public class ClassResource {
         classes = services.classes();
     }
 
-    record All(List<Rule> classes) {}
-
-    record Rule(
-            String name,
-            List<String> users,
-            List<String> roles,
-            List<String> prefixes,
-            @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> prefixesBase64,
-            int weight,
-            long maxRequestsPerSecond,
-            long maxBytesPerSecond) {
-        Rule(RequestClass rule) {
-            this(
-                    rule.name(),
-                    rule.users(),
-                    rule.roles(),
-                    rule.prefixes().stream()
-                            .flatMap(each -> Stream.ofNullable(Utf8.textOrNull(each)))
-                            .toList(),
-                    rule.prefixes().stream()
-                            .flatMap(each -> Stream.ofNullable(Utf8.base64OrNull(each)))
-                            .toList(),
-                    rule.weight(),
-                    rule.maxRequestsPerSecond(),
-                    rule.maxBytesPerSecond());
-        }
-    }
-
     /** All classes. */
     @GET
-    public CompletionStage<All> classes(RoutingContext http) {
+    public CompletionStage<ClassList> classes(RoutingContext http) {
         return classes.list(context(http))
-                .thenApply(all -> new All(all.stream().map(Rule::new).toList()));
+                .thenApply(all -> new ClassList(all.stream().map(ClassResource::encode).toList()));
     }
 
     /** Creates or replaces a class. The body may be an element of the list. */
@@ -108,4 +79,8 @@ public class ClassResource {
     public CompletionStage<Revision> remove(RoutingContext http, @RestPath String name) {
         return classes.remove(context(http), name).thenApply(Revision::new);
     }
+
+private static ClassRule encode(RequestClass rule) {
+return new ClassRule(rule.name(), rule.users(), rule.roles(), rule.prefixes().stream().map(Bytes::of).toList(), rule.weight(), rule.maxRequestsPerSecond(), rule.maxBytesPerSecond());
+}
 }

@@ -1,6 +1,9 @@
 package dev.paxoskv.node.api.rest.admin;
 
-import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import dev.paxoskv.client.model.Cluster;
+import dev.paxoskv.client.model.ClusterChange;
+import dev.paxoskv.client.model.MemberInfo;
+import dev.paxoskv.client.model.MemberList;
 import dev.paxoskv.node.api.rest.request.Problem;
 import dev.paxoskv.node.api.rest.request.ProblemException;
 import dev.paxoskv.node.paxos.model.ChangeOutcome;
@@ -10,152 +13,57 @@ import dev.paxoskv.node.replica.ClusterView;
 import dev.paxoskv.node.replica.ClusterView.Progress;
 import dev.paxoskv.node.replica.NodeStatus;
 import dev.paxoskv.node.replica.space.SpaceStatus;
-import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 
-/**
- * The cluster and its members in answers. Ids are 16 hexadecimal digits. Programs that were written against a release read the
- * deprecated fields {@code chosen_slot}, {@code applied_slot}, {@code durable_slot}, {@code slot}, {@code settled} and
- * {@code heard}, which repeat others.
- */
+/** Converts the cluster and its members to the records of answers. */
 public final class ClusterJson {
     private ClusterJson() {}
 
-    /** The newest configuration that a node knows. */
-    record Configured(
-            long configEpoch, boolean configCommitted, boolean settled, List<Described> members, List<String> removed) {
-        Configured(ClusterView view) {
-            this(
-                    view.epoch(),
-                    view.configCommitted(),
-                    view.configCommitted(),
-                    view.configuration().stream()
-                            .flatMap(newest -> newest.members().stream())
-                            .map(member -> new Described(member, view))
-                            .toList(),
-                    view.configuration().stream()
-                            .flatMap(newest -> newest.removed().stream())
-                            .map(MemberId::toString)
-                            .toList());
-        }
-    }
+/** The newest configuration that a node knows. */
+static MemberList members(ClusterView view) {
+return new MemberList(view.epoch(), view.configCommitted(),
+view.configuration().stream().flatMap(newest -> newest.members().stream()).map(member -> member(member, view)).toList(),
+view.configuration().stream().flatMap(newest -> newest.removed().stream()).map(MemberId::toString).toList());
+}
 
-    /** A member as the configuration has it. */
-    public record Details(
-            String memberId, String name, String role, String peerAddress, String httpAddress, String grpcAddress) {
-        public Details(Member member) {
-            this(
-                    member.id().toString(),
-                    member.name(),
-                    lowerCase(member.role()),
-                    member.peerAddress(),
-                    member.httpAddress(),
-                    member.grpcAddress());
-        }
-    }
+/** A member; on the leader with its progress. */
+static MemberInfo member(Member member, ClusterView view) {
+Progress peer = view.peers().get(member.id());
+return new MemberInfo(member.id().toString(), member.name(), lowerCase(member.role()), member.peerAddress(), member.httpAddress(), member.grpcAddress(), peer == null ? null : progress(peer, view.node().commitIndex()));
+}
 
-    /** A member; on the leader with its progress. */
-    record Described(
-            @JsonUnwrapped Details member, @Nullable Lag progress) {
-        Described(Member member, ClusterView view) {
-            this(
-                    new Details(member),
-                    Lag.of(view.peers().get(member.id()), view.node().commitIndex()));
-        }
-    }
+private static MemberInfo.Progress progress(Progress peer, long leaderIndex) {
+long lag = Math.max(0, leaderIndex - peer.commitIndex());
+return new MemberInfo.Progress(peer.heard(), peer.commitIndex(), peer.durableIndex(), lag, peer.version());
+}
 
-    record Lag(
-            boolean connected,
-            boolean heard,
-            long commitIndex,
-            long chosenSlot,
-            long durableIndex,
-            long durableSlot,
-            long lag,
-            int protocolVersion) {
-        static @Nullable Lag of(@Nullable Progress peer, long leaderIndex) {
-            if (peer == null) {
-                return null;
-            }
-            long commit = peer.commitIndex();
-            long durable = peer.durableIndex();
-            long lag = Math.max(0, leaderIndex - commit);
-            return new Lag(peer.heard(), peer.heard(), commit, commit, durable, durable, lag, peer.version());
-        }
-    }
+static String role(NodeStatus node) {
+return node.genesis().isEmpty() ? "unformed" : lowerCase(node.role()); // whatever its core reports
+}
 
-    /** What the status of a node and that of its cluster have in common. */
-    record Node(
-            String memberId,
-            String name,
-            String role,
-            String state,
-            String detail,
-            boolean ready,
-            long commitIndex,
-            long chosenSlot,
-            long appliedIndex,
-            long appliedSlot,
-            long revision) {
-        Node(NodeStatus node) {
-            this(
-                    node.member().toString(),
-                    node.name(),
-                    node.genesis().isEmpty() ? "unformed" : lowerCase(node.role()), // whatever its core reports
-                    lowerCase(node.state()),
-                    node.detail(),
-                    node.isReady(),
-                    node.commitIndex(),
-                    node.commitIndex(),
-                    node.appliedIndex(),
-                    node.appliedIndex(),
-                    node.revision());
-        }
-    }
+static Cluster.Space space(SpaceStatus space) {
+return new Cluster.Space(lowerCase(space.state()), space.freeBytes(), space.usedBytes(), space.quotaBytes(), space.reserveBytes(), space.fullMembers().stream().map(MemberId::toString).toList());
+}
 
-    record Space(
-            String state,
-            long freeBytes,
-            long usedBytes,
-            long quotaBytes,
-            long reserveBytes,
-            List<String> fullMembers) {
-        Space(SpaceStatus space) {
-            this(
-                    lowerCase(space.state()),
-                    space.freeBytes(),
-                    space.usedBytes(),
-                    space.quotaBytes(),
-                    space.reserveBytes(),
-                    space.fullMembers().stream().map(MemberId::toString).toList());
-        }
-    }
+public static Cluster.Leader leader(Member member) {
+return new Cluster.Leader(member.id().toString(), member.name());
+}
 
-    public record Named(String memberId, String name) {
-        public Named(Member member) {
-            this(member.id().toString(), member.name());
-        }
-    }
-
-    /** A completed change. */
-    record Changed(long configEpoch, long logIndex, long slot) {
-        /** Throws a {@link ProblemException} if the change failed or its outcome is unknown. */
-        static Changed of(ChangeOutcome outcome) {
-            return switch (outcome) {
-                case ChangeOutcome.Done done -> new Changed(done.epoch(), done.slot(), done.slot());
-                case ChangeOutcome.Rejected rejected -> throw new ProblemException(Problem.of(rejected));
-                case ChangeOutcome.Unknown _ -> throw new ProblemException(Problem.ofUnknownChange());
-            };
-        }
-    }
+/** Throws a {@link ProblemException} if the change failed or its outcome is unknown. */
+static ClusterChange change(ChangeOutcome outcome) {
+return switch (outcome) {
+case ChangeOutcome.Done done -> new ClusterChange(done.epoch(), done.slot());
+case ChangeOutcome.Rejected rejected -> throw new ProblemException(Problem.of(rejected));
+case ChangeOutcome.Unknown _ -> throw new ProblemException(Problem.ofUnknownChange());
+};
+}
 
     public static Optional<String> clusterId(NodeStatus node) {
         return node.genesis().map(genesis -> genesis.cluster().toString());
     }
 
-    static String lowerCase(Enum<?> constant) {
+    public static String lowerCase(Enum<?> constant) {
         return constant.name().toLowerCase(Locale.ROOT);
     }
 }

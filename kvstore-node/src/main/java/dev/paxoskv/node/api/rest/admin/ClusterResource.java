@@ -2,14 +2,15 @@ package dev.paxoskv.node.api.rest.admin;
 
 import static dev.paxoskv.node.api.rest.request.Exchange.context;
 
-import com.fasterxml.jackson.annotation.JsonAlias;
-import com.fasterxml.jackson.annotation.JsonUnwrapped;
-import dev.paxoskv.node.api.rest.admin.ClusterJson.Changed;
-import dev.paxoskv.node.api.rest.admin.ClusterJson.Configured;
-import dev.paxoskv.node.api.rest.admin.ClusterJson.Described;
-import dev.paxoskv.node.api.rest.admin.ClusterJson.Named;
+import dev.paxoskv.client.internal.wire.MemberWire.NewMember;
+import dev.paxoskv.client.internal.wire.MemberWire.Transfer;
+import dev.paxoskv.client.internal.wire.MemberWire.Update;
+import dev.paxoskv.client.model.AddedMember;
+import dev.paxoskv.client.model.Cluster;
+import dev.paxoskv.client.model.ClusterChange;
+import dev.paxoskv.client.model.MemberInfo;
+import dev.paxoskv.client.model.MemberList;
 import dev.paxoskv.node.api.rest.request.Exchange;
-import dev.paxoskv.node.api.rest.request.JsonBody;
 import dev.paxoskv.node.api.rest.request.Measured;
 import dev.paxoskv.node.api.rest.request.Parameters;
 import dev.paxoskv.node.api.rest.request.Problem;
@@ -63,42 +64,6 @@ public class ClusterResource {
         this.version = version;
     }
 
-    record Cluster(
-            String clusterId,
-            @JsonUnwrapped ClusterJson.Node node,
-            @Nullable Named leader,
-            Promised ballot,
-            @JsonUnwrapped Configured configuration,
-            int featureLevel,
-            ClusterJson.Space space,
-            String version,
-            boolean openAccess) {}
-
-    record Promised(long round, String memberId) {}
-
-    record Added(
-            @JsonUnwrapped Changed change, @JsonUnwrapped Named member) {}
-
-    @JsonBody.Texts
-    public record Transfer(String memberId) {}
-
-    /** The epoch in the body is a deprecated alias of the parameter. */
-    @JsonBody.Texts(deprecated = EPOCH)
-    public record NewMember(
-            String memberId,
-            String name,
-            @JsonAlias("peer") String peerAddress,
-            @JsonAlias("http") String httpAddress,
-            @JsonAlias("grpc") String grpcAddress,
-            String expectedEpoch) {}
-
-    @JsonBody.Texts
-    public record Update(
-            String name,
-            @JsonAlias("peer") String peerAddress,
-            @JsonAlias("http") String httpAddress,
-            @JsonAlias("grpc") String grpcAddress) {}
-
     /** Returns the state of the node and its cluster. */
     @GET
     @Measured("cluster")
@@ -107,13 +72,13 @@ public class ClusterResource {
             NodeStatus node = view.node();
             return new Cluster(
                     ClusterJson.clusterId(node).orElse(""),
-                    new ClusterJson.Node(node),
-                    node.leaderMember().map(Named::new).orElse(null),
-                    new Promised(
+                    node.member().toString(), node.name(), ClusterJson.role(node), ClusterJson.lowerCase(node.state()), node.detail(), node.isReady(), node.commitIndex(), node.appliedIndex(), node.revision(),
+                    node.leaderMember().map(ClusterJson::leader).orElse(null),
+                    new Cluster.Ballot(
                             node.promised().round(), node.promised().member().toString()),
-                    new Configured(view),
+                    ClusterJson.members(view),
                     view.featureLevel(),
-                    new ClusterJson.Space(node.space()),
+                    ClusterJson.space(node.space()),
                     version,
                     members.isOpenToAnyone());
         });
@@ -123,21 +88,21 @@ public class ClusterResource {
     @GET
     @Path("/members")
     @Measured("members")
-    public CompletionStage<Configured> members(RoutingContext http, @RestQuery @Nullable String confirmed) {
-        return view(http, confirmed).thenApply(Configured::new);
+    public CompletionStage<MemberList> members(RoutingContext http, @RestQuery @Nullable String confirmed) {
+        return view(http, confirmed).thenApply(ClusterJson::members);
     }
 
     /** Returns one member. */
     @GET
     @Path("/members/{id}")
     @Measured("members")
-    public CompletionStage<Described> member(
+    public CompletionStage<MemberInfo> member(
             RoutingContext http, @RestPath String id, @RestQuery @Nullable String confirmed) {
         MemberId member = memberId(id);
         return view(http, confirmed)
                 .thenApply(view -> view.configuration()
                         .flatMap(configuration -> configuration.member(member))
-                        .map(found -> new Described(found, view))
+                        .map(found -> ClusterJson.member(found, view))
                         .orElseThrow(() -> new ProblemException(Problem.of(Membership.noSuchMember(member)))));
     }
 
@@ -150,7 +115,7 @@ public class ClusterResource {
     @Path("/leader")
     @Consumes(MediaType.APPLICATION_JSON)
     @Measured("leader_transfer")
-    public CompletionStage<Changed> transfer(RoutingContext http, Transfer body) {
+    public CompletionStage<ClusterChange> transfer(RoutingContext http, Transfer body) {
         return change(http, "transfer the leadership", cluster -> cluster.transfer(optionalId(body.memberId())));
     }
 
@@ -159,7 +124,7 @@ public class ClusterResource {
     @Path("/members")
     @Consumes(MediaType.APPLICATION_JSON)
     @Measured("member_add")
-    public CompletionStage<RestResponse<Added>> add(
+    public CompletionStage<RestResponse<AddedMember>> add(
             RoutingContext http, @RestQuery(EPOCH) @Nullable String epoch, NewMember body) {
         return members.administer(context(http), "add a member")
                 .thenCompose(cluster -> cluster.add(
@@ -172,7 +137,7 @@ public class ClusterResource {
                                 body.grpcAddress())))
                 .thenApply(added -> RestResponse.ResponseBuilder.create(
                                 RestResponse.Status.CREATED,
-                                new Added(Changed.of(added.outcome()), new Named(added.member())))
+                                new AddedMember(ClusterJson.change(added.outcome()), added.member().id().toString(), added.member().name()))
                         .header(
                                 "Location",
                                 "/api/v1/cluster/members/" + added.member().id())
@@ -191,7 +156,7 @@ public class ClusterResource {
     @Path("/members/{id}")
     @Consumes(MediaType.APPLICATION_JSON)
     @Measured("member_update")
-    public CompletionStage<Changed> update(
+    public CompletionStage<ClusterChange> update(
             RoutingContext http, @RestPath String id, @RestQuery(EPOCH) @Nullable String epoch, Update body) {
         return change(
                 http,
@@ -210,7 +175,7 @@ public class ClusterResource {
     @POST
     @Path("/members/{id}/promote")
     @Measured("member_promote")
-    public CompletionStage<Changed> promote(
+    public CompletionStage<ClusterChange> promote(
             RoutingContext http, @RestPath String id, @RestQuery(EPOCH) @Nullable String epoch) {
         return change(
                 http,
@@ -222,15 +187,15 @@ public class ClusterResource {
     @DELETE
     @Path("/members/{id}")
     @Measured("member_remove")
-    public CompletionStage<Changed> remove(
+    public CompletionStage<ClusterChange> remove(
             RoutingContext http, @RestPath String id, @RestQuery(EPOCH) @Nullable String epoch) {
         return change(
                 http, "remove member " + id, cluster -> cluster.remove(Parameters.expectedEpoch(epoch), memberId(id)));
     }
 
-    private CompletionStage<Changed> change(
+    private CompletionStage<ClusterChange> change(
             RoutingContext http, String what, Function<Membership, CompletableFuture<ChangeOutcome>> change) {
-        return members.administer(context(http), what).thenCompose(change).thenApply(Changed::of);
+        return members.administer(context(http), what).thenCompose(change).thenApply(ClusterJson::change);
     }
 
     private static MemberId memberId(String id) {

@@ -2,12 +2,14 @@ package dev.paxoskv.node.api.rest.admin;
 
 import static dev.paxoskv.node.api.rest.request.Exchange.context;
 
+import dev.paxoskv.client.internal.wire.AdminWire.QuotaList;
+import dev.paxoskv.client.internal.wire.Revision;
+import dev.paxoskv.client.model.Bytes;
+import dev.paxoskv.client.model.QuotaInfo;
 import dev.paxoskv.node.api.rest.request.Exchange;
 import dev.paxoskv.node.api.rest.request.Measured;
 import dev.paxoskv.node.api.rest.request.Problem;
 import dev.paxoskv.node.api.rest.request.RequestTarget;
-import dev.paxoskv.node.api.rest.request.Revision;
-import dev.paxoskv.node.api.rest.request.Utf8;
 import dev.paxoskv.node.service.Quotas;
 import dev.paxoskv.node.service.Services;
 import dev.paxoskv.node.statemachine.Quota;
@@ -21,9 +23,7 @@ import jakarta.ws.rs.PUT;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.MediaType;
-import java.util.List;
 import java.util.concurrent.CompletionStage;
-import org.jspecify.annotations.Nullable;
 
 /** Quotas: limits on the keys with a prefix. */
 @Singleton
@@ -37,34 +37,11 @@ public class QuotaResource {
         quotas = services.quotas();
     }
 
-    record All(List<Usage> quotas) {}
-
-    /** A quota, and what its keys use. */
-    public record Usage(
-            @Nullable String prefix,
-            @Nullable String prefixBase64,
-            long maxKeys,
-            long maxBytes,
-            long keys,
-            long bytes,
-            boolean inForce) {
-        public Usage(Quota quota) {
-            this(
-                    Utf8.textOrNull(quota.prefix()),
-                    Utf8.base64OrNull(quota.prefix()),
-                    quota.maxKeys(),
-                    quota.maxBytes(),
-                    quota.keys(),
-                    quota.bytes(),
-                    quota.isCounted());
-        }
-    }
-
     /** All quotas, and what their keys use. */
     @GET
-    public CompletionStage<All> quotas(RoutingContext http) {
+    public CompletionStage<QuotaList> quotas(RoutingContext http) {
         return quotas.list(context(http))
-                .thenApply(all -> new All(all.stream().map(Usage::new).toList()));
+                .thenApply(all -> new QuotaList(all.stream().map(QuotaResource::encode).toList()));
     }
 
     /** Limits the keys with a prefix. Answers when all existing keys were counted. */
@@ -91,4 +68,9 @@ public class QuotaResource {
         }
         return prefix;
     }
+
+/** A quota, and what its keys use. */
+public static QuotaInfo encode(Quota quota) {
+return new QuotaInfo(Bytes.of(quota.prefix()), quota.maxKeys(), quota.maxBytes(), quota.keys(), quota.bytes(), quota.isCounted());
+}
 }

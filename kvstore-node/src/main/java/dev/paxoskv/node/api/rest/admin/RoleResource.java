@@ -2,12 +2,15 @@ package dev.paxoskv.node.api.rest.admin;
 
 import static dev.paxoskv.node.api.rest.request.Exchange.context;
 
-import dev.paxoskv.node.api.rest.admin.AuthResource.Changed;
+import dev.paxoskv.client.internal.wire.AuthWire.Changed;
+import dev.paxoskv.client.internal.wire.AuthWire.NewRole;
+import dev.paxoskv.client.internal.wire.AuthWire.RoleNames;
+import dev.paxoskv.client.model.Bytes;
+import dev.paxoskv.client.model.RoleInfo;
 import dev.paxoskv.node.api.rest.request.Exchange;
 import dev.paxoskv.node.api.rest.request.Measured;
 import dev.paxoskv.node.api.rest.request.Problem;
 import dev.paxoskv.node.api.rest.request.RequestTarget;
-import dev.paxoskv.node.api.rest.request.Utf8;
 import dev.paxoskv.node.service.Services;
 import dev.paxoskv.node.service.Users;
 import dev.paxoskv.node.statemachine.command.Operation.AddRole;
@@ -28,7 +31,6 @@ import jakarta.ws.rs.Path;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.MediaType;
 import java.util.Arrays;
-import java.util.List;
 import java.util.concurrent.CompletionStage;
 import org.jboss.resteasy.reactive.RestPath;
 import org.jspecify.annotations.Nullable;
@@ -49,47 +51,19 @@ public class RoleResource {
         users = services.users();
     }
 
-    record Names(List<String> roles) {}
-
-    record Described(String name, List<Permitted> permissions) {}
-
-    /** Either a key, or the start of a range and its end, if it has one. */
-    record Permitted(
-            String access,
-            @Nullable String key,
-            @Nullable String keyBase64,
-            @Nullable String start,
-            @Nullable String startBase64,
-            @Nullable String end,
-            @Nullable String endBase64) {
-        static Permitted of(Permission permission) {
-            String access = ClusterJson.lowerCase(permission.access());
-            String text = Utf8.textOrNull(permission.key());
-            String encoded = Utf8.base64OrNull(permission.key());
-            byte[] end = permission.rangeEnd();
-            if (end.length == 0) {
-                return new Permitted(access, text, encoded, null, null, null, null);
-            }
-            String endText = Arrays.equals(end, NO_END) ? null : Utf8.textOrNull(end);
-            return new Permitted(access, null, null, text, encoded, endText, Utf8.base64OrNull(end));
-        }
-    }
-
-    public record NewRole(String name) {}
-
     /** The names of all roles. */
     @GET
-    public CompletionStage<Names> roles(RoutingContext http) {
-        return users.roles(context(http)).thenApply(names -> new Names(names.value()));
+    public CompletionStage<RoleNames> roles(RoutingContext http) {
+        return users.roles(context(http)).thenApply(names -> new RoleNames(names.value()));
     }
 
     /** A role. */
     @GET
     @Path("/{name}")
-    public CompletionStage<Described> role(RoutingContext http, @RestPath String name) {
+    public CompletionStage<RoleInfo> role(RoutingContext http, @RestPath String name) {
         return users.role(context(http), name)
-                .thenApply(role -> new Described(
-                        name, role.value().stream().map(Permitted::of).toList()));
+                .thenApply(role -> new RoleInfo(
+                        name, role.value().stream().map(RoleResource::encode).toList()));
     }
 
     /** Creates a role without permissions. */
@@ -124,7 +98,7 @@ public class RoleResource {
     }
 
     private CompletionStage<Changed> change(RoutingContext http, AuthOperation change) {
-        return users.change(context(http), change).thenApply(Changed::new);
+        return users.change(context(http), change).thenApply(AuthResource::changed);
     }
 
     private static Permission.Access access(@Nullable String text) {
@@ -157,4 +131,11 @@ public class RoleResource {
         return new Permission(
                 access, start == null || start.length == 0 ? FIRST_KEY : start, end == null ? NO_END : end);
     }
+
+static RoleInfo.Permission encode(Permission permission) {
+String access = ClusterJson.lowerCase(permission.access());
+Bytes first = Bytes.of(permission.key());
+byte[] end = permission.rangeEnd();
+return end.length == 0 ? new RoleInfo.Permission(access, first, null, null) : new RoleInfo.Permission(access, null, first, Arrays.equals(end, NO_END) ? null : Bytes.of(end));
+}
 }

@@ -2,7 +2,11 @@ package dev.paxoskv.node.api.rest.admin;
 
 import static dev.paxoskv.node.api.rest.request.Exchange.context;
 
-import dev.paxoskv.node.api.rest.admin.AuthResource.Changed;
+import dev.paxoskv.client.internal.wire.AuthWire.Changed;
+import dev.paxoskv.client.internal.wire.AuthWire.NewPassword;
+import dev.paxoskv.client.internal.wire.AuthWire.NewUser;
+import dev.paxoskv.client.internal.wire.AuthWire.UserNames;
+import dev.paxoskv.client.model.UserInfo;
 import dev.paxoskv.node.api.rest.request.Measured;
 import dev.paxoskv.node.api.rest.request.Problem;
 import dev.paxoskv.node.service.Services;
@@ -23,10 +27,8 @@ import jakarta.ws.rs.PUT;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.MediaType;
-import java.util.List;
 import java.util.concurrent.CompletionStage;
 import org.jboss.resteasy.reactive.RestPath;
-import org.jspecify.annotations.Nullable;
 
 /** Users with their passwords and roles. */
 @Singleton
@@ -42,26 +44,18 @@ public class UserResource {
         users = services.users();
     }
 
-    record Names(List<String> users) {}
-
-    record Account(String name, boolean hasPassword, List<String> roles) {}
-
-    public record NewUser(String name, @Nullable String password) {}
-
-    public record NewPassword(String password) {}
-
     /** The names of all users. */
     @GET
-    public CompletionStage<Names> users(RoutingContext http) {
-        return users.users(context(http)).thenApply(names -> new Names(names.value()));
+    public CompletionStage<UserNames> users(RoutingContext http) {
+        return users.users(context(http)).thenApply(names -> new UserNames(names.value()));
     }
 
     /** A user. */
     @GET
     @Path("/{name}")
-    public CompletionStage<Account> user(RoutingContext http, @RestPath String name) {
+    public CompletionStage<UserInfo> user(RoutingContext http, @RestPath String name) {
         return users.user(context(http), name)
-                .thenApply(user -> new Account(
+                .thenApply(user -> new UserInfo(
                         name, user.value().hasPassword(), user.value().roles()));
     }
 
@@ -73,7 +67,7 @@ public class UserResource {
         return password == null
                 ? change(http, new AddUser(body.name(), NO_PASSWORD))
                 : users.changeWithPassword(context(http), password, hash -> new AddUser(body.name(), hash))
-                        .thenApply(Changed::new);
+                        .thenApply(AuthResource::changed);
     }
 
     /** Deletes a user. */
@@ -92,7 +86,7 @@ public class UserResource {
             throw Problem.invalid("invalid body: expected password, which must not be empty");
         }
         return users.changeWithPassword(context(http), body.password(), hash -> new ChangePassword(name, hash))
-                .thenApply(Changed::new);
+                .thenApply(AuthResource::changed);
     }
 
     /** Gives a user a role. */
@@ -110,6 +104,6 @@ public class UserResource {
     }
 
     private CompletionStage<Changed> change(RoutingContext http, AuthOperation change) {
-        return users.change(context(http), change).thenApply(Changed::new);
+        return users.change(context(http), change).thenApply(AuthResource::changed);
     }
 }

@@ -3,8 +3,8 @@ package dev.paxoskv.node.api.rest.insight;
 import static dev.paxoskv.node.api.rest.request.Exchange.context;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.fasterxml.jackson.annotation.JsonFormat;
-import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import dev.paxoskv.client.internal.wire.FolderPage;
+import dev.paxoskv.client.model.Bytes;
 import dev.paxoskv.node.api.rest.request.Json;
 import dev.paxoskv.node.api.rest.request.Parameters;
 import dev.paxoskv.node.api.rest.request.RequestTarget;
@@ -12,54 +12,11 @@ import dev.paxoskv.node.browse.Folder;
 import dev.paxoskv.node.service.Services;
 import dev.paxoskv.node.statemachine.store.VersionInfo;
 import io.vertx.ext.web.RoutingContext;
-import java.util.List;
 import java.util.concurrent.CompletionStage;
-import org.jspecify.annotations.Nullable;
 
 /** The list of keys with a delimiter. */
 public final class FolderRoute {
     private FolderRoute() {}
-
-    record Page(
-            long revision,
-            @JsonFormat(shape = JsonFormat.Shape.NUMBER) long count,
-            List<Child> folders,
-            List<Item> items,
-            @Nullable String cursor) {
-        Page(Folder folder) {
-            this(
-                    folder.revision(),
-                    folder.count(),
-                    folder.folders().stream()
-                            .map(child -> new Child(new KeysJson.Prefix(child.prefix()), child.count()))
-                            .toList(),
-                    folder.keys().stream().map(Item::new).toList(),
-                    Queries.cursor(folder.next()));
-        }
-    }
-
-    record Child(
-            @JsonUnwrapped KeysJson.Prefix prefix,
-            @JsonFormat(shape = JsonFormat.Shape.NUMBER) long count) {}
-
-    record Item(
-            @JsonUnwrapped KeysJson.Key key,
-            int size,
-            long createRevision,
-            long modRevision,
-            long version,
-            @Nullable String lease) {
-        Item(Folder.Key key) {
-            VersionInfo info = key.info();
-            this(
-                    new KeysJson.Key(key.key()),
-                    info.valueBytes(),
-                    info.createRevision(),
-                    info.modRevision(),
-                    info.version(),
-                    info.lease() == 0 ? null : Parameters.hex(info.lease()));
-        }
-    }
 
     /** Returns a page of the keys and folders directly below a prefix. */
     public static CompletionStage<byte[]> list(Services services, RoutingContext http) {
@@ -71,6 +28,15 @@ public final class FolderRoute {
                         Queries.start(target),
                         Queries.limit(target, 1000, 10_000),
                         target.consistency())
-                .thenApply(folder -> Json.write(new Page(folder)).getBytes(UTF_8));
+                .thenApply(folder -> Json.write(encode(folder)).getBytes(UTF_8));
     }
+
+private static FolderPage encode(Folder folder) {
+return new FolderPage(folder.revision(), folder.count(), folder.folders().stream().map(child -> new FolderPage.Child(Bytes.of(child.prefix()), child.count())).toList(), folder.keys().stream().map(FolderRoute::item).toList(), Queries.cursor(folder.next()));
+}
+
+private static FolderPage.Item item(Folder.Key key) {
+VersionInfo info = key.info();
+return new FolderPage.Item(Bytes.of(key.key()), info.valueBytes(), info.createRevision(), info.modRevision(), info.version(), Parameters.leaseOrNull(info.lease()));
+}
 }

@@ -2,19 +2,21 @@ package dev.paxoskv.node.api.rest.insight;
 
 import static dev.paxoskv.node.api.rest.request.Exchange.context;
 
-import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import dev.paxoskv.client.model.Bytes;
+import dev.paxoskv.client.model.SearchPage;
 import dev.paxoskv.node.api.rest.request.Measured;
+import dev.paxoskv.node.api.rest.request.Parameters;
 import dev.paxoskv.node.api.rest.request.Problem;
 import dev.paxoskv.node.api.rest.request.RequestTarget;
 import dev.paxoskv.node.browse.Search;
 import dev.paxoskv.node.service.Services;
+import dev.paxoskv.node.statemachine.store.VersionInfo;
 import io.vertx.ext.web.RoutingContext;
 import jakarta.inject.Singleton;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.MediaType;
-import java.util.List;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
@@ -30,18 +32,9 @@ public class SearchResource {
         this.services = services;
     }
 
-    record Found(
-            long revision,
-            int examined,
-            List<Match> items,
-            @Nullable String cursor) {}
-
-    record Match(
-            @JsonUnwrapped FolderRoute.Item item, @Nullable String excerpt) {}
-
     /** Searches the next part of the keys. */
     @GET
-    public CompletionStage<Found> search(RoutingContext http) {
+    public CompletionStage<SearchPage> search(RoutingContext http) {
         RequestTarget target = Queries.of(http, "q", "prefix", "in", "ignore_case", "limit", "cursor", "consistency");
         Search search = new Search(text(target.bytes("q")), in(target.text("in")), target.flag("ignore_case"));
         return services.browsing()
@@ -52,14 +45,19 @@ public class SearchResource {
                         Queries.start(target),
                         Queries.limit(target, 100, 1000),
                         target.consistency())
-                .thenApply(page -> new Found(
+                .thenApply(page -> new SearchPage(
                         page.revision(),
                         page.examined(),
                         page.matches().stream()
-                                .map(match -> new Match(new FolderRoute.Item(match.key()), match.excerpt()))
+                                .map(SearchResource::encode)
                                 .toList(),
                         Queries.cursor(page.next())));
     }
+
+private static SearchPage.Match encode(Search.Match match) {
+VersionInfo info = match.key().info();
+return new SearchPage.Match(Bytes.of(match.key().key()), info.valueBytes(), info.createRevision(), info.modRevision(), info.version(), Parameters.leaseOrNull(info.lease()), match.excerpt());
+}
 
     private static byte[] text(byte @Nullable [] text) {
         if (text == null || text.length == 0 || text.length > Search.MAX_TEXT_BYTES) {

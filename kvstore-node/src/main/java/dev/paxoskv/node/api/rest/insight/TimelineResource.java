@@ -2,12 +2,14 @@ package dev.paxoskv.node.api.rest.insight;
 
 import static dev.paxoskv.node.api.rest.request.Exchange.context;
 
-import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import dev.paxoskv.client.internal.wire.TimelineReport;
+import dev.paxoskv.client.internal.wire.TimelineReport.Deleted;
+import dev.paxoskv.client.internal.wire.TimelineReport.Happened;
+import dev.paxoskv.client.internal.wire.TimelineReport.Point;
+import dev.paxoskv.client.model.Bytes;
 import dev.paxoskv.node.api.rest.request.Measured;
 import dev.paxoskv.node.insight.Deletion;
 import dev.paxoskv.node.insight.Event;
-import dev.paxoskv.node.insight.Figures;
-import dev.paxoskv.node.insight.Timeline;
 import dev.paxoskv.node.service.Services;
 import io.vertx.ext.web.RoutingContext;
 import jakarta.inject.Singleton;
@@ -17,9 +19,7 @@ import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.MediaType;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.List;
 import java.util.concurrent.CompletionStage;
-import org.jspecify.annotations.Nullable;
 
 /** What has happened in the cluster, as this node has seen it. */
 @Singleton
@@ -35,54 +35,23 @@ public class TimelineResource {
         this.services = services;
     }
 
-    record Past(List<Point> figures, List<Happened> events) {}
-
-    record Point(String time, @JsonUnwrapped Figures figures) {
-        Point(Timeline.Point point) {
-            this(Instant.ofEpochMilli(point.millis()).toString(), point.figures());
-        }
-    }
-
-    record Happened(
-            String time,
-            String kind,
-            String severity,
-            String text,
-            @Nullable Deleted deletion) {
-        Happened(Event event) {
-            this(
-                    Instant.ofEpochMilli(event.millis()).toString(),
-                    event.kind(),
-                    event.severity(),
-                    event.text(),
-                    event.deletion() == null ? null : new Deleted(event.deletion()));
-        }
-    }
-
-    record Deleted(
-            long firstRevision,
-            long revision,
-            long keys,
-            @JsonUnwrapped KeysJson.@Nullable Prefix prefix,
-            @Nullable String user) {
-        Deleted(Deletion of) {
-            this(
-                    of.firstRevision(),
-                    of.revision(),
-                    of.keys(),
-                    of.prefix() == null ? null : new KeysJson.Prefix(of.prefix()),
-                    of.user());
-        }
-    }
-
     /** Needs no quorum. */
     @GET
-    public CompletionStage<Past> timeline(RoutingContext http) {
+    public CompletionStage<TimelineReport> timeline(RoutingContext http) {
         long seconds = Math.min(HOUR_SECONDS, Queries.of(http, "seconds").positive("seconds", HOUR_SECONDS));
         return services.overview()
                 .timeline(context(http), Duration.ofSeconds(seconds))
-                .thenApply(past -> new Past(
-                        past.points().stream().map(Point::new).toList(),
-                        past.events().stream().map(Happened::new).toList()));
+                .thenApply(past -> new TimelineReport(
+                        past.points().stream().map(point -> new Point(Instant.ofEpochMilli(point.millis()), point.figures())).toList(),
+                        past.events().stream().map(TimelineResource::happened).toList()));
     }
+
+private static Happened happened(Event event) {
+return new Happened(Instant.ofEpochMilli(event.millis()), event.kind(), event.severity(), event.text(), event.deletion() == null ? null : deleted(event.deletion()));
+}
+
+private static Deleted deleted(Deletion of) {
+Bytes prefix = of.prefix() == null ? null : Bytes.of(of.prefix());
+return new Deleted(of.firstRevision(), of.revision(), of.keys(), prefix, of.user());
+}
 }

@@ -1,7 +1,5 @@
 package dev.paxoskv.node.api.rest.request;
 
-import com.fasterxml.jackson.annotation.JsonFormat;
-import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonLocation;
@@ -13,10 +11,13 @@ import com.fasterxml.jackson.core.io.JsonEOFException;
 import com.fasterxml.jackson.core.json.JsonReadFeature;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.JsonSerializer;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.PropertyNamingStrategies;
+import com.fasterxml.jackson.databind.SerializerProvider;
 import com.fasterxml.jackson.databind.exc.MismatchedInputException;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.databind.module.SimpleModule;
+import dev.paxoskv.client.internal.wire.Wire;
 import dev.paxoskv.node.api.limits.JsonText;
 import io.quarkus.jackson.ObjectMapperCustomizer;
 import jakarta.inject.Singleton;
@@ -25,10 +26,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.regex.Pattern;
 
-/**
- * The JSON of the API. Records have their components in snake case. A {@code long} is a decimal string, because JavaScript
- * rounds large numbers, and a null is left out.
- */
+/** Parses the JSON of requests within limits, and writes the records of answers by the rules of {@link Wire}. */
 @Singleton
 public final class Json implements ObjectMapperCustomizer {
     private static final int MAX_DEPTH = 10;
@@ -58,9 +56,12 @@ public final class Json implements ObjectMapperCustomizer {
     }
 
     private static ObjectMapper configure(ObjectMapper mapper) {
-        mapper.configOverride(long.class).setFormat(JsonFormat.Value.forShape(JsonFormat.Shape.STRING));
-        return mapper.setPropertyNamingStrategy(PropertyNamingStrategies.SNAKE_CASE)
-                .setDefaultPropertyInclusion(JsonInclude.Include.NON_NULL);
+        return mapper.registerModule(new SimpleModule().addSerializer(Record.class, new JsonSerializer<Record>() {
+            @Override
+            public void serialize(Record answer, JsonGenerator json, SerializerProvider unused) throws IOException {
+                Wire.write(answer, json);
+            }
+        }));
     }
 
     /** Returns a value as a document. */
@@ -87,10 +88,6 @@ public final class Json implements ObjectMapperCustomizer {
             throw new UncheckedIOException(e);
         }
         return out.toByteArray();
-    }
-
-    static <T> T bind(JsonNode checked, Class<T> type) {
-        return Own.MAPPER.convertValue(checked, type);
     }
 
     /** Returns the text of a body. */

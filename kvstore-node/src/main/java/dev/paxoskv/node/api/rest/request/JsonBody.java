@@ -1,10 +1,11 @@
 package dev.paxoskv.node.api.rest.request;
 
-import com.fasterxml.jackson.annotation.JsonAlias;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.PropertyNamingStrategies;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.paxoskv.client.internal.wire.Layout;
+import dev.paxoskv.client.internal.wire.Texts;
+import dev.paxoskv.client.internal.wire.Wire;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.MultivaluedMap;
@@ -13,20 +14,13 @@ import jakarta.ws.rs.ext.Provider;
 import java.io.IOException;
 import java.io.InputStream;
 import java.lang.annotation.Annotation;
-import java.lang.annotation.ElementType;
-import java.lang.annotation.Retention;
-import java.lang.annotation.RetentionPolicy;
-import java.lang.annotation.Target;
-import java.lang.reflect.RecordComponent;
 import java.lang.reflect.Type;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the body of a resource into its record. It checks the fields before Jackson binds them, so that errors name a field
+ * Reads the body of a resource into its record. It checks the fields before it binds them, so that errors name a field
  * and no class. A component is a {@code long}, a {@code boolean} or a {@code String}. A missing string is empty, or null if
  * the component is nullable.
  */
@@ -34,14 +28,6 @@ import org.jspecify.annotations.Nullable;
 @Consumes(MediaType.APPLICATION_JSON)
 public final class JsonBody implements MessageBodyReader<Record> {
     private static final int MAX_TEXTS_LENGTH = 16_384;
-
-    /** Marks a small record of strings, whose body may be missing. A {@link JsonAlias} is a deprecated name of a field. */
-    @Retention(RetentionPolicy.RUNTIME)
-    @Target(ElementType.TYPE)
-    public @interface Texts {
-        /** The deprecated fields, which errors do not suggest. */
-        String[] deprecated() default {};
-    }
 
     @Override
     public boolean isReadable(Class<?> type, Type generic, Annotation[] annotations, MediaType media) {
@@ -62,30 +48,28 @@ public final class JsonBody implements MessageBodyReader<Record> {
 
     /** Returns the record in a body, or throws a {@link ProblemException}. */
     public static <T extends Record> T read(byte[] body, Class<T> type) {
-        Map<String, RecordComponent> fields = new LinkedHashMap<>();
-        for (RecordComponent component : type.getRecordComponents()) {
-            fields.put(PropertyNamingStrategies.SnakeCaseStrategy.INSTANCE.translate(component.getName()), component);
-        }
-        Texts texts = type.getAnnotation(Texts.class);
-        return Json.bind(texts == null ? typed(body, fields) : texts(body, fields, List.of(texts.deprecated())), type);
+        List<Layout.Field> fields = Layout.of(type).fields();
+Texts texts = Layout.of(type).texts();
+return Wire.read(texts == null ? typed(body, fields) : texts(body, fields, List.of(texts.deprecated())), type);
     }
 
-    private static ObjectNode typed(byte[] body, Map<String, RecordComponent> fields) {
-        JsonFields json = JsonFields.of(body, fields.keySet().toArray(String[]::new));
+    private static ObjectNode typed(byte[] body, List<Layout.Field> fields) {
+        JsonFields json = JsonFields.of(body, fields.stream().map(Layout.Field::name).toArray(String[]::new));
         ObjectNode checked = JsonNodeFactory.instance.objectNode();
-        fields.forEach((name, field) -> {
-            if (field.getType() == long.class) {
+        fields.forEach(field -> {
+String name = field.name();
+            if (field.type() == long.class) {
                 checked.put(name, json.number(name));
-            } else if (field.getType() == boolean.class) {
+            } else if (field.type() == boolean.class) {
                 checked.put(name, json.flag(name));
-            } else if (json.has(name) || !field.getAnnotatedType().isAnnotationPresent(Nullable.class)) {
+            } else if (json.has(name) ) {
                 checked.put(name, json.text(name, ""));
             }
         });
         return checked;
     }
 
-    private static ObjectNode texts(byte[] body, Map<String, RecordComponent> fields, List<String> deprecated) {
+    private static ObjectNode texts(byte[] body, List<Layout.Field> fields, List<String> deprecated) {
         String text = Json.text(body);
         if (text.length() > MAX_TEXTS_LENGTH) {
             throw Problem.invalid("the body must not be larger than " + MAX_TEXTS_LENGTH + " characters");
@@ -96,19 +80,17 @@ public final class JsonBody implements MessageBodyReader<Record> {
         }
         ObjectNode checked = JsonNodeFactory.instance.objectNode();
         Map<String, String> names = new HashMap<>();
-        fields.forEach((name, field) -> {
-            checked.put(name, "");
-            names.put(name, name);
-            JsonAlias alias = field.getAccessor().getAnnotation(JsonAlias.class);
-            if (alias != null) {
-                names.put(alias.value()[0], name);
-            }
-        });
+        for (Layout.Field field : fields) {
+names.put(field.name(), field.name());
+if (field.alias() != null) {
+names.put(field.alias(), field.name());
+}
+}
         for (Map.Entry<String, JsonNode> field : json.properties()) {
             String given = field.getKey();
             String name = names.get(given);
             if (name == null) {
-                List<String> allowed = fields.keySet().stream()
+                List<String> allowed = fields.stream().map(Layout.Field::name)
                         .filter(each -> !deprecated.contains(each))
                         .toList();
                 throw Problem.invalid("unknown field '" + given + "'; allowed fields: " + String.join(", ", allowed));

@@ -74,6 +74,11 @@ public final class Parameters {
         return HexFormat.of().toHexDigits(value);
     }
 
+    /** Returns the lease of a key for an answer; null if it has none. */
+    public static @Nullable String leaseOrNull(long lease) {
+        return lease == 0 ? null : hex(lease);
+    }
+
     public static long leaseId(String name, String text) {
         return id(name, text);
     }

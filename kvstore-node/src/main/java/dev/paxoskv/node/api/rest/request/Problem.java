@@ -1,5 +1,7 @@
 package dev.paxoskv.node.api.rest.request;
 
+import dev.paxoskv.client.internal.wire.ProblemDetails;
+import dev.paxoskv.client.internal.wire.ProblemDetails.Leader;
 import dev.paxoskv.node.paxos.model.ChangeOutcome;
 import dev.paxoskv.node.replica.NodeStatus;
 import dev.paxoskv.node.replica.request.RequestException;
@@ -338,18 +340,7 @@ public record Problem(int status, String code, String detail, Effect effect) {
                 .map(member -> new Leader(member.id().toString(), member.name(), member.httpAddress()))
                 .orElse(null);
         String outcome = effect.name().toLowerCase(Locale.ROOT);
-        return Json.write(new Document(TYPE + code, title, status, code, detail, outcome, node.revision(), leader));
+        return Json.write(new ProblemDetails(TYPE + code, title, status, code, detail, outcome, node.revision(), leader));
     }
 
-    record Document(
-            String type,
-            String title,
-            int status,
-            String code,
-            String detail,
-            String outcome,
-            long revision,
-            @Nullable Leader leader) {}
-
-    record Leader(String memberId, String name, String httpAddress) {}
 }

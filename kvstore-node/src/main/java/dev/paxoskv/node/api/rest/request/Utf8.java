@@ -4,10 +4,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
-import java.util.Base64;
 import org.jspecify.annotations.Nullable;
 
-/** Keys and values in answers: a field has them as text if they are UTF-8, else its twin {@code _base64} has the bytes. */
+/** Tells text from other bytes. */
 public final class Utf8 {
     private Utf8() {}
 
@@ -20,8 +19,4 @@ public final class Utf8 {
         }
     }
 
-    /** Returns bytes in base64; null if they are UTF-8. */
-    public static @Nullable String base64OrNull(byte[] bytes) {
-        return textOrNull(bytes) == null ? Base64.getEncoder().encodeToString(bytes) : null;
-    }
 }

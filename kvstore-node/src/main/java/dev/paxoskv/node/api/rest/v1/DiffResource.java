@@ -1,11 +1,14 @@
 package dev.paxoskv.node.api.rest.v1;
 
+import dev.paxoskv.client.model.Bytes;
+import dev.paxoskv.client.model.DiffPage;
+import dev.paxoskv.client.model.DiffPage.Item;
+import dev.paxoskv.client.model.DiffPage.State;
 import dev.paxoskv.node.api.rest.request.Exchange;
 import dev.paxoskv.node.api.rest.request.Measured;
 import dev.paxoskv.node.api.rest.request.Parameters;
 import dev.paxoskv.node.api.rest.request.Problem;
 import dev.paxoskv.node.api.rest.request.RequestTarget;
-import dev.paxoskv.node.api.rest.request.Utf8;
 import dev.paxoskv.node.input.PointInTime;
 import dev.paxoskv.node.revert.Comparison;
 import dev.paxoskv.node.revert.Difference;
@@ -19,7 +22,6 @@ import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.MediaType;
-import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -37,32 +39,10 @@ public class DiffResource {
         reverts = services.reverts();
     }
 
-    record Diff(
-            long fromRevision,
-            long revision,
-            List<Item> items,
-            @Nullable String cursor) {}
-
-    record Item(
-            String change,
-            String action,
-            @Nullable String key,
-            @Nullable String keyBase64,
-            @Nullable State before,
-            @Nullable State after) {}
-
-    record State(
-            @Nullable String value,
-            @Nullable String valueBase64,
-            long createRevision,
-            long modRevision,
-            long version,
-            @Nullable String lease) {}
-
     /** Returns one page. */
     @GET
     @Measured("diff")
-    public CompletionStage<Diff> diff(RoutingContext http) {
+    public CompletionStage<DiffPage> diff(RoutingContext http) {
         Exchange exchange = Exchange.of(http).onlyReads();
         RequestTarget target = exchange.target()
                 .requireOnly(
@@ -86,8 +66,8 @@ public class DiffResource {
         return RevertParameters.plan(reverts, exchange, "from", to);
     }
 
-    private static Diff encode(PagedRevert revert, Comparison.Page page) {
-        return new Diff(
+    private static DiffPage encode(PagedRevert revert, Comparison.Page page) {
+        return new DiffPage(
                 revert.plan().older(),
                 revert.plan().newer(),
                 page.differences().stream()
@@ -102,8 +82,7 @@ public class DiffResource {
         return new Item(
                 difference.kind().name().toLowerCase(Locale.ROOT),
                 difference.action(includeLeased).text(),
-                Utf8.textOrNull(difference.key()),
-                Utf8.base64OrNull(difference.key()),
+                Bytes.of(difference.key()),
                 state(difference.before()),
                 state(difference.after()));
     }
@@ -112,11 +91,10 @@ public class DiffResource {
         return entry == null
                 ? null
                 : new State(
-                        Utf8.textOrNull(entry.value()),
-                        Utf8.base64OrNull(entry.value()),
+                        Bytes.of(entry.value()),
                         entry.createRevision(),
                         entry.modRevision(),
                         entry.version(),
-                        entry.lease() == 0 ? null : Parameters.hex(entry.lease()));
+                        Parameters.leaseOrNull(entry.lease()));
     }
 }

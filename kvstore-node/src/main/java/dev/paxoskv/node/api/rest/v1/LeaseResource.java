@@ -2,13 +2,17 @@ package dev.paxoskv.node.api.rest.v1;
 
 import static dev.paxoskv.node.api.rest.request.Exchange.context;
 
-import dev.paxoskv.node.api.rest.request.JsonBody;
+import dev.paxoskv.client.internal.wire.LeaseWire.Grant;
+import dev.paxoskv.client.internal.wire.LeaseWire.Granted;
+import dev.paxoskv.client.internal.wire.LeaseWire.Ids;
+import dev.paxoskv.client.internal.wire.LeaseWire.Renewed;
+import dev.paxoskv.client.internal.wire.Revision;
+import dev.paxoskv.client.model.Bytes;
+import dev.paxoskv.client.model.LeaseInfo;
 import dev.paxoskv.node.api.rest.request.Measured;
 import dev.paxoskv.node.api.rest.request.Parameters;
 import dev.paxoskv.node.api.rest.request.Problem;
 import dev.paxoskv.node.api.rest.request.ProblemException;
-import dev.paxoskv.node.api.rest.request.Revision;
-import dev.paxoskv.node.api.rest.request.Utf8;
 import dev.paxoskv.node.service.Leases;
 import dev.paxoskv.node.service.Services;
 import io.vertx.ext.web.RoutingContext;
@@ -24,7 +28,6 @@ import java.util.List;
 import java.util.concurrent.CompletionStage;
 import org.jboss.resteasy.reactive.RestPath;
 import org.jboss.resteasy.reactive.RestResponse;
-import org.jspecify.annotations.Nullable;
 
 /** Leases: the keys of a lease are deleted when its clients stop renewing it. */
 @Singleton
@@ -37,19 +40,6 @@ public class LeaseResource {
     LeaseResource(Services services) {
         leases = services.leases();
     }
-
-    @JsonBody.Texts
-    public record Grant(String ttl, String id) {}
-
-    record Granted(String id, long ttl) {}
-
-    record Ids(long revision, List<String> leases) {}
-
-    record Details(String id, long ttl, long remaining, List<Key> keys, long revision) {}
-
-    record Key(@Nullable String key, @Nullable String keyBase64) {}
-
-    record Renewed(long ttl) {}
 
     /** Grants a lease. */
     @POST
@@ -78,13 +68,13 @@ public class LeaseResource {
     /** Returns a lease with its keys. */
     @GET
     @Path("/{id}")
-    public CompletionStage<Details> lease(RoutingContext http, @RestPath String id) {
+    public CompletionStage<LeaseInfo> lease(RoutingContext http, @RestPath String id) {
         return leases.find(context(http), id(id), true).thenApply(found -> {
             Leases.Details lease = found.value().orElseThrow(() -> new ProblemException(Problem.noLease()));
-            List<Key> keys = lease.keys().stream()
-                    .map(key -> new Key(Utf8.textOrNull(key), Utf8.base64OrNull(key)))
+            List<LeaseInfo.Key> keys = lease.keys().stream()
+                    .map(key -> new LeaseInfo.Key(Bytes.of(key)))
                     .toList();
-            return new Details(Parameters.hex(id(id)), lease.ttl(), lease.remaining(), keys, found.revision());
+            return new LeaseInfo(Parameters.hex(id(id)), lease.ttl(), lease.remaining(), keys, found.revision());
         });
     }
 

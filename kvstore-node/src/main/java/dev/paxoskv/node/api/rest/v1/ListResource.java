@@ -2,7 +2,7 @@ package dev.paxoskv.node.api.rest.v1;
 
 import static dev.paxoskv.node.api.rest.request.Exchange.context;
 
-import com.fasterxml.jackson.annotation.JsonFormat;
+import dev.paxoskv.client.model.DeleteResult;
 import dev.paxoskv.node.api.rest.insight.FolderRoute;
 import dev.paxoskv.node.api.rest.request.Exchange;
 import dev.paxoskv.node.api.rest.request.Json;
@@ -37,9 +37,6 @@ public class ListResource {
     ListResource(Services services) {
         this.services = services;
     }
-
-    record Deleted(
-            @JsonFormat(shape = JsonFormat.Shape.NUMBER) long deleted, long revision) {}
 
     /** Returns a page of keys, or their number. */
     @GET
@@ -84,9 +81,9 @@ public class ListResource {
     /** Deletes a range in one revision. */
     @DELETE
     @Measured("delete_range")
-    public CompletionStage<Deleted> delete(RoutingContext http) {
+    public CompletionStage<DeleteResult> delete(RoutingContext http) {
         return services.keyValues()
                 .write(context(http), ListRequest.delete(Exchange.of(http).target()))
-                .thenApply(reply -> new Deleted(((DeleteReply) reply).deleted(), reply.revision()));
+                .thenApply(reply -> new DeleteResult(((DeleteReply) reply).deleted(), reply.revision()));
     }
 }

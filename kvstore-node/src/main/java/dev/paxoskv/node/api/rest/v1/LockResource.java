@@ -3,15 +3,16 @@ package dev.paxoskv.node.api.rest.v1;
 import static dev.paxoskv.node.api.rest.request.Exchange.context;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import dev.paxoskv.client.internal.wire.LockWire.Acquired;
+import dev.paxoskv.client.internal.wire.LockWire.Contender;
+import dev.paxoskv.client.internal.wire.Revision;
+import dev.paxoskv.client.model.Bytes;
+import dev.paxoskv.client.model.LockOwner;
 import dev.paxoskv.node.api.rest.request.Exchange;
-import dev.paxoskv.node.api.rest.request.JsonBody;
 import dev.paxoskv.node.api.rest.request.Measured;
 import dev.paxoskv.node.api.rest.request.Parameters;
 import dev.paxoskv.node.api.rest.request.Problem;
 import dev.paxoskv.node.api.rest.request.ProblemException;
-import dev.paxoskv.node.api.rest.request.Revision;
-import dev.paxoskv.node.api.rest.request.Utf8;
 import dev.paxoskv.node.service.Locks;
 import dev.paxoskv.node.service.Services;
 import dev.paxoskv.node.statemachine.command.KeyValue;
@@ -43,20 +44,6 @@ public class LockResource {
         locks = services.locks();
     }
 
-    @JsonBody.Texts
-    public record Contender(String lease, String value) {}
-
-    record Acquired(@Nullable String key, @Nullable String keyBase64, String lease, long revision) {
-        Acquired(byte[] key, long lease, long revision) {
-            this(Utf8.textOrNull(key), Utf8.base64OrNull(key), Parameters.hex(lease), revision);
-        }
-    }
-
-    record Owner(
-            @JsonUnwrapped Acquired place,
-            @Nullable String value,
-            @Nullable String valueBase64) {}
-
     /** Acquires the lock for a lease. If the wait times out, the lease keeps its place in the queue. */
     @POST
     @Consumes(MediaType.APPLICATION_JSON)
@@ -74,8 +61,7 @@ public class LockResource {
     private static Acquired acquired(Locks.Attempt attempt) {
         if (attempt.acquired()) {
             return new Acquired(
-                    attempt.claim().key(),
-                    attempt.claim().lease(),
+                    Bytes.of(attempt.claim().key()), Parameters.hex(attempt.claim().lease()),
                     attempt.claim().createRevision());
         }
         byte[] foreign = attempt.foreignKey();
@@ -86,11 +72,10 @@ public class LockResource {
     /** Returns the owner of the lock. */
     @GET
     @Measured("lock_owner")
-    public CompletionStage<Owner> owner(RoutingContext http, @RestPath String name) {
+    public CompletionStage<LockOwner> owner(RoutingContext http, @RestPath String name) {
         return locks.owner(context(http), name.getBytes(UTF_8)).thenApply(found -> {
             KeyValue owner = found.value().orElseThrow(() -> new ProblemException(Problem.notLocked()));
-            Acquired place = new Acquired(owner.key(), owner.lease(), owner.createRevision());
-            return new Owner(place, Utf8.textOrNull(owner.value()), Utf8.base64OrNull(owner.value()));
+            return new LockOwner(Bytes.of(owner.key()), Parameters.hex(owner.lease()), owner.createRevision(), Bytes.of(owner.value()));
         });
     }
 

@@ -1,11 +1,12 @@
 package dev.paxoskv.node.api.rest.v1;
 
-import com.fasterxml.jackson.annotation.JsonFormat;
+import dev.paxoskv.client.model.Bytes;
+import dev.paxoskv.client.model.RevertResult;
+import dev.paxoskv.client.model.RevertResult.Left;
 import dev.paxoskv.node.api.rest.request.Exchange;
 import dev.paxoskv.node.api.rest.request.Measured;
 import dev.paxoskv.node.api.rest.request.Problem;
 import dev.paxoskv.node.api.rest.request.RequestTarget;
-import dev.paxoskv.node.api.rest.request.Utf8;
 import dev.paxoskv.node.input.PointInTime;
 import dev.paxoskv.node.revert.PagedRevert;
 import dev.paxoskv.node.service.Reverts;
@@ -20,7 +21,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import org.jspecify.annotations.Nullable;
 
 /** Undoes the differences that {@link DiffResource} has shown, part by part. */
 @Singleton
@@ -34,18 +34,10 @@ public class RevertResource {
         reverts = services.reverts();
     }
 
-    record Reverted(
-            @JsonFormat(shape = JsonFormat.Shape.NUMBER) long reverted,
-            @JsonFormat(shape = JsonFormat.Shape.NUMBER) long skipped,
-            List<Left> left,
-            @Nullable String cursor) {}
-
-    record Left(@Nullable String key, @Nullable String keyBase64, String reason) {}
-
     /** Executes one part. */
     @POST
     @Measured("revert")
-    public CompletionStage<Reverted> revert(RoutingContext http) {
+    public CompletionStage<RevertResult> revert(RoutingContext http) {
         Exchange exchange = Exchange.of(http);
         return start(exchange)
                 .thenCompose(revert -> reverts.revert(exchange.context(), revert))
@@ -72,14 +64,13 @@ public class RevertResource {
         return RevertParameters.plan(reverts, exchange, "to", seen == 0 ? null : new PointInTime.Revision(seen));
     }
 
-    private static Reverted encode(PagedRevert.Result result) {
+    private static RevertResult encode(PagedRevert.Result result) {
         List<Left> left = result.left().stream()
                 .map(each -> new Left(
-                        Utf8.textOrNull(each.key()),
-                        Utf8.base64OrNull(each.key()),
+                        Bytes.of(each.key()),
                         each.reason().name().toLowerCase(Locale.ROOT)))
                 .toList();
         PagedRevert rest = result.rest();
-        return new Reverted(result.reverted(), result.skipped(), left, rest == null ? null : RevertCursor.of(rest));
+        return new RevertResult(result.reverted(), result.skipped(), left, rest == null ? null : RevertCursor.of(rest));
     }
 }

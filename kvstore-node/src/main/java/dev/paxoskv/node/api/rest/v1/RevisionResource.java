@@ -1,5 +1,6 @@
 package dev.paxoskv.node.api.rest.v1;
 
+import dev.paxoskv.client.model.RevisionTime;
 import dev.paxoskv.node.api.rest.request.Exchange;
 import dev.paxoskv.node.api.rest.request.Measured;
 import dev.paxoskv.node.api.rest.request.Problem;
@@ -14,11 +15,9 @@ import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.MediaType;
-import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
-import org.jspecify.annotations.Nullable;
 
 /** The revision at a point in time, and the parameter {@code at} of reads. */
 @Singleton
@@ -32,16 +31,14 @@ public class RevisionResource {
         this.services = services;
     }
 
-    record Dated(long revision, @Nullable String time) {}
-
     /** Returns the revision of a point. */
     @GET
     @Measured("revision")
-    public CompletionStage<Dated> revision(RoutingContext http) {
+    public CompletionStage<RevisionTime> revision(RoutingContext http) {
         Exchange exchange = Exchange.of(http).onlyReads();
         exchange.target().requireOnly("at", "consistency");
         return resolve(services, exchange)
-                .thenApply(point -> new Dated(point.revision(), Objects.toString(point.time(), null)));
+                .thenApply(point -> new RevisionTime(point.revision(), point.time()));
     }
 
     /** Starts a read, at the point {@code at} if the request has one. A cursor has its own revision. */

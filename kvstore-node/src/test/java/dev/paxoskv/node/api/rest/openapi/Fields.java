@@ -1,15 +1,21 @@
 package dev.paxoskv.node.api.rest.openapi;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import com.fasterxml.jackson.annotation.JsonAlias;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.PropertyNamingStrategies.SnakeCaseStrategy;
+import dev.paxoskv.client.internal.wire.Wire;
+import dev.paxoskv.client.model.Bytes;
 import dev.paxoskv.node.api.rest.request.Json;
 import java.io.IOException;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.RecordComponent;
 import java.lang.reflect.Type;
+import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -20,8 +26,7 @@ import org.jspecify.annotations.Nullable;
 public final class Fields {
     private static final Map<Class<?>, Object> VALUES = Map.of(
             String.class,
-            "text",
-            long.class,
+            "text", Instant.class, Instant.ofEpochSecond(1), long.class,
             1L,
             Long.class,
             1L,
@@ -60,7 +65,21 @@ public final class Fields {
      * @param optional whether the components that may be null have values
      */
     public static Map<String, String> ofAnswer(Class<?> record, boolean optional) throws Exception {
-        return ofJson(Json.write(example(record, optional)));
+        Map<String, String> text = ofExample(example(record, optional, Bytes.of("text")));
+Map<String, String> binary = ofExample(example(record, optional, Bytes.of(new byte[] {-1})));
+if (optional) {
+text.putAll(binary);
+} else {
+text.keySet().retainAll(binary.keySet());
+}
+return text;
+}
+
+private static Map<String, String> ofExample(Object record) throws IOException {
+String json = Json.write(record);
+Object read = Wire.read(json.getBytes(UTF_8), record.getClass());
+assertThat(read).as("what a client reads").isEqualTo(record);
+return ofJson(json);
     }
 
     public static Map<String, String> ofJson(String json) throws IOException {
@@ -82,29 +101,29 @@ public final class Fields {
         value.forEachEntry((field, inner) -> collect(name.isEmpty() ? field : name + "." + field, inner, fields));
     }
 
-    private static Object example(Type type, boolean optional) throws ReflectiveOperationException {
+    private static Object example(Type type, boolean optional, Bytes bytes) throws ReflectiveOperationException {
         if (type instanceof ParameterizedType list && list.getRawType() == List.class) {
-            return List.of(example(list.getActualTypeArguments()[0], optional));
+            return List.of(example(list.getActualTypeArguments()[0], optional, bytes));
         }
         if (type instanceof Class<?> record && record.isRecord()) {
-            return instance(record, optional);
+            return instance(record, optional, bytes);
         }
         Object value =
-                type instanceof Class<?> choice && choice.isEnum() ? choice.getEnumConstants()[0] : VALUES.get(type);
+                type == Bytes.class ? bytes : VALUES.get(type);
         if (value == null) {
             throw new IllegalArgumentException("add an example of the type " + type);
         }
         return value;
     }
 
-    private static Object instance(Class<?> record, boolean optional) throws ReflectiveOperationException {
+    private static Object instance(Class<?> record, boolean optional, Bytes bytes) throws ReflectiveOperationException {
         RecordComponent[] components = record.getRecordComponents();
         Class<?>[] types = new Class<?>[components.length];
         @Nullable Object[] values = new Object[components.length];
         for (int i = 0; i < components.length; i++) {
             types[i] = components[i].getType();
             if (optional || !components[i].getAnnotatedType().isAnnotationPresent(Nullable.class)) {
-                values[i] = example(components[i].getGenericType(), optional);
+                values[i] = example(components[i].getGenericType(), optional, bytes);
             }
         }
         Constructor<?> constructor = record.getDeclaredConstructor(types);

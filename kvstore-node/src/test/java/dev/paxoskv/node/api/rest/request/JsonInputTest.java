@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import com.fasterxml.jackson.annotation.JsonAlias;
+import dev.paxoskv.client.internal.wire.Texts;
 import java.nio.charset.Charset;
 import java.util.List;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
@@ -18,8 +19,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 class JsonInputTest {
     private static final String TEXT = "caf\u00e9 \uD83D\uDE00";
 
-    @JsonBody.Texts
-    record Texts(
+    @Texts
+    record Strings(
             String value,
             String ttl,
             String id,
@@ -27,8 +28,8 @@ class JsonInputTest {
 
     record Typed(String name, @Nullable String password, long maxKeys) {}
 
-    private static Texts texts(byte[] body) {
-        return JsonBody.read(body, Texts.class);
+    private static Strings texts(byte[] body) {
+        return JsonBody.read(body, Strings.class);
     }
 
     private static byte[] value(byte[] body) {
@@ -94,7 +95,7 @@ class JsonInputTest {
     @ParameterizedTest
     @ValueSource(strings = {"120", "120.0", "\"120\"", "\"120s\"", "\"2m\""})
     void aTtlIsANumberOrAString(String ttl) {
-        Texts json = texts(("{\"ttl\":" + ttl + "}").getBytes(UTF_8));
+        Strings json = texts(("{\"ttl\":" + ttl + "}").getBytes(UTF_8));
         assertThat(Parameters.seconds("ttl", json.ttl(), 1)).isEqualTo(120);
     }
 
@@ -119,7 +120,7 @@ class JsonInputTest {
 
     @Test
     void aMissingStringIsEmptyUnlessItIsNullable() {
-        assertThat(texts(new byte[0])).isEqualTo(new Texts("", "", "", ""));
+        assertThat(texts(new byte[0])).isEqualTo(new Strings("", "", "", ""));
         assertThat(JsonBody.read("{\"max_keys\":7}".getBytes(UTF_8), Typed.class))
                 .isEqualTo(new Typed("", null, 7));
     }

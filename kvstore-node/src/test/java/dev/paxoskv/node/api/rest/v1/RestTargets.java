@@ -3,7 +3,7 @@ package dev.paxoskv.node.api.rest.v1;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.paxoskv.node.api.rest.admin.ClusterResource;
+import dev.paxoskv.client.internal.wire.MemberWire;
 import dev.paxoskv.node.api.rest.request.JsonBody;
 import dev.paxoskv.node.api.rest.request.Parameters;
 import dev.paxoskv.node.api.rest.request.ProblemException;
@@ -40,7 +40,7 @@ public final class RestTargets {
                         "JSON body",
                         input -> Parameters.memberId(
                                 "member_id",
-                                JsonBody.read(input, ClusterResource.NewMember.class)
+                                JsonBody.read(input, MemberWire.NewMember.class)
                                         .memberId()),
                         "{\"name\": \"n1\", \"member_id\": \"00ff\"}"));
     }

@@ -1,5 +1,8 @@
 package dev.paxoskv.node.insight;
 
+import dev.paxoskv.client.internal.wire.Figures;
+import dev.paxoskv.client.internal.wire.MemberStatus;
+import dev.paxoskv.client.internal.wire.Rates;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -9,15 +12,9 @@ import java.util.function.ToLongFunction;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/** The requests per second of all members between two reports, and their times in milliseconds. A time is null if nothing was measured. */
-public record Figures(
-        double reads,
-        double writes,
-        double failures,
-        @Nullable Double medianMillis,
-        @Nullable Double p99Millis,
-        @Nullable Double syncMillis,
-        @Nullable Double slowestSyncMillis) {
+/** Computes the {@link Figures} of the time between two reports. */
+final class Intervals {
+    private Intervals() {}
 
     private record Interval(MemberStatus before, MemberStatus after) {
         long growth(ToLongFunction<MemberStatus.Counters> counter) {
@@ -55,7 +52,7 @@ public record Figures(
     }
 
     private static double rate(List<Interval> all, ToLongFunction<MemberStatus.Counters> counter) {
-        return Usage.Rates.round(all.stream()
+        return Rates.round(all.stream()
                 .mapToDouble(each -> each.growth(counter) / each.seconds())
                 .sum());
     }
@@ -83,7 +80,7 @@ public record Figures(
         for (int i = 0; i < counts.length; i++) {
             double upper = Objects.requireNonNullElse(buckets.get(i).leMillis(), lower);
             if (counts[i] > 0 && rank <= counts[i]) {
-                return Usage.Rates.round(lower + (upper - lower) * rank / counts[i]);
+                return Rates.round(lower + (upper - lower) * rank / counts[i]);
             }
             rank -= counts[i];
             lower = upper;
