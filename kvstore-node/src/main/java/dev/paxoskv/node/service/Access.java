@@ -2,19 +2,41 @@ package dev.paxoskv.node.service;
 
 import dev.paxoskv.node.replica.KeyValueService;
 import dev.paxoskv.node.replica.KeyValueService.Consistency;
+import dev.paxoskv.node.replica.request.RequestException;
+import dev.paxoskv.node.service.auth.ProtectedAdministrationException;
 import dev.paxoskv.node.service.lock.StoreException;
+import dev.paxoskv.node.statemachine.AuthState;
+import dev.paxoskv.node.statemachine.Authorization;
+import dev.paxoskv.node.statemachine.DeniedException;
 import dev.paxoskv.node.statemachine.ReadView;
+import dev.paxoskv.node.statemachine.command.ErrorCode;
+import dev.paxoskv.node.statemachine.command.Limits;
 import dev.paxoskv.node.statemachine.command.Operation;
+import dev.paxoskv.node.statemachine.command.Operation.AddUser;
+import dev.paxoskv.node.statemachine.command.Operation.AuthOperation;
+import dev.paxoskv.node.statemachine.command.Operation.ClassOperation;
+import dev.paxoskv.node.statemachine.command.Operation.Compact;
+import dev.paxoskv.node.statemachine.command.Operation.OnBehalf;
+import dev.paxoskv.node.statemachine.command.Operation.QuotaOperation;
+import dev.paxoskv.node.statemachine.command.OperationText;
+import dev.paxoskv.node.statemachine.command.OperationValidator;
+import dev.paxoskv.node.statemachine.command.Principal;
 import dev.paxoskv.node.statemachine.command.Reply;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
-/** How services reach the store: with the rights of a request, in its turn, and on the right thread. */
+/**
+ * How services reach the store: with the rights of a request, in its turn, and on the right thread. What it waits for is
+ * canceled with the request. Thread-safe; no call blocks.
+ */
 final class Access {
     private final KeyValueService node;
+
+    /** Whether administration needs the certificate of the user root even while authentication is disabled. */
     private final boolean protectsAdministration;
+
     private final Meter meter;
     private final Turns turns;
     private final ReadPool reads = new ReadPool("client-read-", Turns.LIST_THREADS);
@@ -55,26 +77,158 @@ final class Access {
         return hashes;
     }
 
-    AuthorizedStore store(RequestContext request) {
-        return new AuthorizedStore(node, turns, request, protectsAdministration);
+    /** The permissions of the client, as far as this node knows. */
+    Authorization rights(RequestContext request) {
+        return rights(request, node.auth());
+    }
+
+    private static Authorization rights(RequestContext request, AuthState auth) {
+        requireCheckedLogin(request, auth);
+        return Authorization.of(auth, request.principal());
+    }
+
+    private static void requireCheckedLogin(RequestContext request, AuthState auth) {
+        if (auth.isEnabled() && request.principal().equals(Principal.UNCHECKED)) {
+            throw enabledMeanwhile();
+        }
+    }
+
+    private static RequestException enabledMeanwhile() {
+        return new RequestException(
+                RequestException.Kind.NOT_SERVING, "authentication was enabled during the request; repeat it");
+    }
+
+    /**
+     * Requires an administrator, and describes the request for the audit log. For requests that are not commands of the log
+     * and do not change the cluster. Without users every client can read all data, so every client may save a snapshot.
+     *
+     * @return completes after a linearizable read, because this node may not have applied the latest changes of users and
+     *     roles. Fails with a {@link DeniedException} if the client is not permitted to do this
+     */
+    CompletableFuture<Void> administer(RequestContext request, String what) {
+        request.audit().administers(what);
+        return state(request, Consistency.LINEARIZABLE)
+                .thenAccept(view -> view.authorization().requireAdministrator());
+    }
+
+    /** The same for changes of the members or the leader. */
+    CompletableFuture<Void> administerCluster(RequestContext request, String what) {
+        request.audit().administers(what);
+        return state(request, Consistency.LINEARIZABLE).thenAccept(view -> requireClusterAdministrator(request, view.auth()));
+    }
+
+    /**
+     * The same for requests that concern only this node, which may have no cluster or damaged data. So it decides with the
+     * users that it knows.
+     *
+     * @throws DeniedException if the client is not permitted to do this
+     */
+    void administerNode(RequestContext request, String what) {
+        request.audit().administers(what);
+        requireClusterAdministrator(request);
+    }
+
+    /**
+     * Requires the right to change the members, the leader or the users, which may need the certificate of the user root.
+     * Decides with the users that this node knows, which may be old.
+     *
+     * @throws DeniedException if it is not permitted
+     * @throws ProtectedAdministrationException if it needs this certificate
+     */
+    void requireClusterAdministrator(RequestContext request) {
+        requireClusterAdministrator(request, node.auth());
+    }
+
+    private void requireClusterAdministrator(RequestContext request, AuthState auth) {
+        requireRootWithoutUsers(request, auth);
+        rights(request, auth).requireAdministrator();
+    }
+
+    private void requireRootWithoutUsers(RequestContext request, AuthState auth) {
+        if (protectsAdministration && !auth.isEnabled() && !request.principal().equals(Principal.ofCertificate(AuthState.ROOT))) {
+            throw new ProtectedAdministrationException();
+        }
     }
 
     /** Executes an operation, and continues on the thread of the request. */
     <R extends Reply> CompletableFuture<R> write(RequestContext request, Operation operation, Class<R> type) {
         request.counts(meter, operation, true);
-        return store(request)
-                .write(operation)
+        return propose(request, operation)
                 .thenApplyAsync(reply -> StoreException.unlessFailed(reply, type), request.thread());
+    }
+
+    /** A client that has not logged in is rejected here, since its commands would only fill the log. */
+    CompletableFuture<Reply> propose(RequestContext request, Operation operation) {
+        if (isProtected(operation) || operation instanceof Compact) {
+            request.audit().administers(OperationText.of(operation));
+        }
+        if (!protectsAdministration || !isProtected(operation)) {
+            return writeAsClient(request, operation);
+        }
+        return request.await(node.read(Consistency.LINEARIZABLE)).thenCompose(view -> {
+            requireRootWithoutUsers(request, view.auth());
+            return writeAsClient(request, operation);
+        });
+    }
+
+    /** Compaction is not protected, because clients such as the API server of Kubernetes do it themselves. */
+    private static boolean isProtected(Operation operation) {
+        return operation instanceof AuthOperation
+                || operation instanceof QuotaOperation
+                || operation instanceof ClassOperation;
+    }
+
+    /** Always names a known user, because authentication may be enabled before the operation takes effect. */
+    private CompletableFuture<Reply> writeAsClient(RequestContext request, Operation operation) {
+        Principal client = request.principal();
+        if (!client.user().isEmpty()) {
+            return turns.write(request, new OnBehalf(client, operation));
+        }
+        if (!node.auth().isEnabled()) {
+            return client.equals(Principal.UNCHECKED) ? writeUnchecked(request, operation) : turns.write(request, operation);
+        }
+        if (client.equals(Principal.UNCHECKED)) {
+            return CompletableFuture.failedFuture(enabledMeanwhile());
+        }
+        ErrorCode error = OperationValidator.check(operation, Limits.DEFAULT);
+        ErrorCode rejection = client.equals(Principal.ANONYMOUS) ? ErrorCode.USER_NAME_EMPTY : ErrorCode.INVALID_TOKEN;
+        return CompletableFuture.completedFuture(new Reply.Failure(
+                error == null ? rejection : error, node.status().revision()));
+    }
+
+    /** The store rejects the operation if authentication is enabled before the operation takes effect. */
+    private CompletableFuture<Reply> writeUnchecked(RequestContext request, Operation operation) {
+        if (operation instanceof AddUser add && add.name().isEmpty()) {
+            return turns.write(request, operation); // has the same error for another reason
+        }
+        return turns.write(request, operation).thenApply(reply -> {
+            if (reply instanceof Reply.Failure failure && failure.code() == ErrorCode.USER_NAME_EMPTY) {
+                throw enabledMeanwhile();
+            }
+            return reply;
+        });
+    }
+
+    /** A state that rejects what the client may not read. */
+    CompletableFuture<ReadView> state(RequestContext request, Consistency consistency) {
+        Principal client = request.principal();
+        CompletableFuture<ReadView> state = request.await(node.read(consistency, client));
+        return client.equals(Principal.UNCHECKED)
+                ? state.thenApply(view -> {
+                    requireCheckedLogin(request, view.auth());
+                    return view;
+                })
+                : state;
     }
 
     /** Prepares an answer in {@link Parts}, each of which takes a turn. */
     <T> CompletableFuture<T> open(RequestContext request, Consistency consistency, Function<ReadView, T> reader) {
-        return store(request).read(consistency).thenApplyAsync(reader, request.thread());
+        return state(request, consistency).thenApplyAsync(reader, request.thread());
     }
 
     /** Runs a short read on the thread of the request. Only one that {@linkplain #counts reads keys} needs a turn. */
     <T> CompletableFuture<T> read(RequestContext request, Consistency consistency, Function<ReadView, T> reader) {
-        CompletableFuture<ReadView> state = store(request).read(consistency);
+        CompletableFuture<ReadView> state = state(request, consistency);
         return request.operation() == null
                 ? state.thenApplyAsync(reader, request.thread())
                 : state.thenCompose(view -> ReadTurn.ofKey(turns, request, () -> reader.apply(view)));
@@ -82,8 +236,7 @@ final class Access {
 
     /** Runs a read of many keys on the threads for long reads. */
     <T> CompletableFuture<T> readLong(RequestContext request, Consistency consistency, Function<ReadView, T> reader) {
-        return store(request)
-                .read(consistency)
+        return state(request, consistency)
                 .thenCompose(view -> list(request, OptionalLong.empty(), false, () -> reader.apply(view)));
     }
 

@@ -59,7 +59,7 @@ public final class Entries {
     public CompletableFuture<Written> put(
             RequestContext request, byte[] key, byte[] value, long lease, List<Compare> conditions) {
         Put put = new Put(key, value, lease, false, false, false);
-        boolean readable = access.store(request).rights().checkRead(key, Keys.successor(key)) == null;
+        boolean readable = access.rights(request).checkRead(key, Keys.successor(key)) == null;
         return write(request, key, conditions, readable ? List.of(Range.of(key).withKeysOnly(), put) : List.of(put));
     }
 

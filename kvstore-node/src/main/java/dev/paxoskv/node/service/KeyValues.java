@@ -91,8 +91,7 @@ public final class KeyValues {
         access.counts(request, operation);
         CompletableFuture<T> answer = isSmall(operation)
                 ? access.read(request, consistency, reader)
-                : access.store(request)
-                        .read(consistency)
+                : access.state(request, consistency)
                         .thenComposeAsync(view -> readMany(request, operation, view, reader), request.thread());
         if (consistency == Consistency.LINEARIZABLE) {
             return answer;

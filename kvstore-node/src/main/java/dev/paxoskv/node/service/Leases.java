@@ -52,7 +52,7 @@ public final class Leases {
         if (!access.node().auth().isEnabled()) {
             return keeper.renew(id);
         }
-        return access.store(request).read(Consistency.STALE).thenCompose(view -> {
+        return access.state(request, Consistency.STALE).thenCompose(view -> {
             view.authorization().require(new KeepLeases(List.of(id)));
             return keeper.renew(id);
         });

@@ -43,7 +43,8 @@ public final class Locks {
 
     /** The writes of a contender are not canceled with its request: it could not leave a place that it does not know. */
     private Queues queues(RequestContext request) {
-        return queues.of(access.store(request.next()));
+        RequestContext own = request.next();
+return queues.of(operation -> access.propose(own, operation), () -> access.state(own, Consistency.LINEARIZABLE));
     }
 
     /**

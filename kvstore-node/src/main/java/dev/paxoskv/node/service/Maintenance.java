@@ -39,19 +39,19 @@ public final class Maintenance {
 
     /** The status of this node. Needs no other node. */
     public NodeStatus status(RequestContext request) {
-        access.store(request).rights().requireLogin();
+        access.rights(request).requireLogin();
         return access.node().status();
     }
 
     /** The same for a request that only administrators may send. */
     public NodeStatus statusForAdministrator(RequestContext request) {
-        access.store(request).rights().requireAdministrator();
+        access.rights(request).requireAdministrator();
         return access.node().status();
     }
 
     /** The identity and the addresses of this node. */
     public NodeIdentity identity(RequestContext request) {
-        access.store(request).rights().requireLogin();
+        access.rights(request).requireLogin();
         return node.identity();
     }
 
@@ -66,8 +66,7 @@ public final class Maintenance {
      * @param newest the newest format that the client can read
      */
     public CompletableFuture<Snapshot> snapshot(RequestContext request, SnapshotFormat newest) {
-        return access.store(request)
-                .administer("read a snapshot")
+        return access.administer(request, "read a snapshot")
                 .thenCompose(_ -> request.await(snapshots.snapshot(newest)))
                 .thenApply(handle -> {
                     SnapshotStream stream = new SnapshotStream(handle);
@@ -88,7 +87,7 @@ public final class Maintenance {
      * @param asked the revision; 0 or less for the current one
      */
     public CompletableFuture<Hash> hash(RequestContext request, Consistency consistency, long asked) {
-        return access.store(request).read(consistency).thenCompose(view -> {
+        return access.state(request, consistency).thenCompose(view -> {
             view.authorization().requireAdministrator();
             long revision = PointsInTime.readable(view, asked <= 0 ? view.revision() : asked);
             return access.hashes()
@@ -104,7 +103,7 @@ public final class Maintenance {
 
     /** Starts to read all stored data of this node, to find damage. */
     public void scrub(RequestContext request) {
-        access.store(request).administerNode("start a scrub");
+        access.administerNode(request, "start a scrub");
         node.scrub();
     }
 
@@ -114,7 +113,7 @@ public final class Maintenance {
      */
     public NodeAdmin.Bootstrap bootstrap(
             RequestContext request, Supplier<ClusterId> cluster, Supplier<MemberId> member) {
-        access.store(request).administerNode("form a cluster");
+        access.administerNode(request, "form a cluster");
         return node.bootstrap(cluster.get(), member.get());
     }
 }

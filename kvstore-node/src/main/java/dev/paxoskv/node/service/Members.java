@@ -26,7 +26,7 @@ public final class Members {
 
     /** The cluster as this node knows it, in every state. If it is {@code confirmed}, it is no older than the request. */
     public CompletableFuture<ClusterView> view(RequestContext request, boolean confirmed) {
-        access.store(request).rights().requireLogin();
+        access.rights(request).requireLogin();
         return confirmed ? membership.confirmed() : CompletableFuture.completedFuture(membership.view());
     }
 
@@ -41,7 +41,7 @@ public final class Members {
      * @param what the change, for the audit log
      */
     public CompletableFuture<Membership> administer(RequestContext request, String what) {
-        return access.store(request).administerCluster(what).thenApply(_ -> membership);
+        return access.administerCluster(request, what).thenApply(_ -> membership);
     }
 
     /** The same for clients that do not know epochs. */

@@ -105,7 +105,7 @@ public final class Overview {
 
     /** Collects the status of all members. Every user may. */
     public CompletableFuture<Status> status(RequestContext request) {
-        access.store(request).rights().requireLogin();
+        access.rights(request).requireLogin();
         CompletableFuture<Optional<History>> history = access.node()
                 .read(Consistency.STALE)
                 .thenApply(view -> Optional.of(history(view)))
@@ -120,7 +120,7 @@ public final class Overview {
 
     /** Returns the figures of a recent period, and all events, without the names that the client may not know. */
     public CompletableFuture<Timeline.Past> timeline(RequestContext request, Duration period) {
-        Authorization rights = access.store(request).rights();
+        Authorization rights = access.rights(request);
         rights.requireLogin();
         return access.node()
                 .read(Consistency.STALE)
@@ -192,7 +192,7 @@ public final class Overview {
     /** Collects the load of all members, as far as the client may see it. */
     public CompletableFuture<Load> usage(RequestContext request, Grouping grouping, int limit) {
         AuthState auth = access.node().auth();
-        access.store(request).rights().requireLogin();
+        access.rights(request).requireLogin();
         // a key can be at the top of the sum without being at the top anywhere
         ForUsage question = new ForUsage(
                 grouping,

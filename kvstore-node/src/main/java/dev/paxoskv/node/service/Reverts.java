@@ -115,7 +115,6 @@ public final class Reverts {
     /** The store for one request. Its calls block. */
     private final class Target implements Batches.Store {
         private final RequestContext request;
-        private final AuthorizedStore store;
         /** The request counts as one transaction with all of its writes. */
         private final List<TxnOperation> writes = new ArrayList<>();
         /** The state since the last write of this request. */
@@ -123,12 +122,11 @@ public final class Reverts {
 
         Target(RequestContext request) {
             this.request = request;
-            this.store = access.store(request);
         }
 
         ReadView view() {
             if (view == null) {
-                view = store.read(Consistency.LINEARIZABLE).join();
+                view = access.state(request, Consistency.LINEARIZABLE).join();
             }
             return view;
         }
@@ -143,7 +141,7 @@ public final class Reverts {
             Txn txn = Step.transaction(steps);
             writes.addAll(txn.success());
             request.counts(access.meter(), new Txn(List.of(), writes, List.of()), true);
-            return StoreException.unlessFailed(store.write(txn).join(), TxnReply.class)
+            return StoreException.unlessFailed(access.propose(request, txn).join(), TxnReply.class)
                     .succeeded();
         }
 

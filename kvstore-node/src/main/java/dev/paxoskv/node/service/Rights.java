@@ -27,13 +27,12 @@ public record Rights(
     }
 
     static Rights of(Access access, RequestContext request) {
-        AuthorizedStore store = access.store(request);
-        store.rights().requireLogin();
-        AuthState auth = store.auth();
+        access.rights(request).requireLogin();
+        AuthState auth = access.node().auth();
         String name = request.principal().user();
         User user = auth.isEnabled() ? auth.user(name) : null;
         List<String> roles = user == null ? List.of() : List.copyOf(user.roles());
-        boolean administrator = store.rights().isAdministrator();
+        boolean administrator = access.rights(request).isAdministrator();
         List<Permission> permissions = administrator
                 ? List.of(new Permission(Permission.Access.READWRITE, new byte[0], new byte[] {0}))
                 : roles.stream()
@@ -43,12 +42,12 @@ public record Rights(
                         .distinct()
                         .toList();
         return new Rights(
-                auth.isEnabled(), name, roles, administrator, administrator && administersCluster(store), permissions);
+                auth.isEnabled(), name, roles, administrator, administrator && administersCluster(access, request), permissions);
     }
 
-    private static boolean administersCluster(AuthorizedStore store) {
+    private static boolean administersCluster(Access access, RequestContext request) {
         try {
-            store.requireClusterAdministrator();
+            access.requireClusterAdministrator(request);
             return true;
         } catch (ProtectedAdministrationException _) {
             return false;

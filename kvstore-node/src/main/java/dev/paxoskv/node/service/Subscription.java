@@ -38,7 +38,7 @@ public final class Subscription<M> implements AutoCloseable {
 
     private final Watches watches;
     private final Turns turns;
-    private final AuthorizedStore store;
+    private final Access access;
     private final RequestContext context;
     private final Meter meter;
     private final Executor thread;
@@ -91,7 +91,7 @@ public final class Subscription<M> implements AutoCloseable {
     Subscription(Access access, Watches watches, RequestContext context, Executor thread, Client<M> client) {
         this.watches = watches;
         this.turns = access.turns();
-        this.store = access.store(context);
+        this.access = access;
         this.context = context;
         this.meter = access.meter();
         this.thread = thread;
@@ -111,7 +111,7 @@ public final class Subscription<M> implements AutoCloseable {
 
     /** Why the client must not watch these keys; null if it may. */
     public @Nullable ErrorCode rejection(WatchRequest request) {
-        return store.rights().checkRead(request.from(), request.to());
+        return access.rights(context).checkRead(request.from(), request.to());
     }
 
     /** Adds a watcher. It is canceled as soon as the client may not read its keys. */

@@ -90,7 +90,7 @@ public final class Users {
     /** Makes a change with the hash of a password. Checks the permission first, because hashing takes long. */
     public CompletableFuture<AuthReply> changeWithPassword(
             RequestContext request, String password, Function<byte[], AuthOperation> change) {
-        access.store(request).requireClusterAdministrator();
+        access.requireClusterAdministrator(request);
         return authenticator.hash(password).thenCompose(hash -> change(request, change.apply(hash)));
     }
 
@@ -100,7 +100,7 @@ public final class Users {
      * @param change throws if it is invalid
      */
     public CompletableFuture<AuthReply> changeIfValid(RequestContext request, Supplier<AuthOperation> change) {
-        access.store(request).requireClusterAdministrator();
+        access.requireClusterAdministrator(request);
         return change(request, change.get());
     }
 

@@ -3,9 +3,11 @@ package dev.paxoskv.node.service.lock;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import dev.paxoskv.node.replica.KeyValueService;
+import dev.paxoskv.node.replica.KeyValueService.Consistency;
 import dev.paxoskv.node.statemachine.ReadView;
 import dev.paxoskv.node.statemachine.command.Compare;
 import dev.paxoskv.node.statemachine.command.KeyValue;
+import dev.paxoskv.node.statemachine.command.Operation;
 import dev.paxoskv.node.statemachine.command.Operation.DeleteRange;
 import dev.paxoskv.node.statemachine.command.Operation.Put;
 import dev.paxoskv.node.statemachine.command.Operation.Range;
@@ -22,6 +24,8 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,7 +39,8 @@ import org.jspecify.annotations.Nullable;
  * <p>Any thread may call; no call blocks.
  */
 public final class Queues {
-    private final KeyValueService service;
+    private final Function<Operation, CompletableFuture<Reply>> writer;
+private final Supplier<CompletableFuture<ReadView>> state;
     private final Watches watches;
     private final Executor readers;
     private final Grants grants;
@@ -48,19 +53,20 @@ public final class Queues {
      * @param readers runs reads of whole queues; a read that it rejects is repeated later
      */
     public Queues(KeyValueService service, Watches watches, Executor readers) {
-        this(service, watches, readers, new Grants());
+        this(service::write, () -> service.read(Consistency.LINEARIZABLE), watches, readers, new Grants());
     }
 
-    private Queues(KeyValueService service, Watches watches, Executor readers, Grants grants) {
+    private Queues(Function<Operation, CompletableFuture<Reply>> writer, Supplier<CompletableFuture<ReadView>> state, Watches watches, Executor readers, Grants grants) {
         this.grants = grants;
-        this.service = service;
+        this.writer = writer;
+this.state = state;
         this.watches = watches;
         this.readers = readers;
     }
 
-    /** The same queues with the rights of another store. */
-    public Queues of(KeyValueService other) {
-        return new Queues(other, watches, readers, grants);
+    /** The same queues with the writes and the linearizable reads of a client. */
+    public Queues of(Function<Operation, CompletableFuture<Reply>> writer, Supplier<CompletableFuture<ReadView>> state) {
+        return new Queues(writer, state, watches, readers, grants);
     }
 
     /**
@@ -78,7 +84,7 @@ public final class Queues {
                 List.of(Compare.number(key, Compare.Target.CREATE_REVISION, Compare.Result.EQUAL, 0)),
                 List.of(new Put(key, value, lease, false, false, false), owner),
                 List.of(Range.of(key), owner));
-        return service.write(txn).thenCompose(reply -> {
+        return writer.apply(txn).thenCompose(reply -> {
             Claim claim = claim(prefix, key, lease, done(reply));
             return claim.found() == null || grants.contains(claim)
                     ? CompletableFuture.completedFuture(claim)
@@ -123,7 +129,7 @@ public final class Queues {
      * {@link #leave} the queue.
      */
     public CompletableFuture<Long> awaitTurn(Claim claim) {
-        return new Turn(service, watches, readers, claim).start();
+        return new Turn(state, watches, readers, claim).start();
     }
 
     /**
@@ -143,7 +149,7 @@ public final class Queues {
                     .withRangeEnd(Keys.prefixEnd(claim.prefix()));
             delete = new Txn(List.of(isFirst), List.of(), List.of(delete));
         }
-        return service.write(new Txn(List.of(unchanged), List.of(delete), List.of()))
+        return writer.apply(new Txn(List.of(unchanged), List.of(delete), List.of()))
                 .thenApply(Queues::done);
     }
 
@@ -159,7 +165,7 @@ public final class Queues {
 
     private CompletableFuture<TxnReply> ifOwned(byte[] key, long createRevision, TxnOperation operation) {
         Compare owned = Compare.number(key, Compare.Target.CREATE_REVISION, Compare.Result.EQUAL, createRevision);
-        return service.write(new Txn(List.of(owned), List.of(operation), List.of()))
+        return writer.apply(new Txn(List.of(owned), List.of(operation), List.of()))
                 .thenApply(Queues::done);
     }
 

@@ -1,7 +1,5 @@
 package dev.paxoskv.node.service.lock;
 
-import dev.paxoskv.node.replica.KeyValueService;
-import dev.paxoskv.node.replica.KeyValueService.Consistency;
 import dev.paxoskv.node.statemachine.ReadView;
 import dev.paxoskv.node.statemachine.command.KeyValue;
 import dev.paxoskv.node.statemachine.command.Operation.Bounds;
@@ -16,6 +14,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,14 +24,14 @@ import org.jspecify.annotations.Nullable;
 final class Turn {
     private static final long PAUSE_MILLIS = 100;
 
-    private final KeyValueService service;
+    private final Supplier<CompletableFuture<ReadView>> state;
     private final Watches watches;
     private final Executor readers;
     private final Claim claim;
     private final CompletableFuture<Long> first = new CompletableFuture<>();
 
-    Turn(KeyValueService service, Watches watches, Executor readers, Claim claim) {
-        this.service = service;
+    Turn(Supplier<CompletableFuture<ReadView>> state, Watches watches, Executor readers, Claim claim) {
+        this.state = state;
         this.watches = watches;
         this.readers = readers;
         this.claim = claim;
@@ -44,7 +43,7 @@ final class Turn {
     }
 
     private void look() {
-        var _ = service.read(Consistency.LINEARIZABLE)
+        var _ = state.get()
                 .thenAcceptAsync(this::look, readers)
                 .exceptionally(failure -> {
                     if (isOverload(failure.getCause())) {

@@ -12,23 +12,23 @@ import dev.paxoskv.node.statemachine.command.ErrorCode;
 import dev.paxoskv.node.statemachine.command.Operation;
 import dev.paxoskv.node.statemachine.command.Principal;
 import dev.paxoskv.node.statemachine.command.Reply;
+import jakarta.ws.rs.PUT;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import org.junit.jupiter.api.Test;
 
-class AuthorizedStoreTest {
+class AccessTest {
     private static final Operation PUT = Operation.Put.of(new byte[1], new byte[0]);
 
     private final LocalKeyValueService node = new LocalKeyValueService();
-    private final AuthorizedStore client = store(Principal.UNCHECKED, false);
 
     /** The node learns that authentication is enabled after the arrival of the request, and before it uses the store. */
     @Test
     void aRequestWithAnUncheckedLoginFailsWithoutEffect() {
         enableAuthentication();
         long revision = node.status().revision();
-        assertCanBeRepeated(client.write(PUT));
-        assertCanBeRepeated(client.read(Consistency.LINEARIZABLE));
+        assertCanBeRepeated(access(false).propose(from(Principal.UNCHECKED), PUT));
+        assertCanBeRepeated(access(false).state(from(Principal.UNCHECKED), Consistency.LINEARIZABLE));
         assertThat(node.status().revision()).isEqualTo(revision);
     }
 
@@ -52,9 +52,9 @@ class AuthorizedStoreTest {
     void onlyRootChangesQuotasWhileTheAdministrationIsProtected() {
         Operation quota = new Operation.SetQuota(new byte[0], 10, 0);
         assertThatThrownBy(
-                        () -> protectedStore(Principal.ANONYMOUS).write(quota).join())
+                        () -> access(true).propose(from(Principal.ANONYMOUS), quota).join())
                 .hasCauseInstanceOf(ProtectedAdministrationException.class);
-        assertThat(protectedStore(Principal.ofCertificate("root")).write(quota).join())
+        assertThat(access(true).propose(from(Principal.ofCertificate("root")), quota).join())
                 .isInstanceOf(Reply.QuotaReply.class);
     }
 
@@ -65,7 +65,7 @@ class AuthorizedStoreTest {
     }
 
     private Reply putAs(Principal caller) {
-        return protectedStore(caller).write(PUT).join();
+        return access(true).propose(from(caller), PUT).join();
     }
 
     private static void assertFailure(Reply reply, ErrorCode code) {
@@ -75,14 +75,14 @@ class AuthorizedStoreTest {
                         failure -> assertThat(failure.code()).isEqualTo(code));
     }
 
-    private AuthorizedStore protectedStore(Principal caller) {
-        return store(caller, true);
-    }
+private Access access(boolean protectsAdministration) {
+return new Access(node, new Turns(node, ReplicaOptions.defaults()), protectsAdministration);
+}
 
-    private AuthorizedStore store(Principal caller, boolean protectsAdministration) {
+    private static RequestContext from(Principal caller) {
         RequestContext request = new RequestContext();
         request.identify(caller);
-        return new AuthorizedStore(node, new Turns(node, ReplicaOptions.defaults()), request, protectsAdministration);
+        return request;
     }
 
     private static void assertCanBeRepeated(CompletableFuture<?> answer) {
