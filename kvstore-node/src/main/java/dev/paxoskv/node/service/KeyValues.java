@@ -1,33 +1,116 @@
 package dev.paxoskv.node.service;
 
+import dev.paxoskv.node.browse.Folder;
+import dev.paxoskv.node.browse.Grouping;
+import dev.paxoskv.node.browse.Search;
 import dev.paxoskv.node.replica.KeyValueService.Consistency;
 import dev.paxoskv.node.service.lock.StoreException;
 import dev.paxoskv.node.statemachine.ReadView;
+import dev.paxoskv.node.statemachine.RevisionTimes;
+import dev.paxoskv.node.statemachine.command.Compare;
 import dev.paxoskv.node.statemachine.command.ErrorCode;
+import dev.paxoskv.node.statemachine.command.KeyValue;
 import dev.paxoskv.node.statemachine.command.Limits;
 import dev.paxoskv.node.statemachine.command.Operation;
+import dev.paxoskv.node.statemachine.command.Operation.DeleteRange;
+import dev.paxoskv.node.statemachine.command.Operation.Put;
 import dev.paxoskv.node.statemachine.command.Operation.Range;
+import dev.paxoskv.node.statemachine.command.Operation.TokenWrite;
 import dev.paxoskv.node.statemachine.command.Operation.Txn;
 import dev.paxoskv.node.statemachine.command.Operation.TxnOperation;
 import dev.paxoskv.node.statemachine.command.OperationValidator;
 import dev.paxoskv.node.statemachine.command.Reply;
 import dev.paxoskv.node.statemachine.command.Reply.RangeReply;
 import dev.paxoskv.node.statemachine.command.Reply.TxnReply;
+import dev.paxoskv.node.statemachine.store.Keys;
+import dev.paxoskv.node.statemachine.store.VersionCursor;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+import java.util.function.LongConsumer;
 
-/** Reads and writes keys. */
+/**
+ * Reads and writes keys, for all protocols. An encoder runs on the thread that reads, because an answer can be large. Folders
+ * and search show the newest revision, and leave out the keys that the client may not read.
+ */
 public final class KeyValues {
-    private final Access access;
+    private static final byte[] FIRST_KEY = {};
+private static final int PART_BYTES = 64 << 10;
 
-    KeyValues(Access access) {
-        this.access = access;
+private final Access access;
+private final Leases leases;
+
+    KeyValues(Access access, Leases leases) {
+this.access = access;
+this.leases = leases;
     }
 
     /** Executes a put, a delete or a transaction once, in the order of the log. */
     public CompletableFuture<Reply> write(RequestContext request, TxnOperation operation) {
         return access.write(request, operation, Reply.class);
+    }
+
+    /** Writes a key if the token is still the next one. */
+    public CompletableFuture<Reply> write(RequestContext request, TokenWrite write) {
+        return access.write(request, write, Reply.class);
+    }
+
+    /** Returns the token with which the next {@link TokenWrite} succeeds. */
+    public CompletableFuture<Long> nextToken(RequestContext request) {
+        return access.read(request, Consistency.LINEARIZABLE, view -> view.revision() + 1);
+    }
+
+    /**
+     * Writes a key if a precondition holds.
+     *
+     * @param ttl unless it is 0, the key gets a new lease of this many seconds, which expires if the put fails
+     * @param attached gets the lease, or 0, on the thread of the request before the put, whose outcome may stay unknown
+     */
+public CompletableFuture<Written> put(RequestContext request, Put put, long ttl, Precondition precondition, LongConsumer attached) {
+return resolve(request, put.key(), precondition, conditions -> {
+if (ttl == 0) {
+attached.accept(put.lease());
+return putIf(request, put, conditions);
+}
+return leases.grant(request, 0, ttl).thenCompose(lease -> {
+attached.accept(lease.id());
+return putIf(request, new Put(put.key(), put.value(), lease.id(), false, false, false), conditions);
+});
+});
+}
+
+/** Deletes a key if a precondition holds. */
+public CompletableFuture<Written> delete(RequestContext request, byte[] key, Precondition precondition) {
+return resolve(request, key, precondition, conditions -> writeIf(request, key, conditions, List.of(DeleteRange.of(key))));
+}
+
+private CompletableFuture<Written> resolve(RequestContext request, byte[] key, Precondition precondition, Function<List<Compare>, CompletableFuture<Written>> write) {
+if (precondition.alternatives().isEmpty()) {
+return write.apply(precondition.comparisons());
+}
+return find(request, key).thenApply(found -> found.map(KeyValue::modRevision).orElse(0L)).thenCompose(current -> write.apply(precondition.given(key, current)));
+}
+
+    /**
+     * Also reads the revisions of the previous version, if the client may read the key. The put does not return them, because
+     * it would return the previous value too, and every member would have to read that.
+     */
+private CompletableFuture<Written> putIf(RequestContext request, Put put, List<Compare> conditions) {
+byte[] key = put.key();
+boolean readable = access.rights(request).checkRead(key, Keys.successor(key)) == null;
+return writeIf(request, key, conditions, readable ? List.of(Range.of(key).withKeysOnly(), put) : List.of(put));
+}
+
+    private CompletableFuture<Written> writeIf(
+            RequestContext request, byte[] key, List<Compare> conditions, List<TxnOperation> writes) {
+        List<TxnOperation> otherwise =
+                conditions.isEmpty() ? List.of() : List.of(Range.of(key).withKeysOnly());
+        TxnOperation operation =
+                conditions.isEmpty() && writes.size() == 1 ? writes.getFirst() : new Txn(conditions, writes, otherwise);
+        return write(request, operation).thenApply(Written::of);
     }
 
     /** Whether a put of this client would be rejected as overload, whatever its key. Then it need not be decoded. */
@@ -40,11 +123,17 @@ public final class KeyValues {
         return CompletableFuture.failedFuture(new Turn.Rejection(access.turns().rejectPut(request)));
     }
 
-    /**
-     * Reads a range.
-     *
-     * @param encoder runs on the thread that has read, because a reply can be large
-     */
+    /** Returns the newest version of a key. */
+    public CompletableFuture<Optional<KeyValue>> find(RequestContext request, byte[] key) {
+        access.counts(request, Range.of(key));
+        return access.read(
+                request,
+                Consistency.LINEARIZABLE,
+                view -> Optional.ofNullable(key.length == 0 ? null : view.get(key))
+                        .map(entry -> Meter.sent(request, entry)));
+    }
+
+    /** Reads a range. */
     public <T> CompletableFuture<T> range(
             RequestContext request, Range range, Consistency consistency, Function<RangeReply, T> encoder) {
         return read(
@@ -85,7 +174,83 @@ public final class KeyValues {
      */
     public record RangePart(RangeReply reply, boolean last) {}
 
-    <T> CompletableFuture<T> read(
+    /** Reads the beginning of a range with a limit. Unlike {@link #range}, it does not count the keys beyond it. */
+    public <T> CompletableFuture<T> page(
+            RequestContext request, Range range, Consistency consistency, Function<RangePage, T> encoder) {
+        return read(request, range, consistency, view -> encoder.apply(new RangePage(request, view, range)));
+    }
+
+    /** The versions of a key, the newest first. They can only be read while the encoder runs. */
+    public record History(long revision, long compactRevision, RevisionTimes times, VersionCursor versions) {}
+
+    /** Reads the versions of a key at or below a revision. */
+    public <T> CompletableFuture<T> history(
+            RequestContext request, byte[] key, long from, Consistency consistency, Function<History, T> encoder) {
+        access.counts(request, Range.of(key));
+        return access.readLong(request, consistency, view -> {
+            try (ReadView.Hold _ = view.hold()) {
+                return encoder.apply(new History(
+                        view.revision(),
+                        view.compactRevision(),
+                        view.times(),
+                        Meter.sent(request, view.history(key, from))));
+            }
+        });
+    }
+
+    /** A part of all keys. */
+    public record SomeKeys(List<byte[]> keys, boolean last) {}
+
+    /** Reads all keys in order, at one revision. Do not ask for a part after the last one. */
+    public CompletableFuture<Parts<SomeKeys>> allKeys(RequestContext request) {
+        access.counts(request, Range.of(FIRST_KEY, Keys.prefixEnd(FIRST_KEY)));
+        return access.open(request, Consistency.LINEARIZABLE, view -> {
+            view.authorization().requireRead(FIRST_KEY, null); // before the hold, which only the parts can close
+            ReadView.Hold hold = view.hold();
+            VersionCursor cursor = view.cursor(FIRST_KEY, null);
+            return new Parts<>(access, request, () -> Optional.of(someKeys(request, cursor)), hold::close);
+        });
+    }
+
+    private static SomeKeys someKeys(RequestContext request, VersionCursor cursor) {
+        List<byte[]> keys = new ArrayList<>();
+        for (int bytes = 0; bytes < PART_BYTES; bytes += keys.getLast().length) {
+            if (!cursor.next()) {
+                return new SomeKeys(keys, true);
+            }
+            keys.add(cursor.key());
+            request.sent(cursor.key().length);
+        }
+        return new SomeKeys(keys, false);
+    }
+
+    /** Reads a page of the keys and folders directly below a prefix. */
+    public CompletableFuture<Folder> folder(
+            RequestContext request, Grouping grouping, byte[] start, int limit, Consistency consistency) {
+        access.counts(request, Range.of(grouping.prefix(), Keys.prefixEnd(grouping.prefix())));
+        return access.readLong(request, consistency, view -> {
+            Folder folder = Folder.read(view, grouping, start, limit);
+            folder.folders().forEach(child -> request.sent(child.prefix().length));
+            folder.keys().forEach(key -> request.sent(key.key().length));
+            return folder;
+        });
+    }
+
+    /** Searches a limited part of the keys with a prefix. */
+    public CompletableFuture<Search.Page> search(
+            RequestContext request, Search search, byte[] prefix, byte[] start, int limit, Consistency consistency) {
+        access.counts(request, Range.of(prefix, Keys.prefixEnd(prefix)));
+        return access.readLong(request, consistency, view -> {
+            Search.Page page = search.read(view, prefix, start, limit);
+            for (Search.Match match : page.matches()) {
+                request.sent(match.key().key().length);
+                request.sent(match.excerpt() == null ? 0 : match.excerpt().getBytes(StandardCharsets.UTF_8).length);
+            }
+            return page;
+        });
+    }
+
+    private <T> CompletableFuture<T> read(
             RequestContext request, Operation operation, Consistency consistency, Function<ReadView, T> reader) {
         validate(operation);
         access.counts(request, operation);

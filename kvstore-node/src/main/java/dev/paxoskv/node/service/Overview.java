@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.paxoskv.client.internal.wire.MemberStatus;
 import dev.paxoskv.node.browse.Grouping;
+import dev.paxoskv.node.browse.PrefixSizes;
 import dev.paxoskv.node.insight.ClusterStatus;
 import dev.paxoskv.node.insight.FlowLoad;
 import dev.paxoskv.node.insight.Flows;
@@ -206,6 +207,14 @@ public final class Overview {
         return askAll(new Asked(question, false))
                 .whenComplete((_, _) -> collections.release())
                 .thenApplyAsync(answers -> merge(answers, limit), thread);
+    }
+
+    /** Finds the largest groups of keys. Needs no quorum. */
+    public CompletableFuture<PrefixSizes.Report> sizes(RequestContext request, Grouping grouping, int limit) {
+        return access.readLong(
+                request.withoutClass(),
+                Consistency.STALE,
+                view -> PrefixSizes.read(view, grouping, limit, request::requireClient));
     }
 
     private static Load merge(Map<Member, PeerReports.Answer> answers, int limit) {

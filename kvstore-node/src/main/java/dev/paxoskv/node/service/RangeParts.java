@@ -18,14 +18,14 @@ final class RangeParts {
     private final ReadView view;
     private final ReadView.Hold hold;
     private final Range range;
-    private final Listings.Page page;
+    private final RangePage page;
     private long sent;
     private boolean over;
 
     RangeParts(RequestContext request, ReadView view, Range range) {
         this.view = view;
         this.range = range;
-        page = new Listings.Page(request, view, range);
+        page = new RangePage(request, view, range);
         hold = view.hold();
     }
 

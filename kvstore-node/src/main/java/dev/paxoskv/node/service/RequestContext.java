@@ -173,6 +173,11 @@ public final class RequestContext {
         return principal.equals(Principal.ANONYMOUS);
     }
 
+    /** Whether it has begun to write. On the thread of the request. */
+    public boolean writes() {
+        return write;
+    }
+
     /** Sets what the request counts as when it ends. */
     void counts(Meter by, Operation asked, boolean writes) {
         write = writes;

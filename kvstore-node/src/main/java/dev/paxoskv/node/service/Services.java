@@ -19,8 +19,6 @@ public final class Services implements AutoCloseable {
     private final Access access;
     private final Logins logins;
     private final KeyValues keyValues;
-    private final Entries entries;
-    private final Listings listings;
     private final Subscriptions subscriptions;
     private final Leases leases;
     private final Locks locks;
@@ -32,7 +30,6 @@ public final class Services implements AutoCloseable {
     private final PointsInTime pointsInTime;
     private final LogPages logPages;
     private final Reverts reverts;
-    private final Browsing browsing;
     private final Holders holders;
     private final Overview overview;
 
@@ -55,15 +52,12 @@ public final class Services implements AutoCloseable {
     public Services(Backend backend, Turns turns, Authenticator authenticator, NodeTls tls, AuditLog audit) {
         access = new Access(backend.store(), turns, tls.protectsAdministration());
         logins = new Logins(backend.store(), authenticator, tls, audit);
-        keyValues = new KeyValues(access);
-        entries = new Entries(access);
-        listings = new Listings(access, keyValues);
         subscriptions = new Subscriptions(access, backend.watches());
         leases = new Leases(access, backend.leases());
+        keyValues = new KeyValues(access, leases);
         locks = new Locks(access, leases, backend.watches());
         users = new Users(access, authenticator);
         quotas = new Quotas(access);
-        browsing = new Browsing(access);
         overview = new Overview(access, backend.cluster(), backend.watches());
         holders = new Holders(access, backend.leases());
         members = new Members(access, backend.cluster(), backend.node());
@@ -82,14 +76,6 @@ public final class Services implements AutoCloseable {
         return keyValues;
     }
 
-    public Entries entries() {
-        return entries;
-    }
-
-    public Listings listings() {
-        return listings;
-    }
-
     public Subscriptions subscriptions() {
         return subscriptions;
     }
@@ -104,10 +90,6 @@ public final class Services implements AutoCloseable {
 
     public Users users() {
         return users;
-    }
-
-    public Browsing browsing() {
-        return browsing;
     }
 
     public Overview overview() {

@@ -379,7 +379,7 @@ class TurnsTest {
     }
 
     private CompletableFuture<Long> get(String key, int port) {
-        return new KeyValues(access)
+        return new KeyValues(access, new Leases(access, store.leases()))
                 .range(
                         request("", port),
                         Operation.Range.of(bytes(key)),

@@ -21,7 +21,7 @@ public final class FolderRoute {
     /** Returns a page of the keys and folders directly below a prefix. */
     public static CompletionStage<byte[]> list(Services services, RoutingContext http) {
         RequestTarget target = Queries.of(http, "delimiter", "prefix", "start", "limit", "cursor", "consistency");
-        return services.browsing()
+        return services.keyValues()
                 .folder(
                         context(http),
                         Queries.grouping(target),

@@ -37,7 +37,7 @@ public class SearchResource {
     public CompletionStage<SearchPage> search(RoutingContext http) {
         RequestTarget target = Queries.of(http, "q", "prefix", "in", "ignore_case", "limit", "cursor", "consistency");
         Search search = new Search(text(target.bytes("q")), in(target.text("in")), target.flag("ignore_case"));
-        return services.browsing()
+        return services.keyValues()
                 .search(
                         context(http),
                         search,

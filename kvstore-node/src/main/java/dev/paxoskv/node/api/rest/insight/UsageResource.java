@@ -49,7 +49,7 @@ public class UsageResource {
     @Path("/sizes")
     public CompletionStage<Sizes> sizes(RoutingContext http) {
         RequestTarget target = Queries.of(http, "prefix", "delimiter", "limit");
-        return services.browsing()
+        return services.overview()
                 .sizes(context(http), Queries.grouping(target), Queries.limit(target, 20, 100))
                 .thenApply(report -> new Sizes(
                         report.revision(),

@@ -6,7 +6,7 @@ import dev.paxoskv.node.api.rest.request.Exchange;
 import dev.paxoskv.node.api.rest.request.Problem;
 import dev.paxoskv.node.api.rest.request.RequestTarget;
 import dev.paxoskv.node.api.rest.request.Utf8;
-import dev.paxoskv.node.service.Listings;
+import dev.paxoskv.node.service.KeyValues;
 import dev.paxoskv.node.service.Parts;
 import dev.paxoskv.node.service.Services;
 import dev.paxoskv.node.statemachine.command.Limits;
@@ -30,14 +30,14 @@ public record TokenRoutes(Services services) {
     /** Sends all keys. */
     public void listKeys(Exchange exchange) {
         exchange.onlyReads()
-                .when(services.listings().allKeys(exchange.context()), keys -> new KeyArray(exchange, keys).start());
+                .when(services.keyValues().allKeys(exchange.context()), keys -> new KeyArray(exchange, keys).start());
     }
 
     /** Sends the token for the next write. */
     public void nextToken(Exchange exchange) {
         exchange.onlyReads()
                 .when(
-                        services.entries().nextToken(exchange.context()),
+                        services.keyValues().nextToken(exchange.context()),
                         token -> exchange.end(Exchange.TEXT, Buffer.buffer(Long.toString(token))));
     }
 
@@ -45,7 +45,7 @@ public record TokenRoutes(Services services) {
     public void get(Exchange exchange) {
         byte[] key = exchange.onlyReads().target().pathAfter(KEY);
         exchange.when(
-                services.entries().find(exchange.context(), key),
+                services.keyValues().find(exchange.context(), key),
                 found -> found.ifPresentOrElse(
                         entry -> exchange.end(Exchange.TEXT, Buffer.buffer(entry.value())),
                         () -> exchange.end(Problem.ofStatus(404, "key not found"))));
@@ -61,7 +61,7 @@ public record TokenRoutes(Services services) {
             }
             TokenWrite write = new TokenWrite(key, value, token(target.text("token")));
             exchange.when(
-                    services.entries().write(exchange.context(), write),
+                    services.keyValues().write(exchange.context(), write),
                     _ -> exchange.end(Exchange.TEXT, Buffer.buffer()));
         });
     }
@@ -87,17 +87,17 @@ public record TokenRoutes(Services services) {
     }
 
     /** The keys as one JSON array, without those that are not UTF-8. The client has five minutes to read all of it. */
-    private static final class KeyArray extends ChunkedAnswer<Listings.SomeKeys> {
+    private static final class KeyArray extends ChunkedAnswer<KeyValues.SomeKeys> {
         private final long end = System.nanoTime() + TimeUnit.MINUTES.toNanos(5);
         private String opening = "[";
         private String separator = "";
 
-        KeyArray(Exchange exchange, Parts<Listings.SomeKeys> keys) {
+        KeyArray(Exchange exchange, Parts<KeyValues.SomeKeys> keys) {
             super(exchange, keys, MediaType.APPLICATION_JSON);
         }
 
         @Override
-        protected Buffer encode(Listings.SomeKeys part) {
+        protected Buffer encode(KeyValues.SomeKeys part) {
             StringBuilder json = new StringBuilder(opening);
             opening = "";
             for (byte[] key : part.keys()) {
@@ -113,7 +113,7 @@ public record TokenRoutes(Services services) {
         }
 
         @Override
-        protected boolean isLast(Listings.SomeKeys part) {
+        protected boolean isLast(KeyValues.SomeKeys part) {
             return part.last();
         }
 

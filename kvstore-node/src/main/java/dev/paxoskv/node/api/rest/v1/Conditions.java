@@ -1,6 +1,7 @@
 package dev.paxoskv.node.api.rest.v1;
 
 import dev.paxoskv.node.api.rest.request.Problem;
+import dev.paxoskv.node.service.Precondition;
 import dev.paxoskv.node.statemachine.command.Compare;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.vertx.core.MultiMap;
@@ -36,26 +37,22 @@ final class Conditions {
         return false;
     }
 
-    /** Whether {@code If-Match} lists several tags, so that {@link #forWrite} needs the current revision of the key. */
-    static boolean hasAlternatives(MultiMap headers) {
-        return headers.getAll(HttpHeaderNames.IF_MATCH).stream().anyMatch(value -> value.contains(","));
-    }
-
-    /**
-     * Returns the precondition of a write; none if the request has no conditions.
-     *
-     * @param current the revision of the key's last write. It selects one of several tags, because all conditions of a
-     *     transaction must hold
-     */
-    static List<Compare> forWrite(MultiMap headers, byte[] key, long current) {
-        List<Compare> conditions = new ArrayList<>();
-        for (String value : headers.getAll(HttpHeaderNames.IF_MATCH)) {
-            conditions.add(
-                    value.strip().equals("*")
-                            ? Compare.number(key, Compare.Target.VERSION, Compare.Result.GREATER, 0)
-                            : Compare.number(
-                                    key, Compare.Target.MOD_REVISION, Compare.Result.EQUAL, select(value, current)));
-        }
+    /** Returns the precondition of a write. */
+static Precondition forWrite(MultiMap headers, byte[] key) {
+if (headers.contains("Idempotency-Key")) { // not ignored, because its clients rely on it when they retry
+throw Problem.invalid("Idempotency-Key is not supported;" + " send If-Match with the ETag of the key, then a retry cannot write twice");
+}
+List<Compare> conditions = new ArrayList<>();
+List<List<Long>> alternatives = new ArrayList<>();
+for (String value : headers.getAll(HttpHeaderNames.IF_MATCH)) {
+if (value.strip().equals("*")) {
+conditions.add(Compare.number(key, Compare.Target.VERSION, Compare.Result.GREATER, 0));
+} else if (value.contains(",")) {
+alternatives.add(tags(List.of(value)).stream().map(tag -> revisionOf(tag, "If-Match")).toList());
+} else {
+conditions.add(Compare.number(key, Compare.Target.MOD_REVISION, Compare.Result.EQUAL, revisionOf(value, "If-Match")));
+}
+}
         for (String tag : tags(headers.getAll(HttpHeaderNames.IF_NONE_MATCH))) {
             conditions.add(
                     tag.equals("*")
@@ -66,14 +63,7 @@ final class Conditions {
                                     Compare.Result.NOT_EQUAL,
                                     revisionOf(tag, "If-None-Match")));
         }
-        return conditions;
-    }
-
-    private static long select(String ifMatch, long current) {
-        List<Long> revisions = tags(List.of(ifMatch)).stream()
-                .map(tag -> revisionOf(tag, "If-Match"))
-                .toList();
-        return revisions.contains(current) ? current : revisions.getFirst();
+        return new Precondition(conditions, alternatives);
     }
 
     private static List<String> tags(List<String> values) {

@@ -8,7 +8,7 @@ import dev.paxoskv.node.api.rest.request.Measured;
 import dev.paxoskv.node.api.rest.request.Parameters;
 import dev.paxoskv.node.api.rest.request.Problem;
 import dev.paxoskv.node.api.rest.request.RequestTarget;
-import dev.paxoskv.node.service.Listings;
+import dev.paxoskv.node.service.KeyValues;
 import dev.paxoskv.node.service.PointsInTime;
 import dev.paxoskv.node.service.Services;
 import dev.paxoskv.node.statemachine.store.VersionCursor;
@@ -28,10 +28,10 @@ import java.util.concurrent.CompletionStage;
 public class HistoryResource {
     private static final int DEFAULT_LIMIT = 100;
 
-    private final Listings listings;
+    private final KeyValues keyValues;
 
     HistoryResource(Services services) {
-        listings = services.listings();
+        keyValues = services.keyValues();
     }
 
     /** Returns one page. */
@@ -46,7 +46,7 @@ public class HistoryResource {
             throw Problem.invalid("invalid limit " + limit + ": expected at most " + ListRequest.MAX_LIMIT
                     + "; use the cursor of the response to read the next page");
         }
-        return listings.history(context(http), key, from, target.consistency(), history -> page(history, limit));
+        return keyValues.history(context(http), key, from, target.consistency(), history -> page(history, limit));
     }
 
     private static byte[] key(RequestTarget target) {
@@ -62,7 +62,7 @@ public class HistoryResource {
         return Parameters.key("the key", key);
     }
 
-    private static byte[] page(Listings.History history, long limit) {
+    private static byte[] page(KeyValues.History history, long limit) {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         return Json.object(out, json -> {
             json.writeStringField("revision", Long.toString(history.revision()));

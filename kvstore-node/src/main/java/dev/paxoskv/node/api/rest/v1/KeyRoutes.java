@@ -6,20 +6,20 @@ import dev.paxoskv.node.api.rest.request.Problem;
 import dev.paxoskv.node.api.rest.request.ProblemException;
 import dev.paxoskv.node.api.rest.request.RequestTarget;
 import dev.paxoskv.node.replica.KeyValueService.Consistency;
-import dev.paxoskv.node.service.Entries;
+import dev.paxoskv.node.service.Precondition;
 import dev.paxoskv.node.service.Services;
-import dev.paxoskv.node.statemachine.command.Compare;
+import dev.paxoskv.node.service.Written;
 import dev.paxoskv.node.statemachine.command.KeyValue;
 import dev.paxoskv.node.statemachine.command.Limits;
+import dev.paxoskv.node.statemachine.command.Operation.Put;
 import dev.paxoskv.node.statemachine.command.Operation.Range;
 import dev.paxoskv.node.statemachine.command.Reply.RangeReply;
 import io.netty.handler.codec.http.HttpHeaderNames;
-import io.vertx.core.MultiMap;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpServerResponse;
 import jakarta.ws.rs.core.MediaType;
-import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongConsumer;
@@ -79,34 +79,20 @@ public record KeyRoutes(Services services) {
         exchange.readBody(Limits.DEFAULT.maxValueBytes(), value -> {
             RequestTarget target = exchange.target().requireOnly(RequestTarget.KEY_BASE64, "lease", "ttl");
             byte[] key = key(target);
-            withConditions(
-                    exchange,
-                    key,
-                    conditions -> withLease(exchange, target, lease -> {
-                        describeLease(exchange.response(), lease);
-                        exchange.when(
-                                services.entries().put(exchange.context(), key, value, lease, conditions),
-                                written -> answerPut(exchange, written));
-                    }));
+            Precondition precondition = Conditions.forWrite(exchange.request().headers(), key);
+String id = target.text("lease");
+String ttl = target.text("ttl");
+if (id != null && ttl != null) {
+throw Problem.invalid("lease and ttl cannot be combined");
+}
+Put put = new Put(key, value, id == null ? 0 : Parameters.leaseId("lease", id), false, false, false);
+long seconds = ttl == null ? 0 : Parameters.seconds("ttl", ttl, 1);
+LongConsumer attached = lease -> describeLease(exchange.response(), lease);
+whenWritten(exchange, services.keyValues().put(exchange.context(), put, seconds, precondition, attached), written -> answerPut(exchange, written));
         });
     }
 
-    /** Continues with 0, the parameter {@code lease}, or a new lease with the {@code ttl}, which expires if the put fails. */
-    private void withLease(Exchange exchange, RequestTarget target, LongConsumer next) {
-        String id = target.text("lease");
-        String ttl = target.text("ttl");
-        if (ttl == null) {
-            next.accept(id == null ? 0 : Parameters.leaseId("lease", id));
-        } else if (id == null) {
-            exchange.when(
-                    services.leases().grant(exchange.context(), 0, Parameters.seconds("ttl", ttl, 1)),
-                    granted -> next.accept(granted.id()));
-        } else {
-            throw Problem.invalid("lease and ttl cannot be combined");
-        }
-    }
-
-    private static void answerPut(Exchange exchange, Entries.Written put) {
+    private static void answerPut(Exchange exchange, Written put) {
         HttpServerResponse response = requireSuccess(exchange, put);
         KeyValue before = put.before();
         if (before != null) {
@@ -122,38 +108,22 @@ public record KeyRoutes(Services services) {
     /** Deletes a key. */
     public void delete(Exchange exchange) {
         byte[] key = key(exchange.target().requireOnly(RequestTarget.KEY_BASE64));
-        withConditions(
-                exchange,
-                key,
-                conditions ->
-                        exchange.when(services.entries().delete(exchange.context(), key, conditions), deletion -> {
+        Precondition precondition = Conditions.forWrite(exchange.request().headers(), key);
+whenWritten(exchange, services.keyValues().delete(exchange.context(), key, precondition), deletion -> {
                             requireSuccess(exchange, deletion);
                             if (!deletion.existed()) {
                                 throw new ProblemException(Problem.noKey());
                             }
                             exchange.end(204);
-                        }));
+});
     }
 
-    private void withConditions(Exchange exchange, byte[] key, Consumer<List<Compare>> next) {
-        MultiMap headers = exchange.request().headers();
-        if (headers.contains(
-                "Idempotency-Key")) { // not ignored, because clients that send it rely on it when they retry
-            throw Problem.invalid("Idempotency-Key is not supported;"
-                    + " send If-Match with the ETag of the key, then a retry cannot write twice");
-        }
-        if (!Conditions.hasAlternatives(headers)) {
-            next.accept(Conditions.forWrite(headers, key, 0));
-            return;
-        }
-        exchange.when(
-                services.entries().find(exchange.context(), key),
-                found -> next.accept(Conditions.forWrite(
-                        headers, key, found.map(KeyValue::modRevision).orElse(0L))),
-                failure -> exchange.onlyReads().fail(failure));
-    }
+/** A write that fails while it reads for its precondition has no unknown outcome. */
+private static void whenWritten(Exchange exchange, CompletableFuture<Written> write, Consumer<Written> answer) {
+exchange.when(write, answer, failure -> (exchange.context().writes() ? exchange : exchange.onlyReads()).fail(failure));
+}
 
-    private static HttpServerResponse requireSuccess(Exchange exchange, Entries.Written write) {
+    private static HttpServerResponse requireSuccess(Exchange exchange, Written write) {
         HttpServerResponse response = exchange.response().putHeader(REVISION, Long.toString(write.revision()));
         if (write.succeeded()) {
             return response;

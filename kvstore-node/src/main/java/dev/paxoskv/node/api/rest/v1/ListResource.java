@@ -8,7 +8,7 @@ import dev.paxoskv.node.api.rest.request.Exchange;
 import dev.paxoskv.node.api.rest.request.Json;
 import dev.paxoskv.node.api.rest.request.Measured;
 import dev.paxoskv.node.api.rest.request.RequestTarget;
-import dev.paxoskv.node.service.Listings;
+import dev.paxoskv.node.service.RangePage;
 import dev.paxoskv.node.service.Services;
 import dev.paxoskv.node.statemachine.command.KeyValue;
 import dev.paxoskv.node.statemachine.command.Operation.Range;
@@ -51,11 +51,11 @@ public class ListResource {
                 services,
                 Exchange.of(http),
                 range,
-                read -> services.listings()
+                read -> services.keyValues()
                         .page(context(http), read, target.consistency(), page -> encode(page, read)));
     }
 
-    private static byte[] encode(Listings.Page page, Range range) {
+    private static byte[] encode(RangePage page, Range range) {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         return Json.object(out, json -> {
             json.writeStringField("revision", Long.toString(page.revision()));
