@@ -11,6 +11,7 @@ import dev.paxoskv.node.statemachine.command.Operation.KeepLeases;
 import dev.paxoskv.node.statemachine.command.Operation.RevokeLease;
 import dev.paxoskv.node.statemachine.command.Reply;
 import dev.paxoskv.node.statemachine.command.Reply.LeaseReply;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -21,6 +22,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Leases: the keys of a lease are deleted when its clients stop renewing it. */
 public final class Leases {
+    /** The limit for the leases and their keys that a list looks at. */
+    static final int MAX_EXAMINED = 100_000;
+
     private final Access access;
     private final LeaseKeeper keeper;
 
@@ -100,5 +104,36 @@ public final class Leases {
                             .toList();
                     return new AtRevision<>(view.revision(), ids);
                 }));
+    }
+
+    /** A lease with its TTL and its remaining time in seconds. */
+    public record Held(long id, long ttl, long remaining, int keys, byte @Nullable [] firstKey) {}
+
+    /** Lists leases by id. Only an administrator sees those without keys, because their id is enough to revoke them. */
+    public CompletableFuture<Some<Held>> inUse(RequestContext request, int limit) {
+        return access.readLong(request, Consistency.LINEARIZABLE, view -> {
+            view.authorization().requireLogin();
+            boolean isAdministrator = view.authorization().isAdministrator();
+            Collection<Lease> all = view.leases().all();
+            List<Held> found = all.stream()
+                    .limit(MAX_EXAMINED)
+                    .filter(lease -> lease.keyCount() > 0 || isAdministrator)
+                    .filter(view.authorization()::readsKeysOf)
+                    .limit(limit + 1L)
+                    .map(this::held)
+                    .toList();
+            List<Held> shown = Some.fitting(found, limit, held -> held.firstKey() == null ? 0 : held.firstKey().length);
+            return new Some<>(view.revision(), shown, shown.size() < found.size() || all.size() > MAX_EXAMINED);
+        });
+    }
+
+    Held held(Lease lease) {
+        List<byte[]> first = lease.firstKeys(1);
+        return new Held(
+                lease.id(),
+                lease.ttl(),
+                keeper.remaining(lease),
+                lease.keyCount(),
+                first.isEmpty() ? null : first.getFirst());
     }
 }

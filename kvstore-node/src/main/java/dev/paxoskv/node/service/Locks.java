@@ -1,28 +1,43 @@
 package dev.paxoskv.node.service;
 
+import dev.paxoskv.client.internal.wire.UsageWire.Held;
 import dev.paxoskv.node.replica.KeyValueService.Consistency;
 import dev.paxoskv.node.service.lock.Claim;
 import dev.paxoskv.node.service.lock.Queues;
+import dev.paxoskv.node.service.lock.StoreException;
+import dev.paxoskv.node.statemachine.Lease;
+import dev.paxoskv.node.statemachine.ReadView;
 import dev.paxoskv.node.statemachine.command.KeyValue;
 import dev.paxoskv.node.statemachine.command.Operation.DeleteRange;
+import dev.paxoskv.node.statemachine.command.Operation.Range;
 import dev.paxoskv.node.statemachine.command.Reply.DeleteReply;
+import dev.paxoskv.node.statemachine.command.Reply.RangeReply;
 import dev.paxoskv.node.statemachine.command.Reply.TxnReply;
 import dev.paxoskv.node.statemachine.store.Keys;
+import dev.paxoskv.node.statemachine.store.VersionCursor;
 import dev.paxoskv.node.watch.WatchRequest;
 import dev.paxoskv.node.watch.Watches;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Locks and elections, which end with a lease. An election is a lock whose value names the leader. See {@link Queues}. */
 public final class Locks {
     /** The TTL in seconds of a lease for clients without one; the same as etcd's. */
     private static final long DEFAULT_TTL = 60;
+
+    private static final int KEYS_OF_LEASE = 1000;
+    private static final int VALUE_BYTES = 1024;
 
     private final Access access;
     private final Leases leases;
@@ -164,5 +179,73 @@ return queues.of(operation -> access.propose(own, operation), () -> access.state
     public static WatchRequest contenders(byte[] name, long fromRevision) {
         byte[] prefix = Queues.prefix(name);
         return WatchRequest.ofKey(prefix, fromRevision).withRangeEnd(Keys.prefixEnd(prefix));
+    }
+
+    /** A lock, and the number of its owner and waiters. */
+    public record Lock(byte[] name, int contenders) {}
+
+    /** A place in a queue, with its value unless that is large. A key without a lease is no contender's, and blocks the lock too. */
+    public record Waiter(
+            byte[] key,
+            long createRevision,
+            byte[] value,
+            Leases.@Nullable Held lease) {}
+
+    /** The start of a queue, the owner first, and its length. */
+    public record Line(long revision, long count, List<Waiter> waiters) {}
+
+    /** Lists the readable locks and elections by name. The store has no list of them: their keys end with the id of their lease. */
+    public CompletableFuture<Some<Lock>> list(RequestContext request, int limit) {
+        return access.readLong(request, Consistency.LINEARIZABLE, view -> {
+            view.authorization().requireLogin();
+            Map<byte[], Integer> contenders = new TreeMap<>(Keys.ORDER);
+            Iterator<Lease> all = view.leases().all().iterator();
+            boolean skipped = false;
+            for (int examined = 0; all.hasNext() && examined < Leases.MAX_EXAMINED; examined++) {
+                Lease lease = all.next();
+                List<byte[]> keys = lease.firstKeys(KEYS_OF_LEASE);
+                examined += keys.size();
+                skipped |= lease.keyCount() > KEYS_OF_LEASE;
+                lockNames(view, lease.id(), keys).forEach(name -> contenders.merge(name, 1, Integer::sum));
+            }
+            List<Lock> found = contenders.entrySet().stream()
+                    .map(lock -> new Lock(lock.getKey(), lock.getValue()))
+                    .toList();
+            List<Lock> shown = Some.fitting(found, limit, lock -> lock.name().length);
+            return new Some<>(view.revision(), shown, skipped || all.hasNext() || shown.size() < found.size());
+        });
+    }
+
+    private static Stream<byte[]> lockNames(ReadView view, long lease, List<byte[]> keys) {
+        byte[] end = Queues.key(new byte[0], lease);
+        return keys.stream()
+                .filter(key -> key.length >= end.length
+                        && Arrays.equals(key, key.length - end.length, key.length, end, 0, end.length))
+                .filter(key -> view.authorization().checkRead(key, Keys.successor(key)) == null)
+                .map(key -> Arrays.copyOf(key, key.length - end.length));
+    }
+
+    /** Reads the queue of a lock. Needs the right to read all of it. */
+    public CompletableFuture<Line> queue(RequestContext request, byte[] name, int limit) {
+        Range oldest = Queues.oldest(Queues.prefix(name)).withKeysOnly().withLimit(limit);
+        return access.readLong(request.about(oldest.key()), Consistency.LINEARIZABLE, view -> {
+            try (ReadView.Hold _ = view.hold()) {
+                RangeReply reply = StoreException.unlessFailed(view.range(oldest), RangeReply.class);
+                List<KeyValue> shown = Some.fitting(reply.kvs(), limit, entry -> entry.key().length);
+                return new Line(
+                        view.revision(),
+                        reply.count(),
+                        shown.stream().map(entry -> waiter(view, entry)).toList());
+            }
+        });
+    }
+
+    private Waiter waiter(ReadView view, KeyValue entry) {
+        VersionCursor at = view.cursor(entry.key(), Keys.successor(entry.key()));
+        byte[] value = at.next() && at.info().valueBytes() <= VALUE_BYTES
+                ? at.version().value()
+                : new byte[0];
+        Lease lease = view.leases().find(entry.lease());
+        return new Waiter(entry.key(), entry.createRevision(), value, lease == null ? null : leases.held(lease));
     }
 }

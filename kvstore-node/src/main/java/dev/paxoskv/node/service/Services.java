@@ -30,7 +30,6 @@ public final class Services implements AutoCloseable {
     private final PointsInTime pointsInTime;
     private final LogPages logPages;
     private final Reverts reverts;
-    private final Holders holders;
     private final Overview overview;
 
     /** The parts of a node below the services. */
@@ -59,7 +58,6 @@ public final class Services implements AutoCloseable {
         users = new Users(access, authenticator);
         quotas = new Quotas(access);
         overview = new Overview(access, backend.cluster(), backend.watches());
-        holders = new Holders(access, backend.leases());
         members = new Members(access, backend.cluster(), backend.node());
         classes = new Classes(access, members);
         pointsInTime = new PointsInTime(access, backend.log());
@@ -94,10 +92,6 @@ public final class Services implements AutoCloseable {
 
     public Overview overview() {
         return overview;
-    }
-
-    public Holders holders() {
-        return holders;
     }
 
     /** Who the client is and what it may do. Needs no quorum. */

@@ -29,8 +29,7 @@ public class LockListResource {
     /** Returns the locks that have an owner. */
     @GET
     public CompletionStage<LockWire.All> locks(RoutingContext http) {
-        return services.holders()
-                .locks(context(http), Queries.limit(Queries.of(http, "limit"), 100, 1000))
+        return services.locks().list(context(http), Queries.limit(Queries.of(http, "limit"), 100, 1000))
                 .thenApply(some -> new LockWire.All(
                         some.revision(),
                         some.items().stream()

@@ -7,7 +7,8 @@ import dev.paxoskv.client.internal.wire.LockWire;
 import dev.paxoskv.client.model.Bytes;
 import dev.paxoskv.node.api.rest.request.Measured;
 import dev.paxoskv.node.api.rest.request.Parameters;
-import dev.paxoskv.node.service.Holders;
+import dev.paxoskv.node.service.Leases;
+import dev.paxoskv.node.service.Locks;
 import dev.paxoskv.node.service.Services;
 import io.vertx.ext.web.RoutingContext;
 import jakarta.inject.Singleton;
@@ -33,7 +34,7 @@ public class QueueResource {
     /** Returns the start of the queue, the owner first. */
     @GET
     public CompletionStage<LockWire.Queue> queue(RoutingContext http, @RestPath String name) {
-        return services.holders()
+        return services.locks()
                 .queue(context(http), name.getBytes(UTF_8), Queries.limit(Queries.of(http, "limit"), 100, 1000))
                 .thenApply(line -> new LockWire.Queue(
                         line.revision(),
@@ -41,8 +42,8 @@ public class QueueResource {
                         line.waiters().stream().map(QueueResource::encode).toList()));
     }
 
-private static LockWire.Waiter encode(Holders.Waiter waiter) {
-Holders.Held lease = waiter.lease();
+private static LockWire.Waiter encode(Locks.Waiter waiter) {
+Leases.Held lease = waiter.lease();
 return new LockWire.Waiter(Bytes.of(waiter.key()), waiter.createRevision(), Bytes.of(waiter.value()), lease == null ? null : new LockWire.Life(Parameters.hex(lease.id()), lease.ttl(), lease.remaining()));
 }
 }

@@ -13,7 +13,7 @@ import dev.paxoskv.node.api.rest.request.Measured;
 import dev.paxoskv.node.api.rest.request.Parameters;
 import dev.paxoskv.node.api.rest.request.RequestTarget;
 import dev.paxoskv.node.insight.Usage;
-import dev.paxoskv.node.service.Holders;
+import dev.paxoskv.node.service.Leases;
 import dev.paxoskv.node.service.Services;
 import io.vertx.ext.web.RoutingContext;
 import jakarta.inject.Singleton;
@@ -66,13 +66,12 @@ public class UsageResource {
     @GET
     @Path("/leases")
     public CompletionStage<HeldLeases> leases(RoutingContext http) {
-        return services.holders()
-                .leases(context(http), Queries.limit(Queries.of(http, "limit"), 100, 1000))
+        return services.leases().inUse(context(http), Queries.limit(Queries.of(http, "limit"), 100, 1000))
                 .thenApply(some -> new HeldLeases(
                         some.revision(), some.items().stream().map(UsageResource::held).toList(), some.more()));
     }
 
-private static Held held(Holders.Held lease) {
+private static Held held(Leases.Held lease) {
 Bytes first = lease.firstKey() == null ? null : Bytes.of(lease.firstKey());
 return new Held(Parameters.hex(lease.id()), lease.ttl(), lease.remaining(), lease.keys(), first);
 }
