@@ -2,6 +2,7 @@ package dev.paxoskv.node.service;
 
 import dev.paxoskv.node.replica.KeyValueService.Consistency;
 import dev.paxoskv.node.service.members.MemberChanges;
+import dev.paxoskv.node.service.members.Membership;
 import dev.paxoskv.node.statemachine.DeniedException;
 import dev.paxoskv.node.statemachine.command.ErrorCode;
 import dev.paxoskv.node.statemachine.command.Limits;
@@ -21,11 +22,11 @@ public final class Classes {
     private static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(2);
 
     private final Access access;
-    private final Members members;
+    private final Membership cluster;
 
-    Classes(Access access, Members members) {
+    Classes(Access access, Membership cluster) {
         this.access = access;
-        this.members = members;
+        this.cluster = cluster;
     }
 
     /** All classes, by name. */
@@ -43,8 +44,8 @@ public final class Classes {
      */
     public CompletableFuture<Long> set(RequestContext request, RequestClass rule) {
         SetClass change = new SetClass(rule);
-        return members.administer(request, OperationText.of(change))
-                .thenCompose(cluster ->
+        return access.administerCluster(request, OperationText.of(change))
+                .thenCompose(_ ->
                         new MemberChanges(cluster, System.nanoTime() + RETRY_NANOS).requireLevel(Limits.CLASSES_LEVEL))
                 .exceptionallyCompose(failure -> CompletableFuture.failedFuture(
                         failure.getCause() instanceof MemberChanges.Rejection
@@ -56,8 +57,8 @@ public final class Classes {
     /** Removes a class, and completes with the revision of the store. */
     public CompletableFuture<Long> remove(RequestContext request, String name) {
         RemoveClass change = new RemoveClass(name);
-        return members.administer(request, OperationText.of(change))
-                .thenCompose(cluster -> cluster.view().featureLevel() < Limits.CLASSES_LEVEL
+        return access.administerCluster(request, OperationText.of(change))
+                .thenCompose(_ -> cluster.view().featureLevel() < Limits.CLASSES_LEVEL
                         ? CompletableFuture.failedFuture(new DeniedException(ErrorCode.CLASS_NOT_FOUND))
                         : write(request, change));
     }

@@ -1,14 +1,23 @@
 package dev.paxoskv.node.service;
 
-import dev.paxoskv.node.replica.ClusterAdmin;
+import dev.paxoskv.node.paxos.model.ChangeOutcome;
+import dev.paxoskv.node.paxos.model.Member;
+import dev.paxoskv.node.paxos.model.MemberId;
 import dev.paxoskv.node.replica.ClusterView;
-import dev.paxoskv.node.replica.NodeAdmin;
+import dev.paxoskv.node.service.members.Candidate;
 import dev.paxoskv.node.service.members.MemberChanges;
 import dev.paxoskv.node.service.members.Membership;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 
-/** The members of the cluster. */
+/**
+ * The members of the cluster. A change with an epoch is {@linkplain Membership tried once}, and one without is
+ * {@linkplain MemberChanges retried}. Suppliers can throw if their input is invalid: a client without the permission is not
+ * told why.
+ */
 public final class Members {
     /** The time to retry a change if the client has set no deadline. */
     private static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(30);
@@ -19,9 +28,9 @@ public final class Members {
     private final Access access;
     private final Membership membership;
 
-    Members(Access access, ClusterAdmin cluster, NodeAdmin node) {
+    Members(Access access, Membership membership) {
         this.access = access;
-        membership = new Membership(cluster, node);
+        this.membership = membership;
     }
 
     /** The cluster as this node knows it, in every state. If it is {@code confirmed}, it is no older than the request. */
@@ -35,18 +44,78 @@ public final class Members {
         return membership.isOpenToAnyone(access.node().auth());
     }
 
-    /**
-     * Permits changes of the members or the leader, each for the epoch that it names.
-     *
-     * @param what the change, for the audit log
-     */
-    public CompletableFuture<Membership> administer(RequestContext request, String what) {
-        return access.administerCluster(request, what).thenApply(_ -> membership);
-    }
+/** An argument with the text that the client sent for it, which goes into the audit log even if it is invalid. */
+public record Given<T>(String text, Supplier<T> parser) {}
 
-    /** The same for clients that do not know epochs. */
-    public CompletableFuture<MemberChanges> administerWithoutEpoch(RequestContext request, String what) {
-        long end = System.nanoTime() + Math.min(RETRY_NANOS, request.remainingNanos() - MARGIN_NANOS);
-        return administer(request, what).thenApply(permitted -> new MemberChanges(permitted, end));
-    }
+/** A new member, and a configuration that has it. */
+public record Joined(Member member, ClusterView view) {}
+
+/** Adds a learner. */
+public CompletableFuture<Membership.Added> add(RequestContext request, LongSupplier epoch, Supplier<Candidate> node) {
+return once(request, "add a member", () -> membership.add(epoch.getAsLong(), node.get()));
+}
+
+/** See {@link MemberChanges#add}. */
+public CompletableFuture<Joined> add(RequestContext request, Given<String> peer, boolean asLearner, Supplier<RuntimeException> taken) {
+return retried(request, "add member " + peer.text(), changes -> {
+String address = peer.parser().get();
+return changes.add(address, asLearner, taken).thenApply(view -> new Joined(MemberChanges.at(view, address).orElseThrow(), view));
+});
+}
+
+/** Promotes a learner that has caught up to a voter. */
+public CompletableFuture<ChangeOutcome> promote(RequestContext request, LongSupplier epoch, Given<MemberId> member) {
+return once(request, "promote member " + member.text(), () -> membership.promote(epoch.getAsLong(), member.parser().get()));
+}
+
+public CompletableFuture<ClusterView> promote(RequestContext request, MemberId member) {
+return retried(request, "promote member " + member, changes -> changes.promote(member));
+}
+
+/** Removes a member permanently. */
+public CompletableFuture<ChangeOutcome> remove(RequestContext request, LongSupplier epoch, Given<MemberId> member) {
+return once(request, "remove member " + member.text(), () -> membership.remove(epoch.getAsLong(), member.parser().get()));
+}
+
+public CompletableFuture<ClusterView> remove(RequestContext request, MemberId member) {
+return retried(request, "remove member " + member, changes -> changes.remove(member));
+}
+
+/** Changes the name or the addresses of a member. */
+public CompletableFuture<ChangeOutcome> update(RequestContext request, LongSupplier epoch, Given<Candidate> member) {
+return once(request, "update member " + member.text(), () -> membership.update(epoch.getAsLong(), member.parser().get()));
+}
+
+public CompletableFuture<ClusterView> update(RequestContext request, MemberId member, Supplier<String> peer) {
+return retried(request, "update member " + member, changes -> changes.update(member, peer));
+}
+
+/** Transfers the leadership to a voter, or with {@link MemberId#NONE} to the most up-to-date one. */
+public CompletableFuture<ChangeOutcome> transfer(RequestContext request, Supplier<MemberId> target) {
+return once(request, "transfer the leadership", () -> membership.transfer(target.get()));
+}
+
+/** The same for a client that must name the voter. */
+public CompletableFuture<ChangeOutcome> transferTo(RequestContext request, MemberId target) {
+return once(request, "transfer the leadership to " + target, () -> {
+if (target.equals(MemberId.NONE)) {
+throw new MemberChanges.Rejection(ChangeOutcome.Reason.BAD_TARGET);
+}
+return membership.transfer(target);
+});
+}
+
+/** Returns the error for a request that names an unknown member. */
+public static ChangeOutcome.Rejected noSuchMember(MemberId member) {
+return Membership.noSuchMember(member);
+}
+
+private <T> CompletableFuture<T> once(RequestContext request, String what, Supplier<CompletableFuture<T>> change) {
+return access.administerCluster(request, what).thenCompose(_ -> change.get());
+}
+
+private <T> CompletableFuture<T> retried(RequestContext request, String what, Function<MemberChanges, CompletableFuture<T>> change) {
+long end = System.nanoTime() + Math.min(RETRY_NANOS, request.remainingNanos() - MARGIN_NANOS);
+return once(request, what, () -> change.apply(new MemberChanges(membership, end)));
+}
 }

@@ -17,7 +17,7 @@ import dev.paxoskv.node.paxos.model.Member;
 import dev.paxoskv.node.paxos.model.MemberId;
 import dev.paxoskv.node.replica.ClusterView;
 import dev.paxoskv.node.service.Members;
-import dev.paxoskv.node.service.members.MemberChanges;
+import dev.paxoskv.node.service.RequestContext;
 import io.grpc.Context;
 import io.grpc.Deadline;
 import io.grpc.Status;
@@ -68,15 +68,10 @@ final class ClusterService extends ClusterGrpc.ClusterImplBase {
 
     @Override
     public void memberAdd(MemberAddRequest request, StreamObserver<MemberAddResponse> observer) {
-        change(additions.begin(observer), "add member " + request.getPeerURLsList(), changes -> {
-            String address = MemberUrls.address(request.getPeerURLsList());
-            return changes.add(address, request.getIsLearner(), ClusterService::addressTaken)
-                    .thenApply(view -> MemberAddResponse.newBuilder()
-                            .setHeader(header(view))
-                            .setMember(member(MemberChanges.at(view, address).orElseThrow()))
-                            .addAllMembers(members(view))
-                            .build());
-        });
+        List<String> urls = request.getPeerURLsList();
+var peer = new Members.Given<>(urls.toString(), () -> MemberUrls.address(urls));
+change(additions.begin(observer), context -> members.add(context, peer, request.getIsLearner(), ClusterService::addressTaken)
+.thenApply(added -> MemberAddResponse.newBuilder().setHeader(header(added.view())).setMember(member(added.member())).addAllMembers(members(added.view())).build()));
     }
 
     private static RuntimeException addressTaken() {
@@ -90,8 +85,7 @@ final class ClusterService extends ClusterGrpc.ClusterImplBase {
         MemberId member = new MemberId(request.getID());
         change(
                 promotions.begin(observer),
-                "promote member " + member,
-                changes -> changes.promote(member)
+                context -> members.promote(context, member)
                         .thenApply(view -> MemberPromoteResponse.newBuilder()
                                 .setHeader(header(view))
                                 .addAllMembers(members(view))
@@ -103,8 +97,7 @@ final class ClusterService extends ClusterGrpc.ClusterImplBase {
         MemberId member = new MemberId(request.getID());
         change(
                 removals.begin(observer),
-                "remove member " + member,
-                changes -> changes.remove(member)
+                context -> members.remove(context, member)
                         .thenApply(view -> MemberRemoveResponse.newBuilder()
                                 .setHeader(header(view))
                                 .addAllMembers(members(view))
@@ -116,21 +109,20 @@ final class ClusterService extends ClusterGrpc.ClusterImplBase {
         MemberId member = new MemberId(request.getID());
         change(
                 updates.begin(observer),
-                "update member " + member,
-                changes -> changes.update(member, () -> MemberUrls.address(request.getPeerURLsList()))
+                context -> members.update(context, member, () -> MemberUrls.address(request.getPeerURLsList()))
                         .thenApply(view -> MemberUpdateResponse.newBuilder()
                                 .setHeader(header(view))
                                 .addAllMembers(members(view))
                                 .build()));
     }
 
-    private <T> void change(Call<T> call, String what, Function<MemberChanges, CompletableFuture<T>> change) {
+    private static <T> void change(Call<T> call, Function<RequestContext, CompletableFuture<T>> change) {
         call.answer(context -> {
             Deadline deadline = Context.current().getDeadline();
             if (deadline != null) {
                 context.expiresAfter(Duration.ofNanos(deadline.timeRemaining(TimeUnit.NANOSECONDS)));
             }
-            return members.administerWithoutEpoch(context, what).thenCompose(change);
+            return change.apply(context);
         });
     }
 

@@ -82,13 +82,7 @@ final class MaintenanceService extends MaintenanceGrpc.MaintenanceImplBase {
         transfers
                 .begin(observer)
                 .answer(
-                        context -> members.administer(context, "transfer the leadership to " + target)
-                                .thenCompose(membership -> {
-                                    if (target.equals(MemberId.NONE)) {
-                                        throw new MemberChanges.Rejection(Reason.BAD_TARGET);
-                                    }
-                                    return membership.transfer(target);
-                                }),
+                        context -> members.transferTo(context, target),
                         MaintenanceService::moved);
     }
 

@@ -3,6 +3,8 @@ package dev.paxoskv.node.api.rest;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.paxoskv.node.api.rest.request.Exchange;
+import dev.paxoskv.node.paxos.model.MemberId;
+import dev.paxoskv.node.service.Members;
 import dev.paxoskv.node.service.Services;
 import dev.paxoskv.node.service.audit.AuditLog;
 import dev.paxoskv.node.tls.NodeTls;
@@ -60,7 +62,7 @@ class CertificateLoginTest {
         Services services = LocalServices.of(tls, AuditLog.to(audited::add, InstantSource.system()));
         new LoginGuard(services, LocalServices.exchanges(services)).register(router);
         router.route().handler(routing -> {
-            var _ = services.members().administer(Exchange.context(routing), "remove member 7");
+            var _ = services.members().remove(Exchange.context(routing), () -> 1, new Members.Given<>("7", () -> new MemberId(7)));
             routing.response().end();
         });
         TlsIdentity identity = tls.https().orElseThrow();

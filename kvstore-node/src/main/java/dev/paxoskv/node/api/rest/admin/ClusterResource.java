@@ -15,14 +15,13 @@ import dev.paxoskv.node.api.rest.request.Measured;
 import dev.paxoskv.node.api.rest.request.Parameters;
 import dev.paxoskv.node.api.rest.request.Problem;
 import dev.paxoskv.node.api.rest.request.ProblemException;
-import dev.paxoskv.node.paxos.model.ChangeOutcome;
 import dev.paxoskv.node.paxos.model.MemberId;
 import dev.paxoskv.node.replica.ClusterView;
 import dev.paxoskv.node.replica.NodeStatus;
 import dev.paxoskv.node.service.Members;
+import dev.paxoskv.node.service.Members.Given;
 import dev.paxoskv.node.service.Services;
 import dev.paxoskv.node.service.members.Candidate;
-import dev.paxoskv.node.service.members.Membership;
 import io.vertx.ext.web.RoutingContext;
 import jakarta.inject.Singleton;
 import jakarta.ws.rs.Consumes;
@@ -34,9 +33,9 @@ import jakarta.ws.rs.PUT;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.MediaType;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.function.Function;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
 import org.jboss.resteasy.reactive.RestPath;
 import org.jboss.resteasy.reactive.RestQuery;
@@ -103,7 +102,7 @@ public class ClusterResource {
                 .thenApply(view -> view.configuration()
                         .flatMap(configuration -> configuration.member(member))
                         .map(found -> ClusterJson.member(found, view))
-                        .orElseThrow(() -> new ProblemException(Problem.of(Membership.noSuchMember(member)))));
+                        .orElseThrow(() -> new ProblemException(Problem.of(Members.noSuchMember(member)))));
     }
 
     private CompletionStage<ClusterView> view(RoutingContext http, @Nullable String confirmed) {
@@ -116,7 +115,7 @@ public class ClusterResource {
     @Consumes(MediaType.APPLICATION_JSON)
     @Measured("leader_transfer")
     public CompletionStage<ClusterChange> transfer(RoutingContext http, Transfer body) {
-        return change(http, "transfer the leadership", cluster -> cluster.transfer(optionalId(body.memberId())));
+        return members.transfer(context(http), () -> optionalId(body.memberId())).thenApply(ClusterJson::change);
     }
 
     /** Adds a learner. */
@@ -126,15 +125,8 @@ public class ClusterResource {
     @Measured("member_add")
     public CompletionStage<RestResponse<AddedMember>> add(
             RoutingContext http, @RestQuery(EPOCH) @Nullable String epoch, NewMember body) {
-        return members.administer(context(http), "add a member")
-                .thenCompose(cluster -> cluster.add(
-                        expectedEpoch(epoch, body.expectedEpoch()),
-                        new Candidate(
-                                optionalId(body.memberId()),
-                                body.name(),
-                                body.peerAddress(),
-                                body.httpAddress(),
-                                body.grpcAddress())))
+        Supplier<Candidate> node = () -> new Candidate(optionalId(body.memberId()), body.name(), body.peerAddress(), body.httpAddress(), body.grpcAddress());
+return members.add(context(http), () -> expectedEpoch(epoch, body.expectedEpoch()), node)
                 .thenApply(added -> RestResponse.ResponseBuilder.create(
                                 RestResponse.Status.CREATED,
                                 new AddedMember(ClusterJson.change(added.outcome()), added.member().id().toString(), added.member().name()))
@@ -158,17 +150,8 @@ public class ClusterResource {
     @Measured("member_update")
     public CompletionStage<ClusterChange> update(
             RoutingContext http, @RestPath String id, @RestQuery(EPOCH) @Nullable String epoch, Update body) {
-        return change(
-                http,
-                "update member " + id,
-                cluster -> cluster.update(
-                        Parameters.expectedEpoch(epoch),
-                        new Candidate(
-                                memberId(id),
-                                body.name(),
-                                body.peerAddress(),
-                                body.httpAddress(),
-                                body.grpcAddress())));
+        Supplier<Candidate> changes = () -> new Candidate(memberId(id), body.name(), body.peerAddress(), body.httpAddress(), body.grpcAddress());
+return members.update(context(http), epoch(epoch), new Given<>(id, changes)).thenApply(ClusterJson::change);
     }
 
     /** Promotes a learner that has caught up to a voter. */
@@ -177,10 +160,7 @@ public class ClusterResource {
     @Measured("member_promote")
     public CompletionStage<ClusterChange> promote(
             RoutingContext http, @RestPath String id, @RestQuery(EPOCH) @Nullable String epoch) {
-        return change(
-                http,
-                "promote member " + id,
-                cluster -> cluster.promote(Parameters.expectedEpoch(epoch), memberId(id)));
+        return members.promote(context(http), epoch(epoch), new Given<>(id, () -> memberId(id))).thenApply(ClusterJson::change);
     }
 
     /** Removes a member permanently. If it leads, transfers the leadership first. */
@@ -189,14 +169,12 @@ public class ClusterResource {
     @Measured("member_remove")
     public CompletionStage<ClusterChange> remove(
             RoutingContext http, @RestPath String id, @RestQuery(EPOCH) @Nullable String epoch) {
-        return change(
-                http, "remove member " + id, cluster -> cluster.remove(Parameters.expectedEpoch(epoch), memberId(id)));
+        return members.remove(context(http), epoch(epoch), new Given<>(id, () -> memberId(id))).thenApply(ClusterJson::change);
     }
 
-    private CompletionStage<ClusterChange> change(
-            RoutingContext http, String what, Function<Membership, CompletableFuture<ChangeOutcome>> change) {
-        return members.administer(context(http), what).thenCompose(change).thenApply(ClusterJson::change);
-    }
+private static LongSupplier epoch(@Nullable String text) {
+return () -> Parameters.expectedEpoch(text);
+}
 
     private static MemberId memberId(String id) {
         return Parameters.memberId("the member id", id);
