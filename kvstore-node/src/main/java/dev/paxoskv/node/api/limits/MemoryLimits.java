@@ -13,11 +13,14 @@ import java.time.Duration;
  * @param json the size of an answer that is converted to JSON
  */
 public record MemoryLimits(Budget requests, Duration arrival, UnreadAnswers answers, int json) {
+/** The time in which a request has to arrive at a node. */
+public static final Duration ARRIVAL = Duration.ofMinutes(1);
+
     /** The limits of a node, for one port. */
     public static MemoryLimits ofPort() {
         return new MemoryLimits(
                 new Budget(MemoryPlan.ofProcess()::requestBytes),
-                Duration.ofMinutes(1),
+                ARRIVAL,
                 new UnreadAnswers(),
                 forJson());
     }

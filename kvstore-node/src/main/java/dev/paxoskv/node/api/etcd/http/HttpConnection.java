@@ -1,5 +1,6 @@
 package dev.paxoskv.node.api.etcd.http;
 
+import dev.paxoskv.node.api.limits.ArrivingBody;
 import dev.paxoskv.node.api.limits.ClientConnection;
 import dev.paxoskv.node.api.limits.HeadLimit;
 import dev.paxoskv.node.scope.Budget;
@@ -19,9 +20,6 @@ import io.netty.handler.codec.http.HttpUtil;
 import io.netty.handler.codec.http.HttpVersion;
 import io.netty.handler.codec.http.LastHttpContent;
 import io.netty.handler.timeout.IdleStateEvent;
-import java.io.ByteArrayOutputStream;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
@@ -36,9 +34,6 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
     /** Base64 makes a request of 2 MiB longer. */
     static final int MAX_BODY_BYTES = 4 << 20;
 
-    /** A body above the limit is read up to this size, since many clients read the answer only when they have sent all. */
-    private static final long MAX_DISCARDED_BYTES = 64L << 20;
-
     private final ClientConnection connection;
     private final HttpRequests requests;
     private final HeadLimit headLimit;
@@ -46,9 +41,7 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
     private final Duration arrival;
     private @Nullable HttpRequest request;
     private @Nullable HttpAnswer answer;
-    private ByteArrayOutputStream body = new ByteArrayOutputStream(0);
-    private long received;
-    private int rejection;
+    private ArrivingBody body;
     private boolean closing;
 
     /** Owns the memory and the deadline of the request that arrives, or of the next one. */
@@ -68,6 +61,7 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
         this.arrival = arrival;
         this.connection = connection;
         arriving = connection.scope().child();
+body = new ArrivingBody(arriving, budget, MAX_BODY_BYTES);
     }
 
     @Override
@@ -94,8 +88,6 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
         request = head;
         headLimit.complete(head.headers().contains(HttpHeaderNames.CONTENT_LENGTH)
                 || head.headers().contains(HttpHeaderNames.TRANSFER_ENCODING));
-        received = 0;
-        rejection = 0;
         closing |= !HttpUtil.isKeepAlive(head);
         arriving.schedule(context.executor(), arrival, () -> late(context));
         if (HttpUtil.is100ContinueExpected(head)) {
@@ -106,7 +98,7 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
 
     private void late(ChannelHandlerContext context) {
         if (answer == null) {
-            release();
+            arriving.end();
             closing = true;
             answer(context).sendText(408, "the body did not arrive within " + arrival.toSeconds() + " seconds\n");
         }
@@ -114,50 +106,25 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
 
     private void receive(ChannelHandlerContext context, ByteBuf content) {
         int length = content.readableBytes();
-        received += length;
-        if (rejection == 0 && received > MAX_BODY_BYTES) {
-            reject(413);
-        } else if (rejection == 0 && !arriving.takeBytes(budget, length)) {
-            reject(429);
-        }
-        if (received > MAX_DISCARDED_BYTES) {
-            var _ = context.close();
-        } else if (rejection == 0) {
-            append(content, length);
-        }
-    }
-
-    private void append(ByteBuf content, int length) {
-        try {
-            content.readBytes(body, length);
-        } catch (IOException impossible) {
-            throw new UncheckedIOException(impossible);
-        }
-    }
-
-    private void reject(int status) {
-        rejection = status;
-        release();
-    }
-
-    private void release() {
-        arriving.giveBack(budget, body.size());
-        body = new ByteArrayOutputStream(0);
+        if (!body.add(length, (bytes, at) -> content.readBytes(bytes, at, length))) {
+var _ = context.close();
+}
     }
 
     private void complete(ChannelHandlerContext context) {
 
         HttpRequest whole = request;
-        byte[] bytes = body.toByteArray();
-        release();
+        byte[] bytes = body.take();
+ArrivingBody.State state = body.state();
         arriving.end();
         arriving = connection.scope().child();
+body = new ArrivingBody(arriving, budget, MAX_BODY_BYTES);
         closing |= connection.credentials().certificateLapse() != null;
         HttpAnswer next = answer(context);
-        if (rejection == 413) {
-            next.sendText(rejection, "the body is larger than " + MAX_BODY_BYTES + " bytes\n");
-        } else if (rejection != 0) {
-            next.sendText(rejection, "too many requests arrive at once; try again later, or at another node\n");
+        if (state == ArrivingBody.State.TOO_LARGE) {
+next.sendText(413, "the body is larger than " + MAX_BODY_BYTES + " bytes\n");
+        } else if (state == ArrivingBody.State.NO_MEMORY) {
+next.sendText(429, "too many requests arrive at once; try again later, or at another node\n");
         } else if (whole != null) {
             requests.answer(whole, bytes, context.channel(), next);
         }

@@ -1,5 +1,6 @@
 package dev.paxoskv.node.api.rest.request;
 
+import dev.paxoskv.node.api.limits.MemoryLimits;
 import dev.paxoskv.node.memory.MemoryPlan;
 import dev.paxoskv.node.scope.Budget;
 import jakarta.inject.Singleton;
@@ -12,7 +13,7 @@ public final class BodyBudget extends Budget {
 
     public BodyBudget() {
         super(MemoryPlan.ofProcess()::requestBytes);
-        arrival = Duration.ofMinutes(1);
+        arrival = MemoryLimits.ARRIVAL;
     }
 
     public BodyBudget(long bytes, Duration arrival) {

@@ -1,5 +1,6 @@
 package dev.paxoskv.node.api.rest.request;
 
+import dev.paxoskv.node.api.limits.ArrivingBody;
 import dev.paxoskv.node.scope.Scope;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpHeaderValues;
@@ -19,12 +20,6 @@ import java.util.function.Consumer;
  */
 public final class BodyReader {
 
-    /**
-     * A body over the limit is read up to this size, because many clients read a response only after they have sent the
-     * whole body.
-     */
-    private static final long LONGEST_DISCARDED = 64L << 20;
-
     private final RoutingContext routing;
     private final HttpServerRequest request;
     private final Scope scope;
@@ -32,17 +27,7 @@ public final class BodyReader {
     private final BodyBudget budget;
     private final Consumer<byte[]> whole;
     private final Consumer<Problem> rejected;
-    private Buffer body = Buffer.buffer();
-    private long seen;
-
-    private Problem problem = Problem.badRequest("");
-    private State state = State.READING;
-
-    private enum State {
-        READING,
-        DISCARDING,
-        ENDED
-    }
+    private final ArrivingBody body;
 
     /**
      * Prepares to read the body of a request.
@@ -63,17 +48,15 @@ public final class BodyReader {
         this.budget = budget;
         this.whole = whole;
         this.rejected = rejected;
-        scope = call.onEnd(() -> {
-            state = State.ENDED;
-            body = Buffer.buffer();
-        });
+        scope = call.child();
+body = new ArrivingBody(scope, budget, limit);
     }
 
     /** Starts to read. */
     public void begin() {
         boolean asks = HttpHeaderValues.CONTINUE.toString().equalsIgnoreCase(request.getHeader(HttpHeaderNames.EXPECT));
         long announced = announcedLength();
-        if (announced > limit && (asks || announced > LONGEST_DISCARDED)) {
+        if (announced > limit && (asks || announced > ArrivingBody.LONGEST_DISCARDED)) {
             rejectUnread(Problem.bodyTooLarge(limit));
             return;
         }
@@ -88,7 +71,7 @@ public final class BodyReader {
             request.response().writeContinue();
         }
         request.resume();
-        if (state != State.ENDED) {
+        if (!scope.hasEnded()) {
             long deadline = routing.vertx().setTimer(budget.arrival().toMillis(), _ -> late());
             scope.onEnd(() -> routing.vertx().cancelTimer(deadline));
         }
@@ -111,40 +94,14 @@ public final class BodyReader {
         return request.version() == HttpVersion.HTTP_2;
     }
 
-    private void chunk(Buffer chunk) {
-        seen += chunk.length();
-        switch (state) {
-            case READING -> take(chunk);
-            case DISCARDING -> {
-                if (seen > LONGEST_DISCARDED) {
-                    rejectUnread(Problem.bodyTooLarge(limit));
-                }
-            }
-            case ENDED -> {
-                // the client was told to stop
-            }
-        }
-    }
-
-    private void take(Buffer chunk) {
-        if (seen > limit) {
-            discard(Problem.bodyTooLarge(limit));
-        } else if (scope.takeBytes(budget, chunk.length())) {
-            body.appendBuffer(chunk);
-        } else {
-            discard(Problem.overloaded("too many bodies arrive at once; try again later, or at another node"));
-        }
-    }
-
-    private void discard(Problem why) {
-        scope.giveBack(budget, body.length());
-        body = Buffer.buffer();
-        problem = why;
-        state = State.DISCARDING;
-    }
+private void chunk(Buffer chunk) {
+if (!scope.hasEnded() && !body.add(chunk.length(), chunk::getBytes)) {
+rejectUnread(Problem.bodyTooLarge(limit));
+}
+}
 
     private void late() {
-        if (state != State.ENDED) {
+        if (!scope.hasEnded()) {
             rejectUnread(Problem.bodyTooSlow(budget.arrival().toSeconds()));
         }
     }
@@ -162,14 +119,14 @@ public final class BodyReader {
         rejected.accept(why);
     }
 
-    private void end() {
-        State was = state;
-        byte[] bytes = body.getBytes();
-        scope.end();
-        if (was == State.READING) {
-            whole.accept(bytes);
-        } else if (was == State.DISCARDING) {
-            rejected.accept(problem);
-        }
-    }
+private void end() {
+byte[] bytes = body.take();
+if (scope.end()) {
+switch (body.state()) {
+case ACCEPTED -> whole.accept(bytes);
+case TOO_LARGE -> rejected.accept(Problem.bodyTooLarge(limit));
+case NO_MEMORY -> rejected.accept(Problem.overloaded("too many bodies arrive at once; try again later, or at another node"));
+}
+}
+}
 }
