@@ -1,10 +1,8 @@
 package dev.paxoskv.node.service.auth;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import dev.paxoskv.node.statemachine.AuthState;
 import dev.paxoskv.node.statemachine.command.Principal;
-import io.vertx.core.json.JsonObject;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.Base64;
 import java.util.List;
@@ -118,8 +116,8 @@ final class IssuedTokens implements AutoCloseable {
             return null;
         }
         try {
-            JsonObject header = json(parts[0]);
-            JsonObject claims = json(parts[1]);
+            Map<String, Object> header = json(parts[0]);
+            Map<String, Object> claims = json(parts[1]);
             for (TokenIssuer issuer : issuers) {
                 TokenIssuer.Login login = issuer.hasIssued(claims) ? issuer.verify(header, claims, token) : null;
                 if (login != null) {
@@ -127,13 +125,13 @@ final class IssuedTokens implements AutoCloseable {
                             login.users(), Math.min(login.expiry(), now + REMEMBERED.toMillis()), login.expiry());
                 }
             }
-        } catch (RuntimeException malformed) {
+        } catch (IOException | RuntimeException malformed) {
             // not valid
         }
         return null;
     }
 
-    private static JsonObject json(String part) {
-        return new JsonObject(new String(Base64.getUrlDecoder().decode(part), UTF_8));
+    private static Map<String, Object> json(String part) throws IOException {
+return KeySource.json(Base64.getUrlDecoder().decode(part), "the token");
     }
 }

@@ -1,10 +1,10 @@
 package dev.paxoskv.node.service.auth;
 
-import io.vertx.core.json.JsonArray;
-import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import org.jose4j.jwa.AlgorithmConstraints;
 import org.jose4j.jwa.AlgorithmConstraints.ConstraintType;
 import org.jose4j.jwk.PublicJsonWebKey;
@@ -44,13 +44,13 @@ final class KeySet {
      *
      * @throws IOException if it has no key that can be used
      */
-    static KeySet of(JsonObject json) throws IOException {
-        if (!(json.getValue("keys") instanceof JsonArray all) || all.size() > MAX_KEYS) {
+    static KeySet of(Map<String, Object> json) throws IOException {
+        if (!(json.get("keys") instanceof List<?> all) || all.size() > MAX_KEYS) {
             throw new IOException("the key set must have a list \"keys\" with at most " + MAX_KEYS + " keys");
         }
         List<PublicJsonWebKey> keys = new ArrayList<>();
         for (Object each : all) {
-            if (each instanceof JsonObject key) {
+            if (each instanceof Map<?, ?> key) {
                 add(key, keys);
             }
         }
@@ -60,10 +60,12 @@ final class KeySet {
         return new KeySet(List.copyOf(keys));
     }
 
-    private static void add(JsonObject json, List<PublicJsonWebKey> keys) {
-        json.remove("x5c"); // certificates expire earlier than keys
+    private static void add(Map<?, ?> json, List<PublicJsonWebKey> keys) {
+        Map<String, Object> fields = new HashMap<>();
+json.forEach((name, value) -> fields.put(String.valueOf(name), value));
+fields.remove("x5c"); // certificates expire earlier than keys
         try {
-            PublicJsonWebKey key = PublicJsonWebKey.Factory.newPublicJwk(json.getMap());
+            PublicJsonWebKey key = PublicJsonWebKey.Factory.newPublicJwk(fields);
             if (key.getUse() == null || key.getUse().equals(Use.SIGNATURE)) {
                 keys.add(key);
             }

@@ -1,9 +1,12 @@
 package dev.paxoskv.node.service.auth;
 
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.core.json.JsonReadFeature;
+import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.ObjectReader;
+import com.fasterxml.jackson.databind.json.JsonMapper;
 import dev.paxoskv.client.internal.input.TextReader;
 import dev.paxoskv.node.tls.ClientTls;
-import io.vertx.core.json.DecodeException;
-import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.InetSocketAddress;
@@ -52,7 +55,7 @@ final class KeySource {
      *
      * @throws IOException if it cannot be read, or is no JSON
      */
-    JsonObject read() throws IOException, InterruptedException {
+    Map<String, Object> read() throws IOException, InterruptedException {
         String location = options.keys();
         if (location != null && !isUrl(location)) {
             try {
@@ -72,19 +75,19 @@ final class KeySource {
     /** The issuer says where its keys are. */
     private String discover() throws IOException, InterruptedException {
         String url = options.issuer().replaceFirst("/$", "") + DISCOVERY;
-        JsonObject configuration = get(url);
-        Object issuer = configuration.getValue("issuer");
+        Map<String, Object> configuration = get(url);
+        Object issuer = configuration.get("issuer");
         if (!options.issuer().equals(issuer)) {
             throw new IOException(url + " is for the issuer " + issuer);
         }
-        if (configuration.getValue("jwks_uri") instanceof String keys && isUrl(keys)) {
+        if (configuration.get("jwks_uri") instanceof String keys && isUrl(keys)) {
             return keys;
         }
         throw new IOException(url + " has no jwks_uri");
     }
 
     /** Follows redirects itself, so that each target is checked, and only the first server gets the credentials. */
-    private JsonObject get(String url) throws IOException, InterruptedException {
+    private Map<String, Object> get(String url) throws IOException, InterruptedException {
         URI first = uri(url);
         URI target = first;
         for (int redirects = 0; redirects <= MAX_REDIRECTS; redirects++) {
@@ -180,11 +183,20 @@ final class KeySource {
         return uri;
     }
 
-    static JsonObject json(byte[] text, String location) throws IOException {
+    static Map<String, Object> json(byte[] text, String location) throws IOException {
         try {
-            return new JsonObject(new String(text, StandardCharsets.UTF_8));
-        } catch (DecodeException malformed) {
+            Map<String, Object> object = Parser.OBJECTS.readValue(new String(text, StandardCharsets.UTF_8));
+if (object == null) {
+throw new IOException(location + " has no JSON object");
+}
+return object;
+} catch (JsonProcessingException malformed) {
             throw new IOException(location + " has no JSON object", malformed);
         }
     }
+
+/** Holds the parser, so that the start of a node does not wait for it. */
+private static final class Parser {
+static final ObjectReader OBJECTS = JsonMapper.builder().enable(JsonReadFeature.ALLOW_JAVA_COMMENTS).enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS).build().readerForMapOf(Object.class);
+}
 }

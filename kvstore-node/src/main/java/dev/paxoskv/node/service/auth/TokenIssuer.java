@@ -1,11 +1,10 @@
 package dev.paxoskv.node.service.auth;
 
-import io.vertx.core.json.JsonArray;
-import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -71,20 +70,20 @@ final class TokenIssuer {
         return failures.get();
     }
 
-    boolean hasIssued(JsonObject claims) {
-        return options.issuer().equals(claims.getValue("iss"));
+    boolean hasIssued(Map<String, Object> claims) {
+        return options.issuer().equals(claims.get("iss"));
     }
 
     /** Verifies a token. Returns null if it is not valid, or not for this cluster. */
-    @Nullable Login verify(JsonObject header, JsonObject claims, String token) {
+    @Nullable Login verify(Map<String, Object> header, Map<String, Object> claims, String token) {
         long now = millis.getAsLong();
-        String key = header.getValue("kid") instanceof String id ? id : "";
+        String key = header.get("kid") instanceof String id ? id : "";
         boolean signed = keys.verifies(key, token);
         if (!signed && !keys.has(key)) {
             refresh();
         }
         refreshIfOld();
-        return (signed && isForUs(claims.getValue("aud"))) ? login(claims, now) : null;
+        return (signed && isForUs(claims.get("aud"))) ? login(claims, now) : null;
     }
 
     void refreshIfOld() {
@@ -94,15 +93,15 @@ final class TokenIssuer {
     }
 
     private boolean isForUs(@Nullable Object audience) {
-        return audience instanceof JsonArray several
+        return audience instanceof List<?> several
                 ? several.contains(options.audience())
                 : options.audience().equals(audience);
     }
 
-    private @Nullable Login login(JsonObject claims, long now) {
-        if (!(claims.getValue("exp") instanceof Number end)
-                || !(claims.getValue("nbf", 0) instanceof Number start)
-                || !(claims.getValue(options.userClaim()) instanceof String user)
+    private @Nullable Login login(Map<String, Object> claims, long now) {
+        if (!(claims.get("exp") instanceof Number end)
+                || !(claims.getOrDefault("nbf", 0) instanceof Number start)
+                || !(claims.get(options.userClaim()) instanceof String user)
                 || user.isEmpty()
                 || (options.userClaim().equals("email") && !isEmailVerified(claims))
                 || posesAs(options.groupsPrefix(), options.userPrefix(), user)) {
@@ -124,9 +123,9 @@ final class TokenIssuer {
     }
 
     /** Some providers send the claim as a string. Those that verify every address may omit it. */
-    private static boolean isEmailVerified(JsonObject claims) {
+    private static boolean isEmailVerified(Map<String, Object> claims) {
         return !claims.containsKey("email_verified")
-                || String.valueOf(claims.getValue("email_verified")).equalsIgnoreCase("true");
+                || String.valueOf(claims.get("email_verified")).equalsIgnoreCase("true");
     }
 
     /**
@@ -139,9 +138,9 @@ final class TokenIssuer {
                 && (prefix + name).startsWith(otherPrefix);
     }
 
-    private Stream<String> groups(JsonObject claims) {
-        Object groups = options.groupsClaim() == null ? null : claims.getValue(options.groupsClaim());
-        Stream<?> all = groups instanceof JsonArray several ? several.stream() : Stream.ofNullable(groups);
+    private Stream<String> groups(Map<String, Object> claims) {
+        Object groups = options.groupsClaim() == null ? null : claims.get(options.groupsClaim());
+        Stream<?> all = groups instanceof List<?> several ? several.stream() : Stream.ofNullable(groups);
         return all.filter(String.class::isInstance).map(String.class::cast);
     }
 

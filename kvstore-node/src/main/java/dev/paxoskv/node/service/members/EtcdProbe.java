@@ -1,10 +1,11 @@
 package dev.paxoskv.node.service.members;
 
+import dev.paxoskv.client.internal.wire.Wire;
 import dev.paxoskv.node.paxos.model.Member;
 import dev.paxoskv.node.replica.NodeStatus;
 import dev.paxoskv.node.replica.NodeStatus.State;
 import dev.paxoskv.node.replica.space.SpaceStatus;
-import io.vertx.core.json.JsonObject;
+import java.nio.charset.StandardCharsets;
 import java.util.Collection;
 import java.util.Locale;
 import java.util.Optional;
@@ -23,6 +24,10 @@ public record EtcdProbe(boolean good, boolean json, String body) {
     /** The name of the alarm of a node without space. */
     public static final String NO_SPACE = "NOSPACE";
 
+record Versions(String etcdserver, String etcdcluster, String storage) {}
+
+record Health(String health, String reason) {}
+
     /**
      * Returns the response to {@code GET path}; empty if the path does not exist.
      *
@@ -32,7 +37,7 @@ public record EtcdProbe(boolean good, boolean json, String body) {
     public static Optional<EtcdProbe> of(String path, boolean local, Collection<String> excluded, NodeStatus status) {
         boolean serving = status.state() == State.SERVING;
         return switch (path) {
-            case "/version" -> Optional.of(version());
+            case "/version" -> Optional.of(json(true, new Versions(API_VERSION, API_VERSION, API_VERSION)));
             case "/health" ->
                 Optional.of(health(local ? serving : status.isReady(), local || excluded.contains(NO_SPACE), status));
             case "/livez", "/livez/serializable_read" -> Optional.of(text(isLive(status), status));
@@ -56,15 +61,6 @@ public record EtcdProbe(boolean good, boolean json, String body) {
                 .anyMatch(member -> member.id().equals(status.member()) && member.role() == Member.Role.LEARNER);
     }
 
-    private static EtcdProbe version() {
-        return json(
-                true,
-                new JsonObject()
-                        .put("etcdserver", API_VERSION)
-                        .put("etcdcluster", API_VERSION)
-                        .put("storage", API_VERSION));
-    }
-
     /** Unlike in etcd, only the node's own alarm counts, because the cluster accepts writes while a quorum has space. */
     private static EtcdProbe health(boolean serves, boolean ignoresSpace, NodeStatus status) {
         if (status.space().state() != SpaceStatus.State.OK && !ignoresSpace) {
@@ -74,11 +70,11 @@ public record EtcdProbe(boolean good, boolean json, String body) {
     }
 
     private static EtcdProbe health(boolean good, String reason) {
-        return json(good, new JsonObject().put("health", Boolean.toString(good)).put("reason", reason));
+        return json(good, new Health(Boolean.toString(good), reason));
     }
 
-    private static EtcdProbe json(boolean good, JsonObject body) {
-        return new EtcdProbe(good, true, body.encode());
+    private static EtcdProbe json(boolean good, Record body) {
+        return new EtcdProbe(good, true, new String(Wire.write(body), StandardCharsets.UTF_8));
     }
 
     private static EtcdProbe text(boolean good, NodeStatus status) {

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.sun.net.httpserver.HttpServer;
 import dev.paxoskv.node.cluster.Await;
+import io.vertx.core.json.JsonObject;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -63,7 +64,7 @@ class KeySourceTest {
         Path credentials = Files.writeString(directory.resolve("token"), "secret");
         try (TestIssuer issuer = new TestIssuer()) {
             String url = redirectingTo(redirectingTo(issuer.url() + "/keys"));
-            assertThat(source(url, credentials, Map.of()).read()).isEqualTo(issuer.keys());
+            assertThat(new JsonObject(source(url, credentials, Map.of()).read())).isEqualTo(issuer.keys());
         }
         assertThat(authorizations).containsExactly("Bearer secret", "null");
     }
