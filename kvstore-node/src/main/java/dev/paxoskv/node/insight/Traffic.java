@@ -1,7 +1,6 @@
 package dev.paxoskv.node.insight;
 
 import dev.paxoskv.node.browse.Place;
-import dev.paxoskv.node.service.metrics.RequestMetrics.Outcome;
 import dev.paxoskv.node.statemachine.command.Operation;
 import dev.paxoskv.node.statemachine.command.Operation.DeleteRange;
 import dev.paxoskv.node.statemachine.command.Operation.Put;
@@ -162,7 +161,7 @@ public final class Traffic {
                 placeOf(operations(request, write).getFirst()),
                 client,
                 Vitals.millis(how.nanos()),
-                Vitals.lowerCase(how.outcome()),
+                how.outcome(),
                 how.stages());
         synchronized (this) {
             slowLeft = slowLeft - 1;
@@ -174,7 +173,7 @@ public final class Traffic {
     }
 
     /** How a request went. */
-    public record Served(long endMillis, String member, String operation, long nanos, Outcome outcome, String stages) {}
+    public record Served(long endMillis, String member, String operation, long nanos, String outcome, String stages) {}
 
     Recent recent(long now) {
         List<Sample> all;

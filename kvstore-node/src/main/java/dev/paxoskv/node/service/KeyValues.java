@@ -4,7 +4,7 @@ import dev.paxoskv.node.browse.Folder;
 import dev.paxoskv.node.browse.Grouping;
 import dev.paxoskv.node.browse.Search;
 import dev.paxoskv.node.replica.KeyValueService.Consistency;
-import dev.paxoskv.node.service.lock.StoreException;
+import dev.paxoskv.node.replica.request.StoreException;
 import dev.paxoskv.node.statemachine.ReadView;
 import dev.paxoskv.node.statemachine.RevisionTimes;
 import dev.paxoskv.node.statemachine.command.Compare;

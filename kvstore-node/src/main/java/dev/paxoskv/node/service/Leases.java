@@ -2,7 +2,7 @@ package dev.paxoskv.node.service;
 
 import dev.paxoskv.node.replica.KeyValueService.Consistency;
 import dev.paxoskv.node.replica.lease.LeaseKeeper;
-import dev.paxoskv.node.service.lock.StoreException;
+import dev.paxoskv.node.replica.request.StoreException;
 import dev.paxoskv.node.statemachine.Lease;
 import dev.paxoskv.node.statemachine.ReadView;
 import dev.paxoskv.node.statemachine.command.ErrorCode;

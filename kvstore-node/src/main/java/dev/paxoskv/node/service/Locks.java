@@ -2,9 +2,9 @@ package dev.paxoskv.node.service;
 
 import dev.paxoskv.client.internal.wire.UsageWire.Held;
 import dev.paxoskv.node.replica.KeyValueService.Consistency;
+import dev.paxoskv.node.replica.request.StoreException;
 import dev.paxoskv.node.service.lock.Claim;
 import dev.paxoskv.node.service.lock.Queues;
-import dev.paxoskv.node.service.lock.StoreException;
 import dev.paxoskv.node.statemachine.Lease;
 import dev.paxoskv.node.statemachine.ReadView;
 import dev.paxoskv.node.statemachine.command.KeyValue;

@@ -4,8 +4,8 @@ import dev.paxoskv.node.paxos.model.ChangeOutcome;
 import dev.paxoskv.node.paxos.model.Member;
 import dev.paxoskv.node.paxos.model.MemberId;
 import dev.paxoskv.node.replica.ClusterView;
-import dev.paxoskv.node.service.members.Candidate;
 import dev.paxoskv.node.service.members.MemberChanges;
+import dev.paxoskv.node.service.members.MemberDetails;
 import dev.paxoskv.node.service.members.Membership;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -51,7 +51,7 @@ public record Given<T>(String text, Supplier<T> parser) {}
 public record Joined(Member member, ClusterView view) {}
 
 /** Adds a learner. */
-public CompletableFuture<Membership.Added> add(RequestContext request, LongSupplier epoch, Supplier<Candidate> node) {
+public CompletableFuture<Membership.Added> add(RequestContext request, LongSupplier epoch, Supplier<MemberDetails> node) {
 return once(request, "add a member", () -> membership.add(epoch.getAsLong(), node.get()));
 }
 
@@ -82,7 +82,7 @@ return retried(request, "remove member " + member, changes -> changes.remove(mem
 }
 
 /** Changes the name or the addresses of a member. */
-public CompletableFuture<ChangeOutcome> update(RequestContext request, LongSupplier epoch, Given<Candidate> member) {
+public CompletableFuture<ChangeOutcome> update(RequestContext request, LongSupplier epoch, Given<MemberDetails> member) {
 return once(request, "update member " + member.text(), () -> membership.update(epoch.getAsLong(), member.parser().get()));
 }
 

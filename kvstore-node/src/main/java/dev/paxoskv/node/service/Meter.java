@@ -16,6 +16,7 @@ import dev.paxoskv.node.statemachine.store.VersionInfo;
 import dev.paxoskv.node.watch.Change;
 import dev.paxoskv.node.watch.WatchRequest;
 import java.util.List;
+import java.util.Locale;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ThreadLocalRandom;
@@ -82,9 +83,7 @@ final class Meter {
                             System.currentTimeMillis(),
                             node.status().name(),
                             kind.operation(),
-                            nanos,
-                            outcome,
-                            request.stages()));
+                            nanos, outcome.name().toLowerCase(Locale.ROOT), request.stages()));
         }
     }
 

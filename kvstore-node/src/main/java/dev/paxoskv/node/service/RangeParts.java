@@ -1,7 +1,7 @@
 package dev.paxoskv.node.service;
 
+import dev.paxoskv.node.replica.request.StoreException;
 import dev.paxoskv.node.service.KeyValues.RangePart;
-import dev.paxoskv.node.service.lock.StoreException;
 import dev.paxoskv.node.statemachine.ReadView;
 import dev.paxoskv.node.statemachine.command.KeyValue;
 import dev.paxoskv.node.statemachine.command.Operation.Range;

@@ -2,12 +2,12 @@ package dev.paxoskv.node.service;
 
 import dev.paxoskv.node.input.PointInTime;
 import dev.paxoskv.node.replica.KeyValueService.Consistency;
+import dev.paxoskv.node.replica.request.StoreException;
 import dev.paxoskv.node.revert.Batches;
 import dev.paxoskv.node.revert.Comparison;
 import dev.paxoskv.node.revert.PagedRevert;
 import dev.paxoskv.node.revert.Selection;
 import dev.paxoskv.node.revert.Step;
-import dev.paxoskv.node.service.lock.StoreException;
 import dev.paxoskv.node.statemachine.ReadView;
 import dev.paxoskv.node.statemachine.command.ErrorCode;
 import dev.paxoskv.node.statemachine.command.KeyValue;

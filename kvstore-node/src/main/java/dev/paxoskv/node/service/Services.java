@@ -20,7 +20,7 @@ public final class Services implements AutoCloseable {
     private final Access access;
     private final Logins logins;
     private final KeyValues keyValues;
-    private final Subscriptions subscriptions;
+    private final Watching watching;
     private final Leases leases;
     private final Locks locks;
     private final Users users;
@@ -52,7 +52,7 @@ public final class Services implements AutoCloseable {
     public Services(Backend backend, Turns turns, Authenticator authenticator, NodeTls tls, AuditLog audit) {
         access = new Access(backend.store(), turns, tls.protectsAdministration());
         logins = new Logins(backend.store(), authenticator, tls, audit);
-        subscriptions = new Subscriptions(access, backend.watches());
+        watching = new Watching(access, backend.watches());
         leases = new Leases(access, backend.leases());
         keyValues = new KeyValues(access, leases);
         locks = new Locks(access, leases, backend.watches());
@@ -76,8 +76,8 @@ members = new Members(access, membership);
         return keyValues;
     }
 
-    public Subscriptions subscriptions() {
-        return subscriptions;
+    public Watching watching() {
+        return watching;
     }
 
     public Leases leases() {

@@ -2,9 +2,9 @@ package dev.paxoskv.node.service;
 
 import dev.paxoskv.client.internal.wire.AuthWire;
 import dev.paxoskv.node.replica.KeyValueService.Consistency;
+import dev.paxoskv.node.replica.request.StoreException;
 import dev.paxoskv.node.service.auth.Authenticator;
 import dev.paxoskv.node.service.auth.EtcdPassword;
-import dev.paxoskv.node.service.lock.StoreException;
 import dev.paxoskv.node.statemachine.ReadView;
 import dev.paxoskv.node.statemachine.Role;
 import dev.paxoskv.node.statemachine.User;

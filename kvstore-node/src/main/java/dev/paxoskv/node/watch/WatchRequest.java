@@ -33,6 +33,16 @@ public record WatchRequest(
         return new WatchRequest(from, to, revision, false, true, previous, fragments);
     }
 
+    /** Sets whether to report the version that a change replaced. */
+    public WatchRequest withPrevious(boolean reported) {
+        return new WatchRequest(from, to, revision, puts, deletes, reported, fragments);
+    }
+
+    /** The same for a client that accepts a revision in several parts. */
+    public WatchRequest inFragments() {
+        return new WatchRequest(from, to, revision, puts, deletes, previous, true);
+    }
+
     /** Sets the end as in etcd's {@code range_end}: empty for a single key, a zero byte for no end. */
     public WatchRequest withRangeEnd(byte[] rangeEnd) {
         boolean single = rangeEnd.length == 0;

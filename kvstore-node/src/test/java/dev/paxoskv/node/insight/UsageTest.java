@@ -7,7 +7,6 @@ import static org.assertj.core.api.Assertions.withinPercentage;
 import dev.paxoskv.client.internal.wire.Rates;
 import dev.paxoskv.node.browse.Grouping;
 import dev.paxoskv.node.browse.Place;
-import dev.paxoskv.node.service.metrics.RequestMetrics.Outcome;
 import dev.paxoskv.node.statemachine.AuthState;
 import dev.paxoskv.node.statemachine.Authorization;
 import dev.paxoskv.node.statemachine.command.Operation;
@@ -129,7 +128,7 @@ class UsageTest {
         for (long tenth = 0; tenth < 1000; tenth++) {
             send(put("a"), true, tenth * SECOND / 10);
             if (traffic.wantsSlow(SECOND)) {
-                traffic.addSlow(put("a"), true, ALICE, new Traffic.Served(tenth, "n1", "put", SECOND, Outcome.OK, ""));
+                traffic.addSlow(put("a"), true, ALICE, new Traffic.Served(tenth, "n1", "put", SECOND, "ok", ""));
             }
         }
         assertThat(traffic.recent(0).slow()).hasSize(Traffic.MAX_SLOW);

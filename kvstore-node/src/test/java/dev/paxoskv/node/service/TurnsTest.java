@@ -226,7 +226,7 @@ class TurnsTest {
         limitBytes("a");
         Received client = new Received(new ArrayList<>(), 2);
         long first = store.write(put("a", 20_000)).join().revision();
-        new Subscriptions(access, store.watches())
+        new Watching(access, store.watches())
                 .open(request("", 1), loop::add, client)
                 .watch(WatchRequest.ofKey(bytes("a"), first), 0);
         while (client.changes.isEmpty()) {
@@ -306,7 +306,7 @@ class TurnsTest {
         Received client = new Received(new ArrayList<>(), room);
         long first = store.write(put("a", 100_000)).join().revision();
         store.write(put("b", 1)).join();
-        var stream = new Subscriptions(access, store.watches()).open(request("", 1), loop::add, client);
+        var stream = new Watching(access, store.watches()).open(request("", 1), loop::add, client);
         stream.watch(WatchRequest.ofKey(bytes("a"), first), 0);
         while (client.changes.isEmpty()) {
             loop.take().run();

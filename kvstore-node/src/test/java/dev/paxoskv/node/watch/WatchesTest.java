@@ -177,25 +177,25 @@ class WatchesTest {
         store.watches().close();
 
         assertThatThrownBy(() ->
-                        Deletion.of(store.watches(), List.of(bytes("lock")), 2).get(120, TimeUnit.SECONDS))
+                        DeletionWait.of(store.watches(), List.of(bytes("lock")), 2).get(120, TimeUnit.SECONDS))
                 .isInstanceOf(ExecutionException.class)
-                .hasCauseInstanceOf(Deletion.MissedException.class);
+                .hasCauseInstanceOf(DeletionWait.MissedException.class);
     }
 
     @Test
     void waitsForDeletion() throws Exception {
         store.put("lock", "mine");
-        CompletableFuture<Long> deletion = Deletion.of(store.watches(), List.of(bytes("lock")), 3);
+        CompletableFuture<Long> deletion = DeletionWait.of(store.watches(), List.of(bytes("lock")), 3);
         store.put("lock", "still mine");
         store.delete("lock");
         assertThat(deletion.get(120, TimeUnit.SECONDS)).isEqualTo(4);
         store.put("lock", "again");
         store.apply(new Compact(5));
         assertThatThrownBy(() ->
-                        Deletion.of(store.watches(), List.of(bytes("lock")), 2).get(120, TimeUnit.SECONDS))
+                        DeletionWait.of(store.watches(), List.of(bytes("lock")), 2).get(120, TimeUnit.SECONDS))
                 .isInstanceOf(ExecutionException.class)
                 .cause()
-                .isInstanceOf(Deletion.MissedException.class)
+                .isInstanceOf(DeletionWait.MissedException.class)
                 .hasMessageContaining("compacted");
         assertThat(store.watches().clients()).isZero();
         assertThat(store.watches().watchers()).isZero();

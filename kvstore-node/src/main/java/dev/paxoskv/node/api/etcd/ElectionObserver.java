@@ -43,7 +43,7 @@ final class ElectionObserver implements Subscription.Client<Void> {
         this.message = message;
         services = calls.services();
         loop = calls.loops().current();
-        changes = services.subscriptions().open(request, loop::afterReading, this);
+        changes = services.watching().open(request, loop::afterReading, this);
     }
 
     void start() {

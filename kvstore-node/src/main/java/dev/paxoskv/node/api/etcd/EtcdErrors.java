@@ -2,9 +2,9 @@ package dev.paxoskv.node.api.etcd;
 
 import dev.paxoskv.node.paxos.model.ChangeOutcome;
 import dev.paxoskv.node.replica.request.RequestException;
+import dev.paxoskv.node.replica.request.StoreException;
 import dev.paxoskv.node.service.auth.ProtectedAdministrationException;
 import dev.paxoskv.node.service.lock.LostPlaceException;
-import dev.paxoskv.node.service.lock.StoreException;
 import dev.paxoskv.node.service.members.AdminException;
 import dev.paxoskv.node.service.members.MemberChanges;
 import dev.paxoskv.node.service.metrics.RequestMetrics.Outcome;

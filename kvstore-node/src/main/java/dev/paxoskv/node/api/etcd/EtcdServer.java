@@ -6,7 +6,7 @@ import dev.paxoskv.node.api.etcd.limits.CallLimits;
 import dev.paxoskv.node.api.etcd.limits.ClientLimits;
 import dev.paxoskv.node.api.etcd.limits.ConnectionLimit;
 import dev.paxoskv.node.api.etcd.limits.CountedCalls;
-import dev.paxoskv.node.api.etcd.limits.MalformedRequests;
+import dev.paxoskv.node.api.etcd.limits.MalformedMessages;
 import dev.paxoskv.node.api.limits.PortBudgets;
 import dev.paxoskv.node.api.sites.KnownHosts;
 import dev.paxoskv.node.network.Sockets;
@@ -276,7 +276,7 @@ public final class EtcdServer {
                     .permitKeepAliveWithoutCalls(true);
             served = new Served(
                     services.stream()
-                            .map(service -> CountedCalls.of(MalformedRequests.rejectedBy(service), calls))
+                            .map(service -> CountedCalls.of(MalformedMessages.rejectedBy(service), calls))
                             .toList(),
                     callLimits);
             server = builder.addServices(served.services()).build();

@@ -76,7 +76,7 @@ final class WatchStream implements StreamObserver<WatchRequest>, Subscription.Cl
         this.mostWatchers = mostWatchers;
         headers = calls.headers();
         loop = calls.loops().current();
-        subscription = calls.services().subscriptions().open(Callers.request().within(scope), loop::afterReading, this);
+        subscription = calls.services().watching().open(Callers.request().within(scope), loop::afterReading, this);
         observer.disableAutoRequest();
         observer.setOnReadyHandler(subscription::send);
         observer.setOnCancelHandler(scope::end);

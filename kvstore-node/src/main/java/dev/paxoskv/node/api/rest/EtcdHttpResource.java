@@ -1,7 +1,7 @@
 package dev.paxoskv.node.api.rest;
 
+import dev.paxoskv.node.api.probes.EtcdProbe;
 import dev.paxoskv.node.service.Services;
-import dev.paxoskv.node.service.members.EtcdProbe;
 import jakarta.inject.Singleton;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;

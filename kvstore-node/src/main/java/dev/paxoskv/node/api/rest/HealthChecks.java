@@ -1,9 +1,9 @@
 package dev.paxoskv.node.api.rest;
 
+import dev.paxoskv.node.api.probes.EtcdProbe;
 import dev.paxoskv.node.replica.NodeStatus;
 import dev.paxoskv.node.replica.NodeStatus.State;
 import dev.paxoskv.node.service.Services;
-import dev.paxoskv.node.service.members.EtcdProbe;
 import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Singleton;
 import java.util.Locale;

@@ -1,6 +1,5 @@
 package dev.paxoskv.node.api.rest;
 
-import dev.paxoskv.node.api.rest.admin.SnapshotRoute;
 import dev.paxoskv.node.api.rest.request.Exchange;
 import dev.paxoskv.node.api.rest.request.Exchanges;
 import dev.paxoskv.node.api.rest.request.Problem;
@@ -8,6 +7,7 @@ import dev.paxoskv.node.api.rest.request.RequestTarget;
 import dev.paxoskv.node.api.rest.token.TokenRoutes;
 import dev.paxoskv.node.api.rest.v1.KeyRoutes;
 import dev.paxoskv.node.api.rest.v1.WatchRoute;
+import dev.paxoskv.node.api.rest.v1.admin.SnapshotRoute;
 import dev.paxoskv.node.service.Services;
 import dev.paxoskv.node.service.metrics.RequestMetrics.Recorder;
 import io.netty.handler.codec.http.HttpHeaderNames;

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import dev.paxoskv.node.replica.KeyValueService;
 import dev.paxoskv.node.replica.KeyValueService.Consistency;
+import dev.paxoskv.node.replica.request.StoreException;
 import dev.paxoskv.node.statemachine.ReadView;
 import dev.paxoskv.node.statemachine.command.Compare;
 import dev.paxoskv.node.statemachine.command.KeyValue;
@@ -129,7 +130,7 @@ this.state = state;
      * {@link #leave} the queue.
      */
     public CompletableFuture<Long> awaitTurn(Claim claim) {
-        return new Turn(state, watches, readers, claim).start();
+        return new Contender(state, watches, readers, claim).start();
     }
 
     /**

@@ -48,7 +48,7 @@ public final class MemberChanges {
      * @param taken creates the error for an address that a member has
      */
     public CompletableFuture<ClusterView> add(String address, boolean asLearner, Supplier<RuntimeException> taken) {
-        Candidate candidate = new Candidate(MemberId.NONE, "", address, "", "");
+        MemberDetails candidate = new MemberDetails(MemberId.NONE, "", address, "", "");
         Predicate<ClusterView> added = view -> at(view, address).isPresent();
         CompletableFuture<ClusterView> learner = make(new Wanted(
                 view -> added.test(view)
@@ -101,7 +101,7 @@ public final class MemberChanges {
             throw new Rejection(Reason.NO_SUCH_MEMBER);
         }
         String address = newAddress.get();
-        Candidate changed = new Candidate(member, "", address, "", "");
+        MemberDetails changed = new MemberDetails(member, "", address, "", "");
         return make(new Wanted(
                 view -> membership.update(view.epoch(), changed),
                 view -> at(view, address)

@@ -65,7 +65,7 @@ public final class Membership {
      * @param candidate the new member. Only the peer address is required. Missing details are read from the node, which must
      *     be running
      */
-    public CompletableFuture<Added> add(long expectedEpoch, Candidate candidate) {
+    public CompletableFuture<Added> add(long expectedEpoch, MemberDetails candidate) {
         if (candidate.peerAddress().isEmpty()) {
             return CompletableFuture.failedFuture(new AdminException(
                     Kind.INVALID, "peer is missing: give the new node's address for peers, as host:port"));
@@ -73,7 +73,7 @@ public final class Membership {
         return completed(candidate).thenCompose(complete -> add(expectedEpoch, complete.asLearner()));
     }
 
-    private CompletableFuture<Candidate> completed(Candidate candidate) {
+    private CompletableFuture<MemberDetails> completed(MemberDetails candidate) {
         if (candidate.isComplete()) {
             return CompletableFuture.completedFuture(candidate);
         }
@@ -96,7 +96,7 @@ public final class Membership {
         };
     }
 
-    private void checkSame(Candidate candidate, NodeIdentity found) {
+    private void checkSame(MemberDetails candidate, NodeIdentity found) {
         if (!candidate.member().equals(MemberId.NONE) && !candidate.member().equals(found.member())) {
             throw new AdminException(
                     Kind.NODE_MISMATCH,
@@ -176,7 +176,7 @@ public final class Membership {
      * @param expectedEpoch the epoch of the configuration to change
      * @param changes the member's id and the new details
      */
-    public CompletableFuture<ChangeOutcome> update(long expectedEpoch, Candidate changes) {
+    public CompletableFuture<ChangeOutcome> update(long expectedEpoch, MemberDetails changes) {
         return admin.confirmed().thenCompose(view -> {
             Optional<Member> present =
                     view.configuration().flatMap(configuration -> configuration.member(changes.member()));

@@ -98,7 +98,7 @@ final class GatewaySocket extends SimpleChannelInboundHandler<WebSocketFrame> im
             return;
         }
         headLimit.requestEnded();
-        channel.pipeline().replace(HttpConnection.class, "gateway-socket", this);
+        channel.pipeline().replace(GatewayConnection.class, "gateway-socket", this);
     }
 
     @Override
@@ -140,7 +140,7 @@ final class GatewaySocket extends SimpleChannelInboundHandler<WebSocketFrame> im
 
     private void enqueue(byte[] message) {
         int bytes = message.length + OBJECT_BYTES;
-        if (waitingBytes + bytes > HttpConnection.MAX_BODY_BYTES || !scope.takeBytes(budget, bytes)) {
+        if (waitingBytes + bytes > GatewayConnection.MAX_BODY_BYTES || !scope.takeBytes(budget, bytes)) {
             close(WebSocketCloseStatus.TRY_AGAIN_LATER);
             return;
         }
@@ -224,7 +224,7 @@ final class GatewaySocket extends SimpleChannelInboundHandler<WebSocketFrame> im
 
     @Override
     public void userEventTriggered(ChannelHandlerContext context, Object event) {
-        if (!started && (event.equals(HttpConnection.DRAIN) || event instanceof IdleStateEvent)) {
+        if (!started && (event.equals(GatewayConnection.DRAIN) || event instanceof IdleStateEvent)) {
             close(WebSocketCloseStatus.ENDPOINT_UNAVAILABLE);
         }
     }

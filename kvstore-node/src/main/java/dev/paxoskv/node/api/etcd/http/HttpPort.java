@@ -29,7 +29,7 @@ import java.util.function.Supplier;
 /**
  * The HTTP/1.1 side of the port of the gRPC API. Requests run on the event loops of the gRPC server and call the same services.
  *
- * <p>A body has at most {@value HttpConnection#MAX_BODY_BYTES} bytes. Any thread.
+ * <p>A body has at most {@value GatewayConnection#MAX_BODY_BYTES} bytes. Any thread.
  */
 public final class HttpPort {
     /**
@@ -92,13 +92,13 @@ public final class HttpPort {
                 .addLast(new HttpServerCodec(
                         new HttpDecoderConfig().setMaxInitialLineLength(8192).setMaxHeaderSize(MAX_HEADER_BYTES)))
                 .addLast(new IdleStateHandler(0, 0, IDLE_SECONDS))
-                .addLast(new HttpConnection(
+                .addLast(new GatewayConnection(
                         ClientConnection.of(channel), requests, headLimit, limits.requests(), limits.arrival()));
     }
 
     /** Closes connections without a request. Other connections close after their response. */
     public void drain() {
-        connections.forEach(channel -> channel.pipeline().fireUserEventTriggered(HttpConnection.DRAIN));
+        connections.forEach(channel -> channel.pipeline().fireUserEventTriggered(GatewayConnection.DRAIN));
     }
 
     /** Waits until the connections have ended, and closes those that have not when the time is over. */

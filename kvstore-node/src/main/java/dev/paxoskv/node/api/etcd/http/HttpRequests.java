@@ -2,9 +2,9 @@ package dev.paxoskv.node.api.etcd.http;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.paxoskv.node.api.probes.EtcdProbe;
 import dev.paxoskv.node.replica.NodeStatus;
 import dev.paxoskv.node.scope.Budget;
-import dev.paxoskv.node.service.members.EtcdProbe;
 import io.grpc.Status;
 import io.netty.channel.Channel;
 import io.netty.handler.codec.http.HttpMethod;

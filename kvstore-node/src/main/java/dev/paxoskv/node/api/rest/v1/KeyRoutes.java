@@ -60,7 +60,7 @@ public record KeyRoutes(Services services) {
         describe(response, entry.modRevision(), entry.createRevision(), entry.version());
         describeLease(response, entry.lease());
         response.putHeader(HttpHeaderNames.VARY, HttpHeaderNames.ACCEPT);
-        if (Conditions.isKnown(exchange.request().headers(), entry.modRevision())) {
+        if (EntityTags.isKnown(exchange.request().headers(), entry.modRevision())) {
             exchange.end(304);
             return;
         }
@@ -79,7 +79,7 @@ public record KeyRoutes(Services services) {
         exchange.readBody(Limits.DEFAULT.maxValueBytes(), value -> {
             RequestTarget target = exchange.target().requireOnly(RequestTarget.KEY_BASE64, "lease", "ttl");
             byte[] key = key(target);
-            Precondition precondition = Conditions.forWrite(exchange.request().headers(), key);
+            Precondition precondition = EntityTags.forWrite(exchange.request().headers(), key);
 String id = target.text("lease");
 String ttl = target.text("ttl");
 if (id != null && ttl != null) {
@@ -100,7 +100,7 @@ whenWritten(exchange, services.keyValues().put(exchange.context(), put, seconds,
         } else if (put.known()) {
             describe(response, put.revision(), put.revision(), 1);
         } else {
-            response.putHeader(HttpHeaderNames.ETAG, Conditions.tag(put.revision()));
+            response.putHeader(HttpHeaderNames.ETAG, EntityTags.tag(put.revision()));
         }
         exchange.end(put.known() && !put.existed() ? 201 : 200);
     }
@@ -108,7 +108,7 @@ whenWritten(exchange, services.keyValues().put(exchange.context(), put, seconds,
     /** Deletes a key. */
     public void delete(Exchange exchange) {
         byte[] key = key(exchange.target().requireOnly(RequestTarget.KEY_BASE64));
-        Precondition precondition = Conditions.forWrite(exchange.request().headers(), key);
+        Precondition precondition = EntityTags.forWrite(exchange.request().headers(), key);
 whenWritten(exchange, services.keyValues().delete(exchange.context(), key, precondition), deletion -> {
                             requireSuccess(exchange, deletion);
                             if (!deletion.existed()) {
@@ -133,14 +133,14 @@ exchange.when(write, answer, failure -> (exchange.context().writes() ? exchange 
             throw new ProblemException(
                     Problem.preconditionFailed("the key does not exist; use If-None-Match: * to create it"));
         }
-        String tag = Conditions.tag(current.modRevision());
+        String tag = EntityTags.tag(current.modRevision());
         response.putHeader(HttpHeaderNames.ETAG, tag);
         throw new ProblemException(Problem.preconditionFailed(
                 "the key was changed; its entity tag is " + tag + ". Read the key and retry with the new entity tag"));
     }
 
     private static void describe(HttpServerResponse response, long modRevision, long createRevision, long version) {
-        response.putHeader(HttpHeaderNames.ETAG, Conditions.tag(modRevision))
+        response.putHeader(HttpHeaderNames.ETAG, EntityTags.tag(modRevision))
                 .putHeader("X-KV-Create-Revision", Long.toString(createRevision))
                 .putHeader("X-KV-Version", Long.toString(version));
     }

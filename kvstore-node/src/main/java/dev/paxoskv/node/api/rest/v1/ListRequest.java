@@ -42,9 +42,9 @@ final class ListRequest {
         boolean keysOnly = target.flag("keys_only");
         boolean countOnly = target.flag("count_only");
         String cursor = target.text("cursor");
-        Cursor page = cursor == null
-                ? new Cursor(target.positive("revision", 0), from(target), end(target))
-                : Cursor.decode(cursor);
+        ListCursor page = cursor == null
+                ? new ListCursor(target.positive("revision", 0), from(target), end(target))
+                : ListCursor.decode(cursor);
         Range range =
                 Range.of(page.from(), page.to()).withRevision(page.revision()).withLimit(limit);
         if (countOnly) {

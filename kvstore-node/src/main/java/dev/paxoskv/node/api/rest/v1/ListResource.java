@@ -3,7 +3,6 @@ package dev.paxoskv.node.api.rest.v1;
 import static dev.paxoskv.node.api.rest.request.Exchange.context;
 
 import dev.paxoskv.client.model.DeleteResult;
-import dev.paxoskv.node.api.rest.insight.FolderRoute;
 import dev.paxoskv.node.api.rest.request.Exchange;
 import dev.paxoskv.node.api.rest.request.Json;
 import dev.paxoskv.node.api.rest.request.Measured;
@@ -73,7 +72,7 @@ public class ListResource {
             json.writeEndArray();
             Optional<byte[]> next = page.continuation();
             if (next.isPresent()) {
-                json.writeStringField("cursor", new Cursor(page.revision(), next.get(), range.rangeEnd()).encoded());
+                json.writeStringField("cursor", new ListCursor(page.revision(), next.get(), range.rangeEnd()).encoded());
             }
         });
     }

@@ -10,7 +10,7 @@ import java.util.Arrays;
 import java.util.Base64;
 
 /**
- * The rest of a diff or of a revert as text. Like a {@link Cursor}, it is neither secret nor trusted. Its first byte differs
+ * The rest of a diff or of a revert as text. Like a {@link ListCursor}, it is neither secret nor trusted. Its first byte differs
  * between the two, so that the cursor of a diff never starts writes.
  */
 final class RevertCursor {

@@ -30,13 +30,12 @@ public record WatchRoute(Services services) {
         boolean previous = target.flag("prev");
         long first = firstRevision(target, exchange.request().getHeader("Last-Event-ID"));
         LongFunction<WatchRequest> from = revision -> key == null
-                ? ofPrefix(Objects.requireNonNull(prefix), revision, previous)
-                : new WatchRequest(key, Keys.successor(key), revision, true, true, previous, true);
+                ? ofPrefix(Objects.requireNonNull(prefix), revision) : WatchRequest.ofKey(key, revision);
         WatchRequest keys = from.apply(1);
         exchange.when(
-                services.subscriptions().admit(exchange.context(), keys.from(), keys.to(), first),
+                services.watching().admit(exchange.context(), keys.from(), keys.to(), first),
                 revision -> new WatchSending(exchange, services)
-                        .start(from.apply(first == 0 ? revision + 1 : first), revision));
+                        .start(from.apply(first == 0 ? revision + 1 : first).withPrevious(previous).inFragments(), revision));
     }
 
     private static byte @Nullable [] key(RequestTarget target) {
@@ -48,10 +47,10 @@ public record WatchRoute(Services services) {
         return key == null ? null : Parameters.key(KEY, key);
     }
 
-    private static WatchRequest ofPrefix(byte[] prefix, long revision, boolean previous) {
+    private static WatchRequest ofPrefix(byte[] prefix, long revision) {
         byte[] from = prefix.length == 0 ? FIRST_KEY : Parameters.key(PREFIX, prefix);
         byte[] end = prefix.length == 0 ? FIRST_KEY : Keys.prefixEnd(prefix);
-        return new WatchRequest(from, null, revision, true, true, previous, true).withRangeEnd(end);
+        return WatchRequest.ofKey(from, revision).withRangeEnd(end);
     }
 
     /**

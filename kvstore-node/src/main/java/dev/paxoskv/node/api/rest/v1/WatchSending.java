@@ -39,7 +39,7 @@ final class WatchSending implements Subscription.Client<Void> {
         this.exchange = exchange;
         this.services = services;
         response = exchange.response();
-        subscription = services.subscriptions().open(exchange.context(), exchange::onEventLoop, this);
+        subscription = services.watching().open(exchange.context(), exchange::onEventLoop, this);
         pass = exchange.endsWithCredentials(this::interrupt);
     }
 

@@ -34,7 +34,7 @@ public final class RestTargets {
                         },
                         "/api/v1/kv?prefix=a%2Fb&limit=10&keys_only",
                         "http://h:4000/api/v1/kv?start=%00&end=%ff&revision=7",
-                        "/api/v1/kv?cursor=" + new Cursor(7, new byte[] {1}, new byte[] {2}).encoded()),
+                        "/api/v1/kv?cursor=" + new ListCursor(7, new byte[] {1}, new byte[] {2}).encoded()),
                 target("transaction", TxnJson::parse, TXN),
                 target(
                         "JSON body",

@@ -1,0 +1,86 @@
+package dev.paxoskv.node.api.rest.v1.admin;
+
+import static dev.paxoskv.node.api.rest.request.Exchange.context;
+
+import dev.paxoskv.client.internal.wire.AdminWire.ClassList;
+import dev.paxoskv.client.internal.wire.AdminWire.ClassRule;
+import dev.paxoskv.client.internal.wire.Revision;
+import dev.paxoskv.client.model.Bytes;
+import dev.paxoskv.node.api.rest.request.Exchange;
+import dev.paxoskv.node.api.rest.request.JsonFields;
+import dev.paxoskv.node.api.rest.request.Measured;
+import dev.paxoskv.node.api.rest.request.Problem;
+import dev.paxoskv.node.service.Classes;
+import dev.paxoskv.node.service.Services;
+import dev.paxoskv.node.statemachine.command.RequestClass;
+import io.vertx.ext.web.RoutingContext;
+import jakarta.inject.Singleton;
+import jakarta.ws.rs.DELETE;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.PUT;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.core.MediaType;
+import java.util.concurrent.CompletionStage;
+import org.jboss.resteasy.reactive.RestPath;
+
+/** Classes: the shares and limits of requests. */
+@Singleton
+@Path("/api/v1/admin/classes")
+@Produces(MediaType.APPLICATION_JSON)
+@Measured("classes")
+public class ClassResource {
+    private final Classes classes;
+
+    ClassResource(Services services) {
+        classes = services.classes();
+    }
+
+    /** All classes. */
+    @GET
+    public CompletionStage<ClassList> classes(RoutingContext http) {
+        return classes.list(context(http))
+                .thenApply(all -> new ClassList(all.stream().map(ClassResource::encode).toList()));
+    }
+
+    /** Creates or replaces a class. The body may be an element of the list. */
+    @PUT
+    @Path("/{name}")
+    public CompletionStage<Revision> set(RoutingContext http, @RestPath String name, byte[] body) {
+        Exchange.of(http).target().requireOnly();
+        JsonFields json = JsonFields.of(
+                body,
+                "name",
+                "users",
+                "roles",
+                "prefixes",
+                "weight",
+                "max_requests_per_second",
+                "max_bytes_per_second");
+        RequestClass rule = new RequestClass(
+                name,
+                json.texts("users"),
+                json.texts("roles"),
+                json.byteStrings("prefixes"),
+                Math.clamp(json.number("weight", RequestClass.DEFAULT_WEIGHT), 0, Integer.MAX_VALUE),
+                json.number("max_requests_per_second", 0),
+                json.number("max_bytes_per_second", 0));
+        String problem =
+                json.text("name", name).equals(name) ? rule.problem() : "the body has another name than the path";
+        if (problem != null) {
+            throw Problem.invalidClass(name, problem);
+        }
+        return classes.set(context(http), rule).thenApply(Revision::new);
+    }
+
+    /** Removes a class. */
+    @DELETE
+    @Path("/{name}")
+    public CompletionStage<Revision> remove(RoutingContext http, @RestPath String name) {
+        return classes.remove(context(http), name).thenApply(Revision::new);
+    }
+
+private static ClassRule encode(RequestClass rule) {
+return new ClassRule(rule.name(), rule.users(), rule.roles(), rule.prefixes().stream().map(Bytes::of).toList(), rule.weight(), rule.maxRequestsPerSecond(), rule.maxBytesPerSecond());
+}
+}

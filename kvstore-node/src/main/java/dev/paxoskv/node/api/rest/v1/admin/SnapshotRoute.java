@@ -1,0 +1,55 @@
+package dev.paxoskv.node.api.rest.v1.admin;
+
+import dev.paxoskv.node.api.rest.request.ChunkedAnswer;
+import dev.paxoskv.node.api.rest.request.Exchange;
+import dev.paxoskv.node.service.Maintenance;
+import dev.paxoskv.node.service.Services;
+import dev.paxoskv.node.snapshot.SnapshotFormat;
+import io.netty.handler.codec.http.HttpHeaderNames;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.http.HttpServerResponse;
+import jakarta.ws.rs.core.MediaType;
+import java.util.concurrent.TimeUnit;
+
+/** {@code GET /api/v1/admin/snapshot}: the whole store in the format of snapshot files. A raw route, because it is a stream. */
+public record SnapshotRoute(Services services) {
+    /** Sends a snapshot. A client that names no format gets the first one, because older command lines read no other. */
+    public void send(Exchange exchange) {
+        long format = exchange.onlyReads().target().positive("max_format", SnapshotFormat.BY_KEY.number());
+        exchange.when(
+                services.maintenance().snapshot(exchange.context(), SnapshotFormat.upTo(format)),
+                snapshot -> new Download(exchange, snapshot).start());
+    }
+
+    /** A client that reads nothing for a minute is disconnected, because an open snapshot uses disk space. */
+    private static final class Download extends ChunkedAnswer<byte[]> {
+        private final HttpServerResponse response;
+        private final Maintenance.Snapshot snapshot;
+
+        Download(Exchange exchange, Maintenance.Snapshot snapshot) {
+            super(exchange, snapshot.bytes(), MediaType.APPLICATION_OCTET_STREAM);
+            this.snapshot = snapshot;
+            response = exchange.response();
+        }
+
+        @Override
+        protected Buffer encode(byte[] part) {
+            if (!response.headWritten()) { // not earlier: an error is no file
+                String name = "paxoskv-" + snapshot.cluster() + "-" + snapshot.revision() + ".snapshot";
+                response.putHeader(HttpHeaderNames.CONTENT_DISPOSITION, "attachment; filename=\"" + name + "\"")
+                        .putHeader("X-KV-Revision", Long.toString(snapshot.revision()));
+            }
+            return Buffer.buffer(part);
+        }
+
+        @Override
+        protected boolean isLast(byte[] part) {
+            return false;
+        }
+
+        @Override
+        protected long patienceMillis() {
+            return TimeUnit.MINUTES.toMillis(1);
+        }
+    }
+}

@@ -1,0 +1,49 @@
+package dev.paxoskv.node.service;
+
+import dev.paxoskv.node.replica.KeyValueService.Consistency;
+import dev.paxoskv.node.replica.request.StoreException;
+import dev.paxoskv.node.statemachine.command.ErrorCode;
+import dev.paxoskv.node.watch.Watches;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import org.jspecify.annotations.Nullable;
+
+/** Tells clients about changes of keys. */
+public final class Watching {
+    private final Access access;
+    private final Watches watches;
+
+    Watching(Access access, Watches watches) {
+        this.access = access;
+        this.watches = watches;
+    }
+
+    /**
+     * Opens the stream of a client, without watchers. It is closed with the scope of the request at the latest.
+     *
+     * @param thread runs all code of the stream; it must queue a task, also if its own thread submits it
+     */
+    public <M> Subscription<M> open(RequestContext request, Executor thread, Subscription.Client<M> client) {
+        Subscription<M> stream = new Subscription<>(access, watches, request, thread, client);
+        access.meter().streams().add(stream);
+        request.scope().onEnd(stream::close);
+        return stream;
+    }
+
+    /**
+     * Checks a request for a client that needs its rejection before the stream starts.
+     *
+     * @param firstRevision 0 for the next one
+     * @return the revision of the store
+     */
+    public CompletableFuture<Long> admit(
+            RequestContext request, byte[] from, byte @Nullable [] to, long firstRevision) {
+        return access.read(request, Consistency.STALE, view -> {
+            view.authorization().requireRead(from, to);
+            if (firstRevision != 0 && firstRevision < view.compactRevision()) {
+                throw new StoreException(ErrorCode.COMPACTED, view.revision());
+            }
+            return view.revision();
+        });
+    }
+}

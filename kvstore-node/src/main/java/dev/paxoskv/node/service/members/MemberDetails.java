@@ -1,0 +1,95 @@
+package dev.paxoskv.node.service.members;
+
+import dev.paxoskv.node.paxos.model.Member;
+import dev.paxoskv.node.paxos.model.MemberId;
+import dev.paxoskv.node.replica.NodeAdmin.NodeIdentity;
+import dev.paxoskv.node.service.members.AdminException.Kind;
+import java.util.regex.Pattern;
+
+/**
+ * The details of a member to add or update. Missing details are empty strings, or {@link MemberId#NONE}.
+ *
+ * @param member its id
+ * @param name its name
+ * @param peerAddress host:port for peers
+ * @param httpAddress host:port for REST clients
+ * @param grpcAddress host:port for gRPC clients
+ */
+public record MemberDetails(MemberId member, String name, String peerAddress, String httpAddress, String grpcAddress) {
+
+    private static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]{0,62}");
+    private static final Pattern ADDRESS = Pattern.compile("(\\[[0-9A-Fa-f:.%]+]|[^\\s:/\\[\\]]{1,253}):[0-9]{1,5}");
+    private static final int MAX_PORT = 65_535;
+
+    /**
+     * Checks the format of the details.
+     *
+     * @throws AdminException if a name or an address is invalid
+     */
+    public MemberDetails {
+        if (!name.isEmpty() && !NAME.matcher(name).matches()) {
+            throw new AdminException(
+                    Kind.INVALID,
+                    "'" + name
+                            + "' is not a valid member name: use at most 63 letters, digits, '.', '_' and '-', starting with a letter or a"
+                            + " digit");
+        }
+        check("peer", peerAddress);
+        check("http", httpAddress);
+        check("grpc", grpcAddress);
+    }
+
+    private static void check(String what, String address) {
+        if (!address.isEmpty() && !isAddress(address)) {
+            throw new AdminException(
+                    Kind.INVALID,
+                    "'" + address + "' is not a valid address for " + what
+                            + ": expected host:port, such as node-4:3000");
+        }
+    }
+
+    private static boolean isAddress(String address) {
+        if (!ADDRESS.matcher(address).matches()) {
+            return false;
+        }
+        int port = Integer.parseInt(address.substring(address.lastIndexOf(':') + 1));
+        return port >= 1 && port <= MAX_PORT;
+    }
+
+    boolean isComplete() {
+        return !member.equals(MemberId.NONE)
+                && !name.isEmpty()
+                && !peerAddress.isEmpty()
+                && !httpAddress.isEmpty()
+                && !grpcAddress.isEmpty();
+    }
+
+    /** Fills missing details with those that the node reported. */
+    MemberDetails orElse(NodeIdentity found) {
+        return new MemberDetails(
+                member.equals(MemberId.NONE) ? found.member() : member,
+                or(name, found.name()),
+                peerAddress,
+                or(httpAddress, found.httpAddress()),
+                or(grpcAddress, found.grpcAddress()));
+    }
+
+    /** Returns the member with the given details changed. */
+    Member changed(Member present) {
+        return new Member(
+                present.id(),
+                or(name, present.name()),
+                present.role(),
+                or(peerAddress, present.peerAddress()),
+                or(httpAddress, present.httpAddress()),
+                or(grpcAddress, present.grpcAddress()));
+    }
+
+    Member asLearner() {
+        return new Member(member, name, Member.Role.LEARNER, peerAddress, httpAddress, grpcAddress);
+    }
+
+    private static String or(String said, String otherwise) {
+        return said.isEmpty() ? otherwise : said;
+    }
+}
