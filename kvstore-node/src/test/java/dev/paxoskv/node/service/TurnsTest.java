@@ -8,6 +8,8 @@ import dev.paxoskv.node.cluster.Await;
 import dev.paxoskv.node.insight.FlowLoad;
 import dev.paxoskv.node.replica.KeyValueService;
 import dev.paxoskv.node.replica.ReplicaOptions;
+import dev.paxoskv.node.replica.lease.LeaseKeeper;
+import dev.paxoskv.node.replica.peers.RenewalBackup;
 import dev.paxoskv.node.replica.request.RequestException;
 import dev.paxoskv.node.scope.Scope;
 import dev.paxoskv.node.statemachine.command.Compare;
@@ -379,7 +381,7 @@ class TurnsTest {
     }
 
     private CompletableFuture<Long> get(String key, int port) {
-        return new KeyValues(access, new Leases(access, store.leases()))
+        return new KeyValues(access, new Leases(access, new LeaseKeeper(store, RenewalBackup.NONE, System::nanoTime)))
                 .range(
                         request("", port),
                         Operation.Range.of(bytes(key)),

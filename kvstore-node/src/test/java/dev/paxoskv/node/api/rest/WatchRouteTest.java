@@ -4,9 +4,13 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.paxoskv.client.internal.wire.Wire;
+import dev.paxoskv.client.model.WatchEvent;
 import dev.paxoskv.node.cluster.Await;
 import dev.paxoskv.node.statemachine.command.Operation.Compact;
 import dev.paxoskv.node.statemachine.command.Operation.DeleteRange;
+import dev.paxoskv.node.statemachine.command.Operation.GrantLease;
+import dev.paxoskv.node.statemachine.command.Operation.Put;
 import io.quarkus.test.junit.QuarkusTest;
 import io.quarkus.test.junit.TestProfile;
 import java.io.BufferedReader;
@@ -60,6 +64,21 @@ class WatchRouteTest extends HttpTestBase {
                             "data: {\"revision\":\"5\",\"changes\":[{\"type\":\"delete\",\"key\":\"a/1\"}]}", "id: 5");
         }
     }
+
+@Test
+void anEventHasTheFieldsOfItsRecord() throws IOException {
+byte[] binary = {-1};
+store.dateWrites(1_000_000);
+store.write(new GrantLease(1, 3600)).join();
+store.write(Put.of(binary, binary)).join();
+store.write(new Put(binary, "text".getBytes(UTF_8), 1, false, false, false)).join();
+try (Events events = new Events(WATCH + "?prefix=&prev&from_revision=3")) {
+assertThat(events.next()).contains("event: progress");
+String json = events.next().getFirst().substring("data: ".length());
+assertThat(json).contains("time", "lease", "prev");
+assertThat(Wire.write(Wire.read(json.getBytes(UTF_8), WatchEvent.class))).asString(UTF_8).isEqualTo(json);
+}
+}
 
     @Test
     void pastAndNewEventsHaveTheirTimes() throws IOException {
