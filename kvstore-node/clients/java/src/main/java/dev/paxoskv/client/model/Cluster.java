@@ -24,7 +24,24 @@ import org.jspecify.annotations.Nullable;
  * @param version its release
  * @param openAccess whether it serves other machines without authentication
  */
-public record Cluster(String clusterId, String memberId, String name, String role, String state, String detail, boolean ready, @JsonAlias("chosen_slot") long commitIndex, @JsonAlias("applied_slot") long appliedIndex, long revision, @Nullable Leader leader, Ballot ballot, @JsonUnwrapped MemberList configuration, int featureLevel, @Nullable Space space, String version, boolean openAccess) {
+public record Cluster(
+        String clusterId,
+        String memberId,
+        String name,
+        String role,
+        String state,
+        String detail,
+        boolean ready,
+        @JsonAlias("chosen_slot") long commitIndex,
+        @JsonAlias("applied_slot") long appliedIndex,
+        long revision,
+        @Nullable Leader leader,
+        Ballot ballot,
+        @JsonUnwrapped MemberList configuration,
+        int featureLevel,
+        @Nullable Space space,
+        String version,
+        boolean openAccess) {
     /** The member that leads. */
     public record Leader(String memberId, String name) {}
 
@@ -37,5 +54,11 @@ public record Cluster(String clusterId, String memberId, String name, String rol
      * @param state {@code ok}, {@code no_space} or {@code stalled}
      * @param fullMembers the ids of the members that lack space
      */
-    public record Space(String state, long freeBytes, long usedBytes, long quotaBytes, long reserveBytes, List<String> fullMembers) {}
+    public record Space(
+            String state,
+            long freeBytes,
+            long usedBytes,
+            long quotaBytes,
+            long reserveBytes,
+            List<String> fullMembers) {}
 }

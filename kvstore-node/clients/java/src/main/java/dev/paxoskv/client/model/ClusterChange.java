@@ -7,4 +7,5 @@ import com.fasterxml.jackson.annotation.JsonAlias;
  *
  * @param configEpoch the epoch of the members afterwards
  */
-public record ClusterChange(long configEpoch, @JsonAlias("slot") long logIndex) {}
+public record ClusterChange(
+        long configEpoch, @JsonAlias("slot") long logIndex) {}

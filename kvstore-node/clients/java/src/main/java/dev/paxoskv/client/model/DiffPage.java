@@ -10,18 +10,32 @@ import org.jspecify.annotations.Nullable;
  * @param revision the newer revision
  * @param cursor requests the next page; null on the last one
  */
-public record DiffPage(long fromRevision, long revision, List<Item> items, @Nullable String cursor) {
+public record DiffPage(
+        long fromRevision,
+        long revision,
+        List<Item> items,
+        @Nullable String cursor) {
     /**
      * A key whose value or lease differs.
      *
-     * @param change {@code created}, {@code changed} or {@code deleted}
+     * @param change {@code "created"}, {@code "changed"} or {@code "deleted"}
      * @param action what a revert does: {@code restore}, {@code reset}, {@code delete}, {@code skip} because of a
      *     lease, or {@code keep} because of a later write; null from an older server
      * @param before null if the key was created
      * @param after null if the key was deleted
      */
-    public record Item(String change, @Nullable String action, Bytes key, @Nullable State before, @Nullable State after) {}
+    public record Item(
+            String change,
+            @Nullable String action,
+            Bytes key,
+            @Nullable State before,
+            @Nullable State after) {}
 
     /** A key at one of the two revisions, with the fields of an {@link Entry}. */
-    public record State(Bytes value, long createRevision, long modRevision, long version, @Nullable String lease) {}
+    public record State(
+            Bytes value,
+            long createRevision,
+            long modRevision,
+            long version,
+            @Nullable String lease) {}
 }

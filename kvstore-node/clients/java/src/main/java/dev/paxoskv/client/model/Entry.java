@@ -11,4 +11,10 @@ import org.jspecify.annotations.Nullable;
  * @param version the number of writes since its creation, from 1 on
  * @param lease the id of its lease; null if it has none
  */
-public record Entry(Bytes key, Bytes value, long createRevision, long modRevision, long version, @Nullable String lease) {}
+public record Entry(
+        Bytes key,
+        Bytes value,
+        long createRevision,
+        long modRevision,
+        long version,
+        @Nullable String lease) {}

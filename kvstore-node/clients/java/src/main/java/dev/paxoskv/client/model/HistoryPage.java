@@ -11,12 +11,23 @@ import org.jspecify.annotations.Nullable;
  * @param compactRevision older revisions were compacted
  * @param cursor requests the next page; null on the last one
  */
-public record HistoryPage(long revision, long compactRevision, List<Version> items, @Nullable String cursor) {
+public record HistoryPage(
+        long revision,
+        long compactRevision,
+        List<Version> items,
+        @Nullable String cursor) {
     /**
      * A write of the key, with the fields of an {@link Entry}. A deletion has only its {@code modRevision} and its
      * time.
      *
      * @param time null if the store does not know it
      */
-    public record Version(Bytes value, long createRevision, long modRevision, long version, @Nullable String lease, boolean deleted, @Nullable Instant time) {}
+    public record Version(
+            Bytes value,
+            long createRevision,
+            long modRevision,
+            long version,
+            @Nullable String lease,
+            boolean deleted,
+            @Nullable Instant time) {}
 }

@@ -9,4 +9,5 @@ import org.jspecify.annotations.Nullable;
  * @param revision the revision that all pages of the list show
  * @param cursor requests the next page; null on the last one
  */
-public record KeyPage(long revision, List<Entry> items, @Nullable String cursor) {}
+public record KeyPage(
+        long revision, List<Entry> items, @Nullable String cursor) {}

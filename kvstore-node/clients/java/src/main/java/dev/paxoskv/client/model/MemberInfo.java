@@ -9,7 +9,14 @@ import org.jspecify.annotations.Nullable;
  * @param role {@code voter} or {@code learner}
  * @param progress null unless the leader answered
  */
-public record MemberInfo(String memberId, String name, String role, String peerAddress, String httpAddress, String grpcAddress, @Nullable Progress progress) {
+public record MemberInfo(
+        String memberId,
+        String name,
+        String role,
+        String peerAddress,
+        String httpAddress,
+        String grpcAddress,
+        @Nullable Progress progress) {
     /**
      * What the leader knows about a member.
      *
@@ -18,5 +25,10 @@ public record MemberInfo(String memberId, String name, String role, String peerA
      * @param durableIndex the last log index that it has on disk
      * @param lag the number of committed log entries that it lacks
      */
-    public record Progress(@JsonAlias("heard") boolean connected, @JsonAlias("chosen_slot") long commitIndex, @JsonAlias("durable_slot") long durableIndex, long lag, int protocolVersion) {}
+    public record Progress(
+            @JsonAlias("heard") boolean connected,
+            @JsonAlias("chosen_slot") long commitIndex,
+            @JsonAlias("durable_slot") long durableIndex,
+            long lag,
+            int protocolVersion) {}
 }

@@ -14,7 +14,11 @@ import org.jspecify.annotations.Nullable;
  * @param left the keys that could not be reverted
  * @param cursor requests the next part; null after the last one
  */
-public record RevertResult(@JsonFormat(shape = NUMBER) long reverted, @JsonFormat(shape = NUMBER) long skipped, List<Left> left, @Nullable String cursor) {
+public record RevertResult(
+        @JsonFormat(shape = NUMBER) long reverted,
+        @JsonFormat(shape = NUMBER) long skipped,
+        List<Left> left,
+        @Nullable String cursor) {
     /**
      * A key that stays as it is.
      *

@@ -13,5 +13,9 @@ public record RoleInfo(String name, List<Permission> permissions) {
      * @param start the first key of a range
      * @param end the first key after a range; null if it is endless
      */
-    public record Permission(String access, @Nullable Bytes key, @Nullable Bytes start, @Nullable Bytes end) {}
+    public record Permission(
+            String access,
+            @Nullable Bytes key,
+            @Nullable Bytes start,
+            @Nullable Bytes end) {}
 }

@@ -21,5 +21,6 @@ public record TxnResult(boolean succeeded, long revision, List<Result> results) 
      * @param items the keys that a get found
      * @param more whether the limit of a get left keys out
      */
-    public record Result(long modRevision, @JsonFormat(shape = NUMBER) long deleted, List<Entry> items, boolean more) {}
+    public record Result(
+            long modRevision, @JsonFormat(shape = NUMBER) long deleted, List<Entry> items, boolean more) {}
 }

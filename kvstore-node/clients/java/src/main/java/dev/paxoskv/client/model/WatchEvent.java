@@ -16,10 +16,18 @@ public record WatchEvent(long revision, @Nullable Instant time, List<Change> cha
      * @param type {@code put} or {@code delete}
      * @param prev the key before the change; null if it did not exist, or if the watch did not ask for it
      */
-    public record Change(String type, Bytes key, Bytes value, long createRevision, long modRevision, long version, @Nullable String lease, @Nullable Entry prev) {
-/** Whether the key was deleted. */
-public boolean deleted() {
-return type.equals("delete");
-}
-}
+    public record Change(
+            String type,
+            Bytes key,
+            Bytes value,
+            long createRevision,
+            long modRevision,
+            long version,
+            @Nullable String lease,
+            @Nullable Entry prev) {
+        /** Whether the key was deleted. */
+        public boolean deleted() {
+            return type.equals("delete");
+        }
+    }
 }

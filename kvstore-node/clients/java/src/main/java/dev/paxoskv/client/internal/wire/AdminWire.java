@@ -14,7 +14,24 @@ public final class AdminWire {
     private AdminWire() {}
 
     /** A node in any state, with or without a cluster. */
-    public record Status(String memberId, String name, String role, String state, String detail, boolean ready, @JsonAlias("chosen_slot") long commitIndex, @JsonAlias("applied_slot") long appliedIndex, long revision, @JsonInclude @Nullable String clusterId, String membership, String peerAddress, String httpAddress, String grpcAddress, @JsonUnwrapped MemberList configuration, int featureLevel, String version) {}
+    public record Status(
+            String memberId,
+            String name,
+            String role,
+            String state,
+            String detail,
+            boolean ready,
+            @JsonAlias("chosen_slot") long commitIndex,
+            @JsonAlias("applied_slot") long appliedIndex,
+            long revision,
+            @JsonInclude @Nullable String clusterId,
+            String membership,
+            String peerAddress,
+            String httpAddress,
+            String grpcAddress,
+            @JsonUnwrapped MemberList configuration,
+            int featureLevel,
+            String version) {}
 
     @Texts
     public record Bootstrap(String clusterId, String memberId) {}
@@ -34,8 +51,21 @@ public final class AdminWire {
     public record ClassList(List<ClassRule> classes) {}
 
     /** A class of requests, in the list and as a body. A limit of 0 is none. */
-    public record ClassRule(String name, List<String> users, List<String> roles, List<Bytes> prefixes, int weight, long maxRequestsPerSecond, long maxBytesPerSecond) {}
+    public record ClassRule(
+            String name,
+            List<String> users,
+            List<String> roles,
+            List<Bytes> prefixes,
+            int weight,
+            long maxRequestsPerSecond,
+            long maxBytesPerSecond) {}
 
     /** The body for a class whose weight may be the default of the server. */
-    public record NewClass(List<String> users, List<String> roles, List<Bytes> prefixes, @Nullable Integer weight, long maxRequestsPerSecond, long maxBytesPerSecond) {}
+    public record NewClass(
+            List<String> users,
+            List<String> roles,
+            List<Bytes> prefixes,
+            @Nullable Integer weight,
+            long maxRequestsPerSecond,
+            long maxBytesPerSecond) {}
 }

@@ -9,15 +9,15 @@ import org.jspecify.annotations.Nullable;
  * @param memberId null if it concerns the whole cluster
  */
 public record Alarm(String code, String severity, @Nullable String memberId, String problem, String action) {
-public static Alarm critical(String code, String problem, String action) {
-return new Alarm(code, "critical", null, problem, action);
-}
+    public static Alarm critical(String code, String problem, String action) {
+        return new Alarm(code, "critical", null, problem, action);
+    }
 
-public static Alarm warning(String code, String problem, String action) {
-return new Alarm(code, "warning", null, problem, action);
-}
+    public static Alarm warning(String code, String problem, String action) {
+        return new Alarm(code, "warning", null, problem, action);
+    }
 
-public boolean stopsTheCluster() {
-return severity.equals("critical");
-}
+    public boolean stopsTheCluster() {
+        return severity.equals("critical");
+    }
 }

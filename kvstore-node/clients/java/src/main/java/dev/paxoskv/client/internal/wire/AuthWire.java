@@ -17,7 +17,13 @@ public final class AuthWire {
 
     public record Token(String token, long expiresIn) {}
 
-    public record Me(boolean authEnabled, @Nullable String user, List<String> roles, boolean administrator, boolean clusterAdministrator, List<RoleInfo.Permission> permissions) {}
+    public record Me(
+            boolean authEnabled,
+            @Nullable String user,
+            List<String> roles,
+            boolean administrator,
+            boolean clusterAdministrator,
+            List<RoleInfo.Permission> permissions) {}
 
     public record UserNames(List<String> users) {}
 

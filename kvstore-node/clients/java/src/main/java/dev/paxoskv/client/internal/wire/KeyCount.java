@@ -5,4 +5,5 @@ import static com.fasterxml.jackson.annotation.JsonFormat.Shape.NUMBER;
 import com.fasterxml.jackson.annotation.JsonFormat;
 
 /** The answer of {@code GET /kv?count_only}. */
-public record KeyCount(long revision, @JsonFormat(shape = NUMBER) long count) {}
+public record KeyCount(
+        long revision, @JsonFormat(shape = NUMBER) long count) {}

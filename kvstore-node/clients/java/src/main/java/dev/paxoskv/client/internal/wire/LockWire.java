@@ -24,9 +24,14 @@ public final class LockWire {
     public record Listed(Bytes name, int contenders) {}
 
     /** The start of a queue, the owner first. */
-    public record Queue(long revision, @JsonFormat(shape = NUMBER) long count, List<Waiter> queue) {}
+    public record Queue(
+            long revision, @JsonFormat(shape = NUMBER) long count, List<Waiter> queue) {}
 
-    public record Waiter(Bytes key, long revision, Bytes value, @JsonUnwrapped @Nullable Life life) {}
+    public record Waiter(
+            Bytes key,
+            long revision,
+            Bytes value,
+            @JsonUnwrapped @Nullable Life life) {}
 
     public record Life(String lease, long ttl, long remaining) {}
 }

@@ -12,9 +12,19 @@ public final class MemberWire {
 
     /** The epoch in the body is a deprecated alias of the parameter. */
     @Texts(deprecated = "expected_epoch")
-    public record NewMember(String memberId, String name, @JsonAlias("peer") String peerAddress, @JsonAlias("http") String httpAddress, @JsonAlias("grpc") String grpcAddress, String expectedEpoch) {}
+    public record NewMember(
+            String memberId,
+            String name,
+            @JsonAlias("peer") String peerAddress,
+            @JsonAlias("http") String httpAddress,
+            @JsonAlias("grpc") String grpcAddress,
+            String expectedEpoch) {}
 
     /** An empty field keeps its value. */
     @Texts
-    public record Update(String name, @JsonAlias("peer") String peerAddress, @JsonAlias("http") String httpAddress, @JsonAlias("grpc") String grpcAddress) {}
+    public record Update(
+            String name,
+            @JsonAlias("peer") String peerAddress,
+            @JsonAlias("http") String httpAddress,
+            @JsonAlias("grpc") String grpcAddress) {}
 }

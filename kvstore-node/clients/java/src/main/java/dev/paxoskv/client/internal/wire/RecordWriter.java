@@ -40,7 +40,8 @@ final class RecordWriter {
             fields(value, json);
         } else if (value instanceof Bytes bytes) {
             boolean text = bytes.isText() && !(field.shape() == JsonFormat.Shape.BINARY && isShorterInBase64(bytes));
-            json.writeStringField(text ? field.name() : field.name() + Wire.BASE64, text ? bytes.text() : base64(bytes));
+            json.writeStringField(
+                    text ? field.name() : field.name() + Wire.BASE64, text ? bytes.text() : base64(bytes));
         } else if (field.type() == Bytes.class) {
             byteStrings(field, (List<?>) value, json);
         } else {

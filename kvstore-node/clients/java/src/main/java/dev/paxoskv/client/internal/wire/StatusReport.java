@@ -7,10 +7,32 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** The answer of {@code GET /cluster/status}: all members, as one of them has collected them. */
-public record StatusReport(@Nullable String clusterId, String collectedBy, String health, Cluster.@Nullable Leader leader, Cluster.Ballot ballot, int voters, int reachableVoters, int quorum, long revision, @Nullable History history, List<Alarm> alarms, List<Alarm> notices, List<Reported> members) {
+public record StatusReport(
+        @Nullable String clusterId,
+        String collectedBy,
+        String health,
+        Cluster.@Nullable Leader leader,
+        Cluster.Ballot ballot,
+        int voters,
+        int reachableVoters,
+        int quorum,
+        long revision,
+        @Nullable History history,
+        List<Alarm> alarms,
+        List<Alarm> notices,
+        List<Reported> members) {
     public record History(long oldestRevision, @Nullable Instant oldestTime) {}
 
-    public record Reported(String memberId, String name, String role, String peerAddress, String httpAddress, String grpcAddress, boolean reachable, @Nullable String error, @Nullable Own status) {}
+    public record Reported(
+            String memberId,
+            String name,
+            String role,
+            String peerAddress,
+            String httpAddress,
+            String grpcAddress,
+            boolean reachable,
+            @Nullable String error,
+            @Nullable Own status) {}
 
     public record Own(@JsonUnwrapped MemberStatus report, long lag) {}
 }

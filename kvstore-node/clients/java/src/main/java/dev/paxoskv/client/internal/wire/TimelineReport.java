@@ -10,7 +10,17 @@ import org.jspecify.annotations.Nullable;
 public record TimelineReport(List<Point> figures, List<Happened> events) {
     public record Point(Instant time, @JsonUnwrapped Figures figures) {}
 
-    public record Happened(Instant time, String kind, String severity, String text, @Nullable Deleted deletion) {}
+    public record Happened(
+            Instant time,
+            String kind,
+            String severity,
+            String text,
+            @Nullable Deleted deletion) {}
 
-    public record Deleted(long firstRevision, long revision, long keys, @Nullable Bytes prefix, @Nullable String user) {}
+    public record Deleted(
+            long firstRevision,
+            long revision,
+            long keys,
+            @Nullable Bytes prefix,
+            @Nullable String user) {}
 }

@@ -11,15 +11,35 @@ import org.jspecify.annotations.Nullable;
 /** The body of {@code POST /txn}. */
 public record TxnBody(List<Condition> compare, List<Step> success, List<Step> failure) {
     /** Has exactly one of the fields after the operator. */
-    public record Condition(@JsonFormat(shape = BINARY) Bytes key, String operator, @Nullable Long version, @Nullable Long createRevision, @Nullable Long modRevision, @Nullable String lease, @JsonFormat(shape = BINARY) @Nullable Bytes value) {}
+    public record Condition(
+            @JsonFormat(shape = BINARY) Bytes key,
+            String operator,
+            @Nullable Long version,
+            @Nullable Long createRevision,
+            @Nullable Long modRevision,
+            @Nullable String lease,
+            @JsonFormat(shape = BINARY) @Nullable Bytes value) {}
 
     /** Has exactly one field. */
-    public record Step(@Nullable Put put, @Nullable Keys delete, @Nullable Get get) {}
+    public record Step(
+            @Nullable Put put,
+            @Nullable Keys delete,
+            @Nullable Get get) {}
 
-    public record Put(@JsonFormat(shape = BINARY) Bytes key, @JsonFormat(shape = BINARY) Bytes value, @Nullable String lease) {}
+    public record Put(
+            @JsonFormat(shape = BINARY) Bytes key,
+            @JsonFormat(shape = BINARY) Bytes value,
+            @Nullable String lease) {}
 
     /** A key, a prefix, or a start and an end. */
-    public record Keys(@JsonFormat(shape = BINARY) @Nullable Bytes key, @Nullable Bytes prefix, @Nullable Bytes start, @Nullable Bytes end) {}
+    public record Keys(
+            @JsonFormat(shape = BINARY) @Nullable Bytes key,
+            @Nullable Bytes prefix,
+            @Nullable Bytes start,
+            @Nullable Bytes end) {}
 
-    public record Get(@JsonUnwrapped Keys keys, @Nullable Integer limit, @Nullable Boolean keysOnly) {}
+    public record Get(
+            @JsonUnwrapped Keys keys,
+            @Nullable Integer limit,
+            @Nullable Boolean keysOnly) {}
 }
