@@ -114,7 +114,8 @@ final class Access {
     /** The same for changes of the members or the leader. */
     CompletableFuture<Void> administerCluster(RequestContext request, String what) {
         request.audit().administers(what);
-        return state(request, Consistency.LINEARIZABLE).thenAccept(view -> requireClusterAdministrator(request, view.auth()));
+        return state(request, Consistency.LINEARIZABLE)
+                .thenAccept(view -> requireClusterAdministrator(request, view.auth()));
     }
 
     /**
@@ -145,7 +146,9 @@ final class Access {
     }
 
     private void requireRootWithoutUsers(RequestContext request, AuthState auth) {
-        if (protectsAdministration && !auth.isEnabled() && !request.principal().equals(Principal.ofCertificate(AuthState.ROOT))) {
+        if (protectsAdministration
+                && !auth.isEnabled()
+                && !request.principal().equals(Principal.ofCertificate(AuthState.ROOT))) {
             throw new ProtectedAdministrationException();
         }
     }
@@ -185,7 +188,9 @@ final class Access {
             return turns.write(request, new OnBehalf(client, operation));
         }
         if (!node.auth().isEnabled()) {
-            return client.equals(Principal.UNCHECKED) ? writeUnchecked(request, operation) : turns.write(request, operation);
+            return client.equals(Principal.UNCHECKED)
+                    ? writeUnchecked(request, operation)
+                    : turns.write(request, operation);
         }
         if (client.equals(Principal.UNCHECKED)) {
             return CompletableFuture.failedFuture(enabledMeanwhile());

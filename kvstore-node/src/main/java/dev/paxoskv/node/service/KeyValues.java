@@ -38,14 +38,14 @@ import java.util.function.LongConsumer;
  */
 public final class KeyValues {
     private static final byte[] FIRST_KEY = {};
-private static final int PART_BYTES = 64 << 10;
+    private static final int PART_BYTES = 64 << 10;
 
-private final Access access;
-private final Leases leases;
+    private final Access access;
+    private final Leases leases;
 
     KeyValues(Access access, Leases leases) {
-this.access = access;
-this.leases = leases;
+        this.access = access;
+        this.leases = leases;
     }
 
     /** Executes a put, a delete or a transaction once, in the order of the log. */
@@ -69,40 +69,52 @@ this.leases = leases;
      * @param ttl unless it is 0, the key gets a new lease of this many seconds, which expires if the put fails
      * @param attached gets the lease, or 0, on the thread of the request before the put, whose outcome may stay unknown
      */
-public CompletableFuture<Written> put(RequestContext request, Put put, long ttl, Precondition precondition, LongConsumer attached) {
-return resolve(request, put.key(), precondition, conditions -> {
-if (ttl == 0) {
-attached.accept(put.lease());
-return putIf(request, put, conditions);
-}
-return leases.grant(request, 0, ttl).thenCompose(lease -> {
-attached.accept(lease.id());
-return putIf(request, new Put(put.key(), put.value(), lease.id(), false, false, false), conditions);
-});
-});
-}
+    public CompletableFuture<Written> put(
+            RequestContext request, Put put, long ttl, Precondition precondition, LongConsumer attached) {
+        return resolve(request, put.key(), precondition, conditions -> {
+            if (ttl == 0) {
+                attached.accept(put.lease());
+                return putIf(request, put, conditions);
+            }
+            return leases.grant(request, 0, ttl).thenCompose(lease -> {
+                attached.accept(lease.id());
+                return putIf(request, new Put(put.key(), put.value(), lease.id(), false, false, false), conditions);
+            });
+        });
+    }
 
-/** Deletes a key if a precondition holds. */
-public CompletableFuture<Written> delete(RequestContext request, byte[] key, Precondition precondition) {
-return resolve(request, key, precondition, conditions -> writeIf(request, key, conditions, List.of(DeleteRange.of(key))));
-}
+    /** Deletes a key if a precondition holds. */
+    public CompletableFuture<Written> delete(RequestContext request, byte[] key, Precondition precondition) {
+        return resolve(
+                request,
+                key,
+                precondition,
+                conditions -> writeIf(request, key, conditions, List.of(DeleteRange.of(key))));
+    }
 
-private CompletableFuture<Written> resolve(RequestContext request, byte[] key, Precondition precondition, Function<List<Compare>, CompletableFuture<Written>> write) {
-if (precondition.alternatives().isEmpty()) {
-return write.apply(precondition.comparisons());
-}
-return find(request, key).thenApply(found -> found.map(KeyValue::modRevision).orElse(0L)).thenCompose(current -> write.apply(precondition.given(key, current)));
-}
+    private CompletableFuture<Written> resolve(
+            RequestContext request,
+            byte[] key,
+            Precondition precondition,
+            Function<List<Compare>, CompletableFuture<Written>> write) {
+        if (precondition.alternatives().isEmpty()) {
+            return write.apply(precondition.comparisons());
+        }
+        return find(request, key)
+                .thenApply(found -> found.map(KeyValue::modRevision).orElse(0L))
+                .thenCompose(current -> write.apply(precondition.given(key, current)));
+    }
 
     /**
      * Also reads the revisions of the previous version, if the client may read the key. The put does not return them, because
      * it would return the previous value too, and every member would have to read that.
      */
-private CompletableFuture<Written> putIf(RequestContext request, Put put, List<Compare> conditions) {
-byte[] key = put.key();
-boolean readable = access.rights(request).checkRead(key, Keys.successor(key)) == null;
-return writeIf(request, key, conditions, readable ? List.of(Range.of(key).withKeysOnly(), put) : List.of(put));
-}
+    private CompletableFuture<Written> putIf(RequestContext request, Put put, List<Compare> conditions) {
+        byte[] key = put.key();
+        boolean readable = access.rights(request).checkRead(key, Keys.successor(key)) == null;
+        return writeIf(
+                request, key, conditions, readable ? List.of(Range.of(key).withKeysOnly(), put) : List.of(put));
+    }
 
     private CompletableFuture<Written> writeIf(
             RequestContext request, byte[] key, List<Compare> conditions, List<TxnOperation> writes) {

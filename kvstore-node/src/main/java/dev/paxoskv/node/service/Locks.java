@@ -1,6 +1,5 @@
 package dev.paxoskv.node.service;
 
-import dev.paxoskv.client.internal.wire.UsageWire.Held;
 import dev.paxoskv.node.replica.KeyValueService.Consistency;
 import dev.paxoskv.node.replica.request.StoreException;
 import dev.paxoskv.node.service.lock.Claim;
@@ -59,7 +58,8 @@ public final class Locks {
     /** The writes of a contender are not canceled with its request: it could not leave a place that it does not know. */
     private Queues queues(RequestContext request) {
         RequestContext own = request.next();
-return queues.of(operation -> access.propose(own, operation), () -> access.state(own, Consistency.LINEARIZABLE));
+        return queues.of(
+                operation -> access.propose(own, operation), () -> access.state(own, Consistency.LINEARIZABLE));
     }
 
     /**
@@ -185,11 +185,7 @@ return queues.of(operation -> access.propose(own, operation), () -> access.state
     public record Lock(byte[] name, int contenders) {}
 
     /** A place in a queue, with its value unless that is large. A key without a lease is no contender's, and blocks the lock too. */
-    public record Waiter(
-            byte[] key,
-            long createRevision,
-            byte[] value,
-            Leases.@Nullable Held lease) {}
+    public record Waiter(byte[] key, long createRevision, byte[] value, Leases.@Nullable Held lease) {}
 
     /** The start of a queue, the owner first, and its length. */
     public record Line(long revision, long count, List<Waiter> waiters) {}

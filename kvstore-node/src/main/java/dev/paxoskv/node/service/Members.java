@@ -44,78 +44,94 @@ public final class Members {
         return membership.isOpenToAnyone(access.node().auth());
     }
 
-/** An argument with the text that the client sent for it, which goes into the audit log even if it is invalid. */
-public record Given<T>(String text, Supplier<T> parser) {}
+    /** An argument with the text that the client sent for it, which goes into the audit log even if it is invalid. */
+    public record Given<T>(String text, Supplier<T> parser) {}
 
-/** A new member, and a configuration that has it. */
-public record Joined(Member member, ClusterView view) {}
+    /** A new member, and a configuration that has it. */
+    public record Joined(Member member, ClusterView view) {}
 
-/** Adds a learner. */
-public CompletableFuture<Membership.Added> add(RequestContext request, LongSupplier epoch, Supplier<MemberDetails> node) {
-return once(request, "add a member", () -> membership.add(epoch.getAsLong(), node.get()));
-}
+    /** Adds a learner. */
+    public CompletableFuture<Membership.Added> add(
+            RequestContext request, LongSupplier epoch, Supplier<MemberDetails> node) {
+        return once(request, "add a member", () -> membership.add(epoch.getAsLong(), node.get()));
+    }
 
-/** See {@link MemberChanges#add}. */
-public CompletableFuture<Joined> add(RequestContext request, Given<String> peer, boolean asLearner, Supplier<RuntimeException> taken) {
-return retried(request, "add member " + peer.text(), changes -> {
-String address = peer.parser().get();
-return changes.add(address, asLearner, taken).thenApply(view -> new Joined(MemberChanges.at(view, address).orElseThrow(), view));
-});
-}
+    /** See {@link MemberChanges#add}. */
+    public CompletableFuture<Joined> add(
+            RequestContext request, Given<String> peer, boolean asLearner, Supplier<RuntimeException> taken) {
+        return retried(request, "add member " + peer.text(), changes -> {
+            String address = peer.parser().get();
+            return changes.add(address, asLearner, taken)
+                    .thenApply(
+                            view -> new Joined(MemberChanges.at(view, address).orElseThrow(), view));
+        });
+    }
 
-/** Promotes a learner that has caught up to a voter. */
-public CompletableFuture<ChangeOutcome> promote(RequestContext request, LongSupplier epoch, Given<MemberId> member) {
-return once(request, "promote member " + member.text(), () -> membership.promote(epoch.getAsLong(), member.parser().get()));
-}
+    /** Promotes a learner that has caught up to a voter. */
+    public CompletableFuture<ChangeOutcome> promote(
+            RequestContext request, LongSupplier epoch, Given<MemberId> member) {
+        return once(
+                request,
+                "promote member " + member.text(),
+                () -> membership.promote(epoch.getAsLong(), member.parser().get()));
+    }
 
-public CompletableFuture<ClusterView> promote(RequestContext request, MemberId member) {
-return retried(request, "promote member " + member, changes -> changes.promote(member));
-}
+    public CompletableFuture<ClusterView> promote(RequestContext request, MemberId member) {
+        return retried(request, "promote member " + member, changes -> changes.promote(member));
+    }
 
-/** Removes a member permanently. */
-public CompletableFuture<ChangeOutcome> remove(RequestContext request, LongSupplier epoch, Given<MemberId> member) {
-return once(request, "remove member " + member.text(), () -> membership.remove(epoch.getAsLong(), member.parser().get()));
-}
+    /** Removes a member permanently. */
+    public CompletableFuture<ChangeOutcome> remove(RequestContext request, LongSupplier epoch, Given<MemberId> member) {
+        return once(
+                request,
+                "remove member " + member.text(),
+                () -> membership.remove(epoch.getAsLong(), member.parser().get()));
+    }
 
-public CompletableFuture<ClusterView> remove(RequestContext request, MemberId member) {
-return retried(request, "remove member " + member, changes -> changes.remove(member));
-}
+    public CompletableFuture<ClusterView> remove(RequestContext request, MemberId member) {
+        return retried(request, "remove member " + member, changes -> changes.remove(member));
+    }
 
-/** Changes the name or the addresses of a member. */
-public CompletableFuture<ChangeOutcome> update(RequestContext request, LongSupplier epoch, Given<MemberDetails> member) {
-return once(request, "update member " + member.text(), () -> membership.update(epoch.getAsLong(), member.parser().get()));
-}
+    /** Changes the name or the addresses of a member. */
+    public CompletableFuture<ChangeOutcome> update(
+            RequestContext request, LongSupplier epoch, Given<MemberDetails> member) {
+        return once(
+                request,
+                "update member " + member.text(),
+                () -> membership.update(epoch.getAsLong(), member.parser().get()));
+    }
 
-public CompletableFuture<ClusterView> update(RequestContext request, MemberId member, Supplier<String> peer) {
-return retried(request, "update member " + member, changes -> changes.update(member, peer));
-}
+    public CompletableFuture<ClusterView> update(RequestContext request, MemberId member, Supplier<String> peer) {
+        return retried(request, "update member " + member, changes -> changes.update(member, peer));
+    }
 
-/** Transfers the leadership to a voter, or with {@link MemberId#NONE} to the most up-to-date one. */
-public CompletableFuture<ChangeOutcome> transfer(RequestContext request, Supplier<MemberId> target) {
-return once(request, "transfer the leadership", () -> membership.transfer(target.get()));
-}
+    /** Transfers the leadership to a voter, or with {@link MemberId#NONE} to the most up-to-date one. */
+    public CompletableFuture<ChangeOutcome> transfer(RequestContext request, Supplier<MemberId> target) {
+        return once(request, "transfer the leadership", () -> membership.transfer(target.get()));
+    }
 
-/** The same for a client that must name the voter. */
-public CompletableFuture<ChangeOutcome> transferTo(RequestContext request, MemberId target) {
-return once(request, "transfer the leadership to " + target, () -> {
-if (target.equals(MemberId.NONE)) {
-throw new MemberChanges.Rejection(ChangeOutcome.Reason.BAD_TARGET);
-}
-return membership.transfer(target);
-});
-}
+    /** The same for a client that must name the voter. */
+    public CompletableFuture<ChangeOutcome> transferTo(RequestContext request, MemberId target) {
+        return once(request, "transfer the leadership to " + target, () -> {
+            if (target.equals(MemberId.NONE)) {
+                throw new MemberChanges.Rejection(ChangeOutcome.Reason.BAD_TARGET);
+            }
+            return membership.transfer(target);
+        });
+    }
 
-/** Returns the error for a request that names an unknown member. */
-public static ChangeOutcome.Rejected noSuchMember(MemberId member) {
-return Membership.noSuchMember(member);
-}
+    /** Returns the error for a request that names an unknown member. */
+    public static ChangeOutcome.Rejected noSuchMember(MemberId member) {
+        return Membership.noSuchMember(member);
+    }
 
-private <T> CompletableFuture<T> once(RequestContext request, String what, Supplier<CompletableFuture<T>> change) {
-return access.administerCluster(request, what).thenCompose(_ -> change.get());
-}
+    private <T> CompletableFuture<T> once(RequestContext request, String what, Supplier<CompletableFuture<T>> change) {
+        return access.administerCluster(request, what).thenCompose(_ -> change.get());
+    }
 
-private <T> CompletableFuture<T> retried(RequestContext request, String what, Function<MemberChanges, CompletableFuture<T>> change) {
-long end = System.nanoTime() + Math.min(RETRY_NANOS, request.remainingNanos() - MARGIN_NANOS);
-return once(request, what, () -> change.apply(new MemberChanges(membership, end)));
-}
+    private <T> CompletableFuture<T> retried(
+            RequestContext request, String what, Function<MemberChanges, CompletableFuture<T>> change) {
+        long end = System.nanoTime() + Math.min(RETRY_NANOS, request.remainingNanos() - MARGIN_NANOS);
+        return once(request, what, () -> change.apply(new MemberChanges(membership, end)));
+    }
 }

@@ -83,7 +83,9 @@ final class Meter {
                             System.currentTimeMillis(),
                             node.status().name(),
                             kind.operation(),
-                            nanos, outcome.name().toLowerCase(Locale.ROOT), request.stages()));
+                            nanos,
+                            outcome.name().toLowerCase(Locale.ROOT),
+                            request.stages()));
         }
     }
 

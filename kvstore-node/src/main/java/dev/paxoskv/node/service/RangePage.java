@@ -10,61 +10,61 @@ import java.util.List;
 import java.util.Optional;
 
 /** Reads a range a few keys at a time, so that memory use does not depend on the limit or the size of the values. */
-    public final class RangePage {
+public final class RangePage {
     private static final int KEYS_AT_ONCE = 1000;
     private static final int ENTRIES_AT_ONCE = 16;
 
-        private final RequestContext request;
-        private final ReadView view;
-        private final Range range;
-        private byte[] next;
-        private long left;
-        private boolean more = true;
+    private final RequestContext request;
+    private final ReadView view;
+    private final Range range;
+    private byte[] next;
+    private long left;
+    private boolean more = true;
 
-        RangePage(RequestContext request, ReadView view, Range range) {
-            this.request = request;
-            this.view = view;
-            this.range = range;
-            next = range.key();
-            left = range.limit() > 0 ? range.limit() : Long.MAX_VALUE;
-        }
-
-        /** The revision that is read. */
-        public long revision() {
-            return range.revision() == 0 ? view.revision() : range.revision();
-        }
-
-        /** The number of keys that were not read yet, regardless of the limit. */
-        public long count() {
-            return StoreException.unlessFailed(view.range(rest().withCountOnly()), RangeReply.class)
-                    .count();
-        }
-
-        /** Whether neither the range nor the limit has ended. */
-        public boolean hasNext() {
-            return more && left > 0;
-        }
-
-        /** Reads some more keys. */
-        public List<KeyValue> next() {
-            Range some = range.keysOnly()
-                    ? rest().withLimit(Math.min(left, KEYS_AT_ONCE)).withKeysOnly()
-                    : rest().withLimit(Math.min(left, ENTRIES_AT_ONCE));
-            RangeReply reply = StoreException.unlessFailed(Meter.sent(request, view.page(some)), RangeReply.class);
-            if (!reply.kvs().isEmpty()) {
-                next = Keys.successor(reply.kvs().getLast().key());
-            }
-            left -= reply.kvs().size();
-            more = reply.more();
-            return reply.kvs();
-        }
-
-        /** The key at which the next page starts; empty if the range has ended. */
-        public Optional<byte[]> continuation() {
-            return more ? Optional.of(next) : Optional.empty();
-        }
-
-        private Range rest() {
-            return Range.of(next, range.rangeEnd()).withRevision(revision());
-        }
+    RangePage(RequestContext request, ReadView view, Range range) {
+        this.request = request;
+        this.view = view;
+        this.range = range;
+        next = range.key();
+        left = range.limit() > 0 ? range.limit() : Long.MAX_VALUE;
     }
+
+    /** The revision that is read. */
+    public long revision() {
+        return range.revision() == 0 ? view.revision() : range.revision();
+    }
+
+    /** The number of keys that were not read yet, regardless of the limit. */
+    public long count() {
+        return StoreException.unlessFailed(view.range(rest().withCountOnly()), RangeReply.class)
+                .count();
+    }
+
+    /** Whether neither the range nor the limit has ended. */
+    public boolean hasNext() {
+        return more && left > 0;
+    }
+
+    /** Reads some more keys. */
+    public List<KeyValue> next() {
+        Range some = range.keysOnly()
+                ? rest().withLimit(Math.min(left, KEYS_AT_ONCE)).withKeysOnly()
+                : rest().withLimit(Math.min(left, ENTRIES_AT_ONCE));
+        RangeReply reply = StoreException.unlessFailed(Meter.sent(request, view.page(some)), RangeReply.class);
+        if (!reply.kvs().isEmpty()) {
+            next = Keys.successor(reply.kvs().getLast().key());
+        }
+        left -= reply.kvs().size();
+        more = reply.more();
+        return reply.kvs();
+    }
+
+    /** The key at which the next page starts; empty if the range has ended. */
+    public Optional<byte[]> continuation() {
+        return more ? Optional.of(next) : Optional.empty();
+    }
+
+    private Range rest() {
+        return Range.of(next, range.rangeEnd()).withRevision(revision());
+    }
+}

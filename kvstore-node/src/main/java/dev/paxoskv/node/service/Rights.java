@@ -42,7 +42,12 @@ public record Rights(
                         .distinct()
                         .toList();
         return new Rights(
-                auth.isEnabled(), name, roles, administrator, administrator && administersCluster(access, request), permissions);
+                auth.isEnabled(),
+                name,
+                roles,
+                administrator,
+                administrator && administersCluster(access, request),
+                permissions);
     }
 
     private static boolean administersCluster(Access access, RequestContext request) {

@@ -60,7 +60,7 @@ public final class Services implements AutoCloseable {
         quotas = new Quotas(access);
         overview = new Overview(access, backend.cluster(), backend.watches());
         Membership membership = new Membership(backend.cluster(), backend.node());
-members = new Members(access, membership);
+        members = new Members(access, membership);
         classes = new Classes(access, membership);
         pointsInTime = new PointsInTime(access, backend.log());
         reverts = new Reverts(access, pointsInTime);

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.function.ToIntFunction;
 
 /** The start of a list, and whether there may be more. */
-    public record Some<T>(long revision, List<T> items, boolean more) {
+public record Some<T>(long revision, List<T> items, boolean more) {
     private static final int ENOUGH_BYTES = 1 << 20;
 
     /** The start of a list that fits into an answer. */

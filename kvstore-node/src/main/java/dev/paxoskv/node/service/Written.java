@@ -8,23 +8,25 @@ import dev.paxoskv.node.statemachine.command.Reply.TxnReply;
 import org.jspecify.annotations.Nullable;
 
 /**
-     * The result of a write with conditions.
-     *
-     * @param succeeded whether the conditions held
-     * @param known whether the client may know if the key existed
-     * @param existed whether the key existed before
-     * @param before its version before, without the value; null after a deletion, and if it is not known
-     */
-    public record Written(
-            boolean succeeded,
-            long revision,
-            boolean known,
-            boolean existed,
-            @Nullable KeyValue before) {
+ * The result of a write with conditions.
+ *
+ * @param succeeded whether the conditions held
+ * @param known whether the client may know if the key existed
+ * @param existed whether the key existed before
+ * @param before its version before, without the value; null after a deletion, and if it is not known
+ */
+public record Written(
+        boolean succeeded,
+        long revision,
+        boolean known,
+        boolean existed,
+        @Nullable KeyValue before) {
 
-static Written of(Reply reply) {
-return reply instanceof TxnReply txn ? of(txn.succeeded(), txn.revision(), txn.responses().getFirst()) : of(true, reply.revision(), reply);
-}
+    static Written of(Reply reply) {
+        return reply instanceof TxnReply txn
+                ? of(txn.succeeded(), txn.revision(), txn.responses().getFirst())
+                : of(true, reply.revision(), reply);
+    }
 
     private static Written of(boolean succeeded, long revision, Reply first) {
         return switch (first) {

@@ -51,10 +51,12 @@ class AccessTest {
     @Test
     void onlyRootChangesQuotasWhileTheAdministrationIsProtected() {
         Operation quota = new Operation.SetQuota(new byte[0], 10, 0);
-        assertThatThrownBy(
-                        () -> access(true).propose(from(Principal.ANONYMOUS), quota).join())
+        assertThatThrownBy(() ->
+                        access(true).propose(from(Principal.ANONYMOUS), quota).join())
                 .hasCauseInstanceOf(ProtectedAdministrationException.class);
-        assertThat(access(true).propose(from(Principal.ofCertificate("root")), quota).join())
+        assertThat(access(true)
+                        .propose(from(Principal.ofCertificate("root")), quota)
+                        .join())
                 .isInstanceOf(Reply.QuotaReply.class);
     }
 
@@ -75,9 +77,9 @@ class AccessTest {
                         failure -> assertThat(failure.code()).isEqualTo(code));
     }
 
-private Access access(boolean protectsAdministration) {
-return new Access(node, new Turns(node, ReplicaOptions.defaults()), protectsAdministration);
-}
+    private Access access(boolean protectsAdministration) {
+        return new Access(node, new Turns(node, ReplicaOptions.defaults()), protectsAdministration);
+    }
 
     private static RequestContext from(Principal caller) {
         RequestContext request = new RequestContext();

@@ -176,8 +176,8 @@ class WatchesTest {
     void waitForDeletionFailsWhenNodeStops() {
         store.watches().close();
 
-        assertThatThrownBy(() ->
-                        DeletionWait.of(store.watches(), List.of(bytes("lock")), 2).get(120, TimeUnit.SECONDS))
+        assertThatThrownBy(() -> DeletionWait.of(store.watches(), List.of(bytes("lock")), 2)
+                        .get(120, TimeUnit.SECONDS))
                 .isInstanceOf(ExecutionException.class)
                 .hasCauseInstanceOf(DeletionWait.MissedException.class);
     }
@@ -191,8 +191,8 @@ class WatchesTest {
         assertThat(deletion.get(120, TimeUnit.SECONDS)).isEqualTo(4);
         store.put("lock", "again");
         store.apply(new Compact(5));
-        assertThatThrownBy(() ->
-                        DeletionWait.of(store.watches(), List.of(bytes("lock")), 2).get(120, TimeUnit.SECONDS))
+        assertThatThrownBy(() -> DeletionWait.of(store.watches(), List.of(bytes("lock")), 2)
+                        .get(120, TimeUnit.SECONDS))
                 .isInstanceOf(ExecutionException.class)
                 .cause()
                 .isInstanceOf(DeletionWait.MissedException.class)

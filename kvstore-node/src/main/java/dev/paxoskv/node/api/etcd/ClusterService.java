@@ -69,9 +69,15 @@ final class ClusterService extends ClusterGrpc.ClusterImplBase {
     @Override
     public void memberAdd(MemberAddRequest request, StreamObserver<MemberAddResponse> observer) {
         List<String> urls = request.getPeerURLsList();
-var peer = new Members.Given<>(urls.toString(), () -> MemberUrls.address(urls));
-change(additions.begin(observer), context -> members.add(context, peer, request.getIsLearner(), ClusterService::addressTaken)
-.thenApply(added -> MemberAddResponse.newBuilder().setHeader(header(added.view())).setMember(member(added.member())).addAllMembers(members(added.view())).build()));
+        var peer = new Members.Given<>(urls.toString(), () -> MemberUrls.address(urls));
+        change(
+                additions.begin(observer),
+                context -> members.add(context, peer, request.getIsLearner(), ClusterService::addressTaken)
+                        .thenApply(added -> MemberAddResponse.newBuilder()
+                                .setHeader(header(added.view()))
+                                .setMember(member(added.member()))
+                                .addAllMembers(members(added.view()))
+                                .build()));
     }
 
     private static RuntimeException addressTaken() {

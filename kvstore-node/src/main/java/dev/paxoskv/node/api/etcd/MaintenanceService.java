@@ -79,11 +79,7 @@ final class MaintenanceService extends MaintenanceGrpc.MaintenanceImplBase {
     @Override
     public void moveLeader(MoveLeaderRequest request, StreamObserver<MoveLeaderResponse> observer) {
         MemberId target = new MemberId(request.getTargetID());
-        transfers
-                .begin(observer)
-                .answer(
-                        context -> members.transferTo(context, target),
-                        MaintenanceService::moved);
+        transfers.begin(observer).answer(context -> members.transferTo(context, target), MaintenanceService::moved);
     }
 
     private static MoveLeaderResponse moved(ChangeOutcome outcome) {

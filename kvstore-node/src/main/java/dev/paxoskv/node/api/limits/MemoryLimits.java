@@ -13,16 +13,13 @@ import java.time.Duration;
  * @param json the size of an answer that is converted to JSON
  */
 public record MemoryLimits(Budget requests, Duration arrival, UnreadAnswers answers, int json) {
-/** The time in which a request has to arrive at a node. */
-public static final Duration ARRIVAL = Duration.ofMinutes(1);
+    /** The time in which a request has to arrive at a node. */
+    public static final Duration ARRIVAL = Duration.ofMinutes(1);
 
     /** The limits of a node, for one port. */
     public static MemoryLimits ofPort() {
         return new MemoryLimits(
-                new Budget(MemoryPlan.ofProcess()::requestBytes),
-                ARRIVAL,
-                new UnreadAnswers(),
-                forJson());
+                new Budget(MemoryPlan.ofProcess()::requestBytes), ARRIVAL, new UnreadAnswers(), forJson());
     }
 
     /** The limit for an answer that is converted to JSON. */

@@ -24,9 +24,9 @@ public record EtcdProbe(boolean good, boolean json, String body) {
     /** The name of the alarm of a node without space. */
     public static final String NO_SPACE = "NOSPACE";
 
-record Versions(String etcdserver, String etcdcluster, String storage) {}
+    record Versions(String etcdserver, String etcdcluster, String storage) {}
 
-record Health(String health, String reason) {}
+    record Health(String health, String reason) {}
 
     /**
      * Returns the response to {@code GET path}; empty if the path does not exist.

@@ -58,5 +58,4 @@ public final class CrossSiteGuard {
     private static boolean isForConsole(HttpServerRequest request) {
         return request.method().equals(HttpMethod.GET) && ConsoleFiles.owns(RequestTarget.pathOf(request.uri()));
     }
-
 }

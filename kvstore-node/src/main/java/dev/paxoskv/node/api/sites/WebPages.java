@@ -15,12 +15,12 @@ import org.jspecify.annotations.Nullable;
  * send neither.
  */
 public final class WebPages {
-private static final int HTTP_PORT = 80;
-private static final int HTTPS_PORT = 443;
+    private static final int HTTP_PORT = 80;
+    private static final int HTTPS_PORT = 443;
 
-private WebPages() {}
+    private WebPages() {}
 
-/** The HTTP port serves its own pages, and programs. */
+    /** The HTTP port serves its own pages, and programs. */
     public static boolean isFromThisSite(HttpServerRequest request, @Nullable HostAndPort host) {
         String site = request.getHeader("Sec-Fetch-Site");
         if (site != null) {
@@ -45,16 +45,16 @@ private WebPages() {}
         return from != null && from.host().equalsIgnoreCase(host.host()) && from.port() == port;
     }
 
-/** The gRPC port serves no page at all. */
-public static boolean isFromAnyPage(HttpRequest request, boolean opensWebSocket) {
-return (request.headers().contains(HttpHeaderNames.ORIGIN) && !(opensWebSocket && isFromThisPort(request))) || !request.headers().get("Sec-Fetch-Site", "none").equals("none");
-}
+    /** The gRPC port serves no page at all. */
+    public static boolean isFromAnyPage(HttpRequest request, boolean opensWebSocket) {
+        return (request.headers().contains(HttpHeaderNames.ORIGIN) && !(opensWebSocket && isFromThisPort(request)))
+                || !request.headers().get("Sec-Fetch-Site", "none").equals("none");
+    }
 
     /** Some libraries for WebSocket send the server as the origin. No page has that origin, because this port serves none. */
     private static boolean isFromThisPort(HttpRequest request) {
         String origin = request.headers().get(HttpHeaderNames.ORIGIN, "");
         String host = request.headers().get(HttpHeaderNames.HOST, "");
-        return  host.matches(".+:\\d+")
-                && (origin.equals("http://" + host) || origin.equals("https://" + host));
+        return host.matches(".+:\\d+") && (origin.equals("http://" + host) || origin.equals("https://" + host));
     }
 }

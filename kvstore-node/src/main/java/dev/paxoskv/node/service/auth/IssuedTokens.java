@@ -132,6 +132,6 @@ final class IssuedTokens implements AutoCloseable {
     }
 
     private static Map<String, Object> json(String part) throws IOException {
-return KeySource.json(Base64.getUrlDecoder().decode(part), "the token");
+        return KeySource.json(Base64.getUrlDecoder().decode(part), "the token");
     }
 }

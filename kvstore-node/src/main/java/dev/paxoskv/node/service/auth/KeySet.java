@@ -62,8 +62,8 @@ final class KeySet {
 
     private static void add(Map<?, ?> json, List<PublicJsonWebKey> keys) {
         Map<String, Object> fields = new HashMap<>();
-json.forEach((name, value) -> fields.put(String.valueOf(name), value));
-fields.remove("x5c"); // certificates expire earlier than keys
+        json.forEach((name, value) -> fields.put(String.valueOf(name), value));
+        fields.remove("x5c"); // certificates expire earlier than keys
         try {
             PublicJsonWebKey key = PublicJsonWebKey.Factory.newPublicJwk(fields);
             if (key.getUse() == null || key.getUse().equals(Use.SIGNATURE)) {

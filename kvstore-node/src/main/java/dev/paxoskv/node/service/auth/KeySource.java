@@ -186,17 +186,21 @@ final class KeySource {
     static Map<String, Object> json(byte[] text, String location) throws IOException {
         try {
             Map<String, Object> object = Parser.OBJECTS.readValue(new String(text, StandardCharsets.UTF_8));
-if (object == null) {
-throw new IOException(location + " has no JSON object");
-}
-return object;
-} catch (JsonProcessingException malformed) {
+            if (object == null) {
+                throw new IOException(location + " has no JSON object");
+            }
+            return object;
+        } catch (JsonProcessingException malformed) {
             throw new IOException(location + " has no JSON object", malformed);
         }
     }
 
-/** Holds the parser, so that the start of a node does not wait for it. */
-private static final class Parser {
-static final ObjectReader OBJECTS = JsonMapper.builder().enable(JsonReadFeature.ALLOW_JAVA_COMMENTS).enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS).build().readerForMapOf(Object.class);
-}
+    /** Holds the parser, so that the start of a node does not wait for it. */
+    private static final class Parser {
+        static final ObjectReader OBJECTS = JsonMapper.builder()
+                .enable(JsonReadFeature.ALLOW_JAVA_COMMENTS)
+                .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
+                .build()
+                .readerForMapOf(Object.class);
+    }
 }

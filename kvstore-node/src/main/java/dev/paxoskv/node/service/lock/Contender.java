@@ -43,16 +43,14 @@ final class Contender {
     }
 
     private void look() {
-        var _ = state.get()
-                .thenAcceptAsync(this::look, readers)
-                .exceptionally(failure -> {
-                    if (isOverload(failure.getCause())) {
-                        lookLater();
-                    } else {
-                        first.completeExceptionally(failure);
-                    }
-                    return null;
-                });
+        var _ = state.get().thenAcceptAsync(this::look, readers).exceptionally(failure -> {
+            if (isOverload(failure.getCause())) {
+                lookLater();
+            } else {
+                first.completeExceptionally(failure);
+            }
+            return null;
+        });
     }
 
     /** Many contenders can look at the same time, and there are other long reads. */

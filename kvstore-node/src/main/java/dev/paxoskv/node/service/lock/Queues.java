@@ -41,7 +41,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Queues {
     private final Function<Operation, CompletableFuture<Reply>> writer;
-private final Supplier<CompletableFuture<ReadView>> state;
+    private final Supplier<CompletableFuture<ReadView>> state;
     private final Watches watches;
     private final Executor readers;
     private final Grants grants;
@@ -57,16 +57,22 @@ private final Supplier<CompletableFuture<ReadView>> state;
         this(service::write, () -> service.read(Consistency.LINEARIZABLE), watches, readers, new Grants());
     }
 
-    private Queues(Function<Operation, CompletableFuture<Reply>> writer, Supplier<CompletableFuture<ReadView>> state, Watches watches, Executor readers, Grants grants) {
+    private Queues(
+            Function<Operation, CompletableFuture<Reply>> writer,
+            Supplier<CompletableFuture<ReadView>> state,
+            Watches watches,
+            Executor readers,
+            Grants grants) {
         this.grants = grants;
         this.writer = writer;
-this.state = state;
+        this.state = state;
         this.watches = watches;
         this.readers = readers;
     }
 
     /** The same queues with the writes and the linearizable reads of a client. */
-    public Queues of(Function<Operation, CompletableFuture<Reply>> writer, Supplier<CompletableFuture<ReadView>> state) {
+    public Queues of(
+            Function<Operation, CompletableFuture<Reply>> writer, Supplier<CompletableFuture<ReadView>> state) {
         return new Queues(writer, state, watches, readers, grants);
     }
 

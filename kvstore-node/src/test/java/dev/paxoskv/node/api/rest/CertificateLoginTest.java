@@ -62,7 +62,8 @@ class CertificateLoginTest {
         Services services = LocalServices.of(tls, AuditLog.to(audited::add, InstantSource.system()));
         new LoginGuard(services, LocalServices.exchanges(services)).register(router);
         router.route().handler(routing -> {
-            var _ = services.members().remove(Exchange.context(routing), () -> 1, new Members.Given<>("7", () -> new MemberId(7)));
+            var _ = services.members()
+                    .remove(Exchange.context(routing), () -> 1, new Members.Given<>("7", () -> new MemberId(7)));
             routing.response().end();
         });
         TlsIdentity identity = tls.https().orElseThrow();

@@ -286,19 +286,19 @@ class KeyRoutesTest extends HttpTestBase {
         assertThat(answer.header("Retry-After")).isEqualTo(status == 504 ? null : "1");
     }
 
-@Test
-void aWriteThatCannotReadForItsListOfTagsHasNoEffect() {
-store.failWith(Kind.UNKNOWN);
-Response answer = request().header("If-Match", "\"2\", \"3\"").body("x").put(KV + "a");
-assertThat(assertProblem(answer, 504, "timed_out").getString("outcome")).isEqualTo("none");
-}
+    @Test
+    void aWriteThatCannotReadForItsListOfTagsHasNoEffect() {
+        store.failWith(Kind.UNKNOWN);
+        Response answer = request().header("If-Match", "\"2\", \"3\"").body("x").put(KV + "a");
+        assertThat(assertProblem(answer, 504, "timed_out").getString("outcome")).isEqualTo("none");
+    }
 
-@Test
-void aFailedPutNamesTheLeaseOfItsTtl() {
-Response answer = request().header("If-Match", "\"2\", \"3\"").body("x").put(KV + "a?ttl=60");
-assertProblem(answer, 412, "precondition_failed");
-request().get("/api/v1/leases/" + answer.header("X-KV-Lease")).then().statusCode(200);
-}
+    @Test
+    void aFailedPutNamesTheLeaseOfItsTtl() {
+        Response answer = request().header("If-Match", "\"2\", \"3\"").body("x").put(KV + "a?ttl=60");
+        assertProblem(answer, 412, "precondition_failed");
+        request().get("/api/v1/leases/" + answer.header("X-KV-Lease")).then().statusCode(200);
+    }
 
     @Test
     void failedReadHasNoEffect() {

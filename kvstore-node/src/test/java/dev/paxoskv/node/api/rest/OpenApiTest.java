@@ -205,34 +205,34 @@ class OpenApiTest extends HttpTestBase {
                 compare(route + " answer (see WITHOUT_RECORD)", documented, fieldsOfExamples(route));
             }
         }
-        compareWithRecord(
-                "errors",
-                document.schema("Problem"),
-                ProblemDetails.class);
+        compareWithRecord("errors", document.schema("Problem"), ProblemDetails.class);
         assertNoDifferences();
     }
 
-/** The server streams these answers, and parses these requests, without the records of its clients. */
-@Test
-void hasTheFieldsOfTheRecordsThatOnlyClientsUse() throws Exception {
-compareWithRecords(document.answer("GET /api/v1/kv"), KeyPage.class, KeyCount.class, FolderPage.class);
-compareWithRecords(document.answer("GET /api/v1/history"), HistoryPage.class);
-compareWithRecords(document.request("POST /api/v1/txn"), TxnBody.class);
-compareWithRecords(document.request("PUT /api/v1/admin/classes/{name}"), AdminWire.ClassRule.class, AdminWire.NewClass.class);
-compareWithRecords(document.answer("GET /api/v1/kv/{key}"), Entry.class, FolderPage.Item.class);
-Map<String, String> results = document.fields(document.answer("POST /api/v1/txn"));
-results.remove("results[].items[].size"); // only folders have sizes
-compare("TxnResult", results, Fields.ofAnswer(TxnResult.class, true));
-assertNoDifferences();
-}
+    /** The server streams these answers, and parses these requests, without the records of its clients. */
+    @Test
+    void hasTheFieldsOfTheRecordsThatOnlyClientsUse() throws Exception {
+        compareWithRecords(document.answer("GET /api/v1/kv"), KeyPage.class, KeyCount.class, FolderPage.class);
+        compareWithRecords(document.answer("GET /api/v1/history"), HistoryPage.class);
+        compareWithRecords(document.request("POST /api/v1/txn"), TxnBody.class);
+        compareWithRecords(
+                document.request("PUT /api/v1/admin/classes/{name}"),
+                AdminWire.ClassRule.class,
+                AdminWire.NewClass.class);
+        compareWithRecords(document.answer("GET /api/v1/kv/{key}"), Entry.class, FolderPage.Item.class);
+        Map<String, String> results = document.fields(document.answer("POST /api/v1/txn"));
+        results.remove("results[].items[].size"); // only folders have sizes
+        compare("TxnResult", results, Fields.ofAnswer(TxnResult.class, true));
+        assertNoDifferences();
+    }
 
-private void compareWithRecords(JsonNode schema, Class<?>... records) throws Exception {
-Map<String, String> fields = new TreeMap<>();
-for (Class<?> record : records) {
-fields.putAll(Fields.ofAnswer(record, true));
-}
-compare(records[0].getSimpleName(), document.fields(schema), fields);
-}
+    private void compareWithRecords(JsonNode schema, Class<?>... records) throws Exception {
+        Map<String, String> fields = new TreeMap<>();
+        for (Class<?> record : records) {
+            fields.putAll(Fields.ofAnswer(record, true));
+        }
+        compare(records[0].getSimpleName(), document.fields(schema), fields);
+    }
 
     private void compareWithRecord(String what, JsonNode schema, Class<?> record) throws Exception {
         compare(what, document.fields(schema), Fields.ofAnswer(record, true));

@@ -65,20 +65,23 @@ class WatchRouteTest extends HttpTestBase {
         }
     }
 
-@Test
-void anEventHasTheFieldsOfItsRecord() throws IOException {
-byte[] binary = {-1};
-store.dateWrites(1_000_000);
-store.write(new GrantLease(1, 3600)).join();
-store.write(Put.of(binary, binary)).join();
-store.write(new Put(binary, "text".getBytes(UTF_8), 1, false, false, false)).join();
-try (Events events = new Events(WATCH + "?prefix=&prev&from_revision=3")) {
-assertThat(events.next()).contains("event: progress");
-String json = events.next().getFirst().substring("data: ".length());
-assertThat(json).contains("time", "lease", "prev");
-assertThat(Wire.write(Wire.read(json.getBytes(UTF_8), WatchEvent.class))).asString(UTF_8).isEqualTo(json);
-}
-}
+    @Test
+    void anEventHasTheFieldsOfItsRecord() throws IOException {
+        byte[] binary = {-1};
+        store.dateWrites(1_000_000);
+        store.write(new GrantLease(1, 3600)).join();
+        store.write(Put.of(binary, binary)).join();
+        store.write(new Put(binary, "text".getBytes(UTF_8), 1, false, false, false))
+                .join();
+        try (Events events = new Events(WATCH + "?prefix=&prev&from_revision=3")) {
+            assertThat(events.next()).contains("event: progress");
+            String json = events.next().getFirst().substring("data: ".length());
+            assertThat(json).contains("time", "lease", "prev");
+            assertThat(Wire.write(Wire.read(json.getBytes(UTF_8), WatchEvent.class)))
+                    .asString(UTF_8)
+                    .isEqualTo(json);
+        }
+    }
 
     @Test
     void pastAndNewEventsHaveTheirTimes() throws IOException {

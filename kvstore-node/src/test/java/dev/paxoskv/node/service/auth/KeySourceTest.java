@@ -64,7 +64,8 @@ class KeySourceTest {
         Path credentials = Files.writeString(directory.resolve("token"), "secret");
         try (TestIssuer issuer = new TestIssuer()) {
             String url = redirectingTo(redirectingTo(issuer.url() + "/keys"));
-            assertThat(new JsonObject(source(url, credentials, Map.of()).read())).isEqualTo(issuer.keys());
+            assertThat(new JsonObject(source(url, credentials, Map.of()).read()))
+                    .isEqualTo(issuer.keys());
         }
         assertThat(authorizations).containsExactly("Bearer secret", "null");
     }

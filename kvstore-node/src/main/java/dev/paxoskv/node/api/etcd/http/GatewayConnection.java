@@ -61,7 +61,7 @@ final class GatewayConnection extends SimpleChannelInboundHandler<HttpObject> {
         this.arrival = arrival;
         this.connection = connection;
         arriving = connection.scope().child();
-body = new ArrivingBody(arriving, budget, MAX_BODY_BYTES);
+        body = new ArrivingBody(arriving, budget, MAX_BODY_BYTES);
     }
 
     @Override
@@ -107,24 +107,24 @@ body = new ArrivingBody(arriving, budget, MAX_BODY_BYTES);
     private void receive(ChannelHandlerContext context, ByteBuf content) {
         int length = content.readableBytes();
         if (!body.add(length, (bytes, at) -> content.readBytes(bytes, at, length))) {
-var _ = context.close();
-}
+            var _ = context.close();
+        }
     }
 
     private void complete(ChannelHandlerContext context) {
 
         HttpRequest whole = request;
         byte[] bytes = body.take();
-ArrivingBody.State state = body.state();
+        ArrivingBody.State state = body.state();
         arriving.end();
         arriving = connection.scope().child();
-body = new ArrivingBody(arriving, budget, MAX_BODY_BYTES);
+        body = new ArrivingBody(arriving, budget, MAX_BODY_BYTES);
         closing |= connection.credentials().certificateLapse() != null;
         HttpAnswer next = answer(context);
         if (state == ArrivingBody.State.TOO_LARGE) {
-next.sendText(413, "the body is larger than " + MAX_BODY_BYTES + " bytes\n");
+            next.sendText(413, "the body is larger than " + MAX_BODY_BYTES + " bytes\n");
         } else if (state == ArrivingBody.State.NO_MEMORY) {
-next.sendText(429, "too many requests arrive at once; try again later, or at another node\n");
+            next.sendText(429, "too many requests arrive at once; try again later, or at another node\n");
         } else if (whole != null) {
             requests.answer(whole, bytes, context.channel(), next);
         }

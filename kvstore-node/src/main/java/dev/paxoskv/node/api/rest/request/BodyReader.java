@@ -49,7 +49,7 @@ public final class BodyReader {
         this.whole = whole;
         this.rejected = rejected;
         scope = call.child();
-body = new ArrivingBody(scope, budget, limit);
+        body = new ArrivingBody(scope, budget, limit);
     }
 
     /** Starts to read. */
@@ -94,11 +94,11 @@ body = new ArrivingBody(scope, budget, limit);
         return request.version() == HttpVersion.HTTP_2;
     }
 
-private void chunk(Buffer chunk) {
-if (!scope.hasEnded() && !body.add(chunk.length(), chunk::getBytes)) {
-rejectUnread(Problem.bodyTooLarge(limit));
-}
-}
+    private void chunk(Buffer chunk) {
+        if (!scope.hasEnded() && !body.add(chunk.length(), chunk::getBytes)) {
+            rejectUnread(Problem.bodyTooLarge(limit));
+        }
+    }
 
     private void late() {
         if (!scope.hasEnded()) {
@@ -119,14 +119,16 @@ rejectUnread(Problem.bodyTooLarge(limit));
         rejected.accept(why);
     }
 
-private void end() {
-byte[] bytes = body.take();
-if (scope.end()) {
-switch (body.state()) {
-case ACCEPTED -> whole.accept(bytes);
-case TOO_LARGE -> rejected.accept(Problem.bodyTooLarge(limit));
-case NO_MEMORY -> rejected.accept(Problem.overloaded("too many bodies arrive at once; try again later, or at another node"));
-}
-}
-}
+    private void end() {
+        byte[] bytes = body.take();
+        if (scope.end()) {
+            switch (body.state()) {
+                case ACCEPTED -> whole.accept(bytes);
+                case TOO_LARGE -> rejected.accept(Problem.bodyTooLarge(limit));
+                case NO_MEMORY ->
+                    rejected.accept(
+                            Problem.overloaded("too many bodies arrive at once; try again later, or at another node"));
+            }
+        }
+    }
 }

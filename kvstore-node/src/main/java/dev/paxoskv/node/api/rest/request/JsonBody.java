@@ -49,20 +49,21 @@ public final class JsonBody implements MessageBodyReader<Record> {
     /** Returns the record in a body, or throws a {@link ProblemException}. */
     public static <T extends Record> T read(byte[] body, Class<T> type) {
         List<Layout.Field> fields = Layout.of(type).fields();
-Texts texts = Layout.of(type).texts();
-return Wire.read(texts == null ? typed(body, fields) : texts(body, fields, List.of(texts.deprecated())), type);
+        Texts texts = Layout.of(type).texts();
+        return Wire.read(texts == null ? typed(body, fields) : texts(body, fields, List.of(texts.deprecated())), type);
     }
 
     private static ObjectNode typed(byte[] body, List<Layout.Field> fields) {
-        JsonFields json = JsonFields.of(body, fields.stream().map(Layout.Field::name).toArray(String[]::new));
+        JsonFields json =
+                JsonFields.of(body, fields.stream().map(Layout.Field::name).toArray(String[]::new));
         ObjectNode checked = JsonNodeFactory.instance.objectNode();
         fields.forEach(field -> {
-String name = field.name();
+            String name = field.name();
             if (field.type() == long.class) {
                 checked.put(name, json.number(name));
             } else if (field.type() == boolean.class) {
                 checked.put(name, json.flag(name));
-            } else if (json.has(name) ) {
+            } else if (json.has(name)) {
                 checked.put(name, json.text(name, ""));
             }
         });
@@ -81,16 +82,17 @@ String name = field.name();
         ObjectNode checked = JsonNodeFactory.instance.objectNode();
         Map<String, String> names = new HashMap<>();
         for (Layout.Field field : fields) {
-names.put(field.name(), field.name());
-if (field.alias() != null) {
-names.put(field.alias(), field.name());
-}
-}
+            names.put(field.name(), field.name());
+            if (field.alias() != null) {
+                names.put(field.alias(), field.name());
+            }
+        }
         for (Map.Entry<String, JsonNode> field : json.properties()) {
             String given = field.getKey();
             String name = names.get(given);
             if (name == null) {
-                List<String> allowed = fields.stream().map(Layout.Field::name)
+                List<String> allowed = fields.stream()
+                        .map(Layout.Field::name)
                         .filter(each -> !deprecated.contains(each))
                         .toList();
                 throw Problem.invalid("unknown field '" + given + "'; allowed fields: " + String.join(", ", allowed));

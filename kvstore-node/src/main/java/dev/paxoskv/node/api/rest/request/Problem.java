@@ -340,7 +340,7 @@ public record Problem(int status, String code, String detail, Effect effect) {
                 .map(member -> new Leader(member.id().toString(), member.name(), member.httpAddress()))
                 .orElse(null);
         String outcome = effect.name().toLowerCase(Locale.ROOT);
-        return Json.write(new ProblemDetails(TYPE + code, title, status, code, detail, outcome, node.revision(), leader));
+        return Json.write(
+                new ProblemDetails(TYPE + code, title, status, code, detail, outcome, node.revision(), leader));
     }
-
 }

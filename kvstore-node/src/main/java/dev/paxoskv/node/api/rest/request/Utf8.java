@@ -18,5 +18,4 @@ public final class Utf8 {
             return null;
         }
     }
-
 }

@@ -38,21 +38,25 @@ final class EntityTags {
     }
 
     /** Returns the precondition of a write. */
-static Precondition forWrite(MultiMap headers, byte[] key) {
-if (headers.contains("Idempotency-Key")) { // not ignored, because its clients rely on it when they retry
-throw Problem.invalid("Idempotency-Key is not supported;" + " send If-Match with the ETag of the key, then a retry cannot write twice");
-}
-List<Compare> conditions = new ArrayList<>();
-List<List<Long>> alternatives = new ArrayList<>();
-for (String value : headers.getAll(HttpHeaderNames.IF_MATCH)) {
-if (value.strip().equals("*")) {
-conditions.add(Compare.number(key, Compare.Target.VERSION, Compare.Result.GREATER, 0));
-} else if (value.contains(",")) {
-alternatives.add(tags(List.of(value)).stream().map(tag -> revisionOf(tag, "If-Match")).toList());
-} else {
-conditions.add(Compare.number(key, Compare.Target.MOD_REVISION, Compare.Result.EQUAL, revisionOf(value, "If-Match")));
-}
-}
+    static Precondition forWrite(MultiMap headers, byte[] key) {
+        if (headers.contains("Idempotency-Key")) { // not ignored, because its clients rely on it when they retry
+            throw Problem.invalid("Idempotency-Key is not supported;"
+                    + " send If-Match with the ETag of the key, then a retry cannot write twice");
+        }
+        List<Compare> conditions = new ArrayList<>();
+        List<List<Long>> alternatives = new ArrayList<>();
+        for (String value : headers.getAll(HttpHeaderNames.IF_MATCH)) {
+            if (value.strip().equals("*")) {
+                conditions.add(Compare.number(key, Compare.Target.VERSION, Compare.Result.GREATER, 0));
+            } else if (value.contains(",")) {
+                alternatives.add(tags(List.of(value)).stream()
+                        .map(tag -> revisionOf(tag, "If-Match"))
+                        .toList());
+            } else {
+                conditions.add(Compare.number(
+                        key, Compare.Target.MOD_REVISION, Compare.Result.EQUAL, revisionOf(value, "If-Match")));
+            }
+        }
         for (String tag : tags(headers.getAll(HttpHeaderNames.IF_NONE_MATCH))) {
             conditions.add(
                     tag.equals("*")

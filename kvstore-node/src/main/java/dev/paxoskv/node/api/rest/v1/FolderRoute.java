@@ -32,12 +32,25 @@ final class FolderRoute {
                 .thenApply(folder -> Json.write(encode(folder)).getBytes(UTF_8));
     }
 
-private static FolderPage encode(Folder folder) {
-return new FolderPage(folder.revision(), folder.count(), folder.folders().stream().map(child -> new FolderPage.Child(Bytes.of(child.prefix()), child.count())).toList(), folder.keys().stream().map(FolderRoute::item).toList(), Queries.cursor(folder.next()));
-}
+    private static FolderPage encode(Folder folder) {
+        return new FolderPage(
+                folder.revision(),
+                folder.count(),
+                folder.folders().stream()
+                        .map(child -> new FolderPage.Child(Bytes.of(child.prefix()), child.count()))
+                        .toList(),
+                folder.keys().stream().map(FolderRoute::item).toList(),
+                Queries.cursor(folder.next()));
+    }
 
-private static FolderPage.Item item(Folder.Key key) {
-VersionInfo info = key.info();
-return new FolderPage.Item(Bytes.of(key.key()), info.valueBytes(), info.createRevision(), info.modRevision(), info.version(), Parameters.leaseOrNull(info.lease()));
-}
+    private static FolderPage.Item item(Folder.Key key) {
+        VersionInfo info = key.info();
+        return new FolderPage.Item(
+                Bytes.of(key.key()),
+                info.valueBytes(),
+                info.createRevision(),
+                info.modRevision(),
+                info.version(),
+                Parameters.leaseOrNull(info.lease()));
+    }
 }

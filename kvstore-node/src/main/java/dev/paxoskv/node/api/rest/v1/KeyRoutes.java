@@ -80,15 +80,18 @@ public record KeyRoutes(Services services) {
             RequestTarget target = exchange.target().requireOnly(RequestTarget.KEY_BASE64, "lease", "ttl");
             byte[] key = key(target);
             Precondition precondition = EntityTags.forWrite(exchange.request().headers(), key);
-String id = target.text("lease");
-String ttl = target.text("ttl");
-if (id != null && ttl != null) {
-throw Problem.invalid("lease and ttl cannot be combined");
-}
-Put put = new Put(key, value, id == null ? 0 : Parameters.leaseId("lease", id), false, false, false);
-long seconds = ttl == null ? 0 : Parameters.seconds("ttl", ttl, 1);
-LongConsumer attached = lease -> describeLease(exchange.response(), lease);
-whenWritten(exchange, services.keyValues().put(exchange.context(), put, seconds, precondition, attached), written -> answerPut(exchange, written));
+            String id = target.text("lease");
+            String ttl = target.text("ttl");
+            if (id != null && ttl != null) {
+                throw Problem.invalid("lease and ttl cannot be combined");
+            }
+            Put put = new Put(key, value, id == null ? 0 : Parameters.leaseId("lease", id), false, false, false);
+            long seconds = ttl == null ? 0 : Parameters.seconds("ttl", ttl, 1);
+            LongConsumer attached = lease -> describeLease(exchange.response(), lease);
+            whenWritten(
+                    exchange,
+                    services.keyValues().put(exchange.context(), put, seconds, precondition, attached),
+                    written -> answerPut(exchange, written));
         });
     }
 
@@ -109,19 +112,22 @@ whenWritten(exchange, services.keyValues().put(exchange.context(), put, seconds,
     public void delete(Exchange exchange) {
         byte[] key = key(exchange.target().requireOnly(RequestTarget.KEY_BASE64));
         Precondition precondition = EntityTags.forWrite(exchange.request().headers(), key);
-whenWritten(exchange, services.keyValues().delete(exchange.context(), key, precondition), deletion -> {
-                            requireSuccess(exchange, deletion);
-                            if (!deletion.existed()) {
-                                throw new ProblemException(Problem.noKey());
-                            }
-                            exchange.end(204);
-});
+        whenWritten(exchange, services.keyValues().delete(exchange.context(), key, precondition), deletion -> {
+            requireSuccess(exchange, deletion);
+            if (!deletion.existed()) {
+                throw new ProblemException(Problem.noKey());
+            }
+            exchange.end(204);
+        });
     }
 
-/** A write that fails while it reads for its precondition has no unknown outcome. */
-private static void whenWritten(Exchange exchange, CompletableFuture<Written> write, Consumer<Written> answer) {
-exchange.when(write, answer, failure -> (exchange.context().writes() ? exchange : exchange.onlyReads()).fail(failure));
-}
+    /** A write that fails while it reads for its precondition has no unknown outcome. */
+    private static void whenWritten(Exchange exchange, CompletableFuture<Written> write, Consumer<Written> answer) {
+        exchange.when(
+                write,
+                answer,
+                failure -> (exchange.context().writes() ? exchange : exchange.onlyReads()).fail(failure));
+    }
 
     private static HttpServerResponse requireSuccess(Exchange exchange, Written write) {
         HttpServerResponse response = exchange.response().putHeader(REVISION, Long.toString(write.revision()));

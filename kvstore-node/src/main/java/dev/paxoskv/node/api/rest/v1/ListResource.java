@@ -72,7 +72,8 @@ public class ListResource {
             json.writeEndArray();
             Optional<byte[]> next = page.continuation();
             if (next.isPresent()) {
-                json.writeStringField("cursor", new ListCursor(page.revision(), next.get(), range.rangeEnd()).encoded());
+                json.writeStringField(
+                        "cursor", new ListCursor(page.revision(), next.get(), range.rangeEnd()).encoded());
             }
         });
     }

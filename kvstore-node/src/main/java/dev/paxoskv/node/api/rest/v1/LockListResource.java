@@ -30,13 +30,12 @@ public class LockListResource {
     /** Returns the locks that have an owner. */
     @GET
     public CompletionStage<LockWire.All> locks(RoutingContext http) {
-        return services.locks().list(context(http), Queries.limit(Queries.of(http, "limit"), 100, 1000))
+        return services.locks()
+                .list(context(http), Queries.limit(Queries.of(http, "limit"), 100, 1000))
                 .thenApply(some -> new LockWire.All(
                         some.revision(),
                         some.items().stream()
-                                .map(lock -> new LockWire.Listed(
-                                        Bytes.of(lock.name()),
-                                        lock.contenders()))
+                                .map(lock -> new LockWire.Listed(Bytes.of(lock.name()), lock.contenders()))
                                 .toList(),
                         some.more()));
     }

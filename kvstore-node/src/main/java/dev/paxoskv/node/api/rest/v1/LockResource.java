@@ -61,7 +61,8 @@ public class LockResource {
     private static Acquired acquired(Locks.Attempt attempt) {
         if (attempt.acquired()) {
             return new Acquired(
-                    Bytes.of(attempt.claim().key()), Parameters.hex(attempt.claim().lease()),
+                    Bytes.of(attempt.claim().key()),
+                    Parameters.hex(attempt.claim().lease()),
                     attempt.claim().createRevision());
         }
         byte[] foreign = attempt.foreignKey();
@@ -75,7 +76,11 @@ public class LockResource {
     public CompletionStage<LockOwner> owner(RoutingContext http, @RestPath String name) {
         return locks.owner(context(http), name.getBytes(UTF_8)).thenApply(found -> {
             KeyValue owner = found.value().orElseThrow(() -> new ProblemException(Problem.notLocked()));
-            return new LockOwner(Bytes.of(owner.key()), Parameters.hex(owner.lease()), owner.createRevision(), Bytes.of(owner.value()));
+            return new LockOwner(
+                    Bytes.of(owner.key()),
+                    Parameters.hex(owner.lease()),
+                    owner.createRevision(),
+                    Bytes.of(owner.value()));
         });
     }
 

@@ -43,8 +43,12 @@ public class QueueResource {
                         line.waiters().stream().map(QueueResource::encode).toList()));
     }
 
-private static LockWire.Waiter encode(Locks.Waiter waiter) {
-Leases.Held lease = waiter.lease();
-return new LockWire.Waiter(Bytes.of(waiter.key()), waiter.createRevision(), Bytes.of(waiter.value()), lease == null ? null : new LockWire.Life(Parameters.hex(lease.id()), lease.ttl(), lease.remaining()));
-}
+    private static LockWire.Waiter encode(Locks.Waiter waiter) {
+        Leases.Held lease = waiter.lease();
+        return new LockWire.Waiter(
+                Bytes.of(waiter.key()),
+                waiter.createRevision(),
+                Bytes.of(waiter.value()),
+                lease == null ? null : new LockWire.Life(Parameters.hex(lease.id()), lease.ttl(), lease.remaining()));
+    }
 }

@@ -66,9 +66,7 @@ public class RevertResource {
 
     private static RevertResult encode(PagedRevert.Result result) {
         List<Left> left = result.left().stream()
-                .map(each -> new Left(
-                        Bytes.of(each.key()),
-                        each.reason().name().toLowerCase(Locale.ROOT)))
+                .map(each -> new Left(Bytes.of(each.key()), each.reason().name().toLowerCase(Locale.ROOT)))
                 .toList();
         PagedRevert rest = result.rest();
         return new RevertResult(result.reverted(), result.skipped(), left, rest == null ? null : RevertCursor.of(rest));

@@ -49,16 +49,21 @@ public class SearchResource {
                 .thenApply(page -> new SearchPage(
                         page.revision(),
                         page.examined(),
-                        page.matches().stream()
-                                .map(SearchResource::encode)
-                                .toList(),
+                        page.matches().stream().map(SearchResource::encode).toList(),
                         Queries.cursor(page.next())));
     }
 
-private static SearchPage.Match encode(Search.Match match) {
-VersionInfo info = match.key().info();
-return new SearchPage.Match(Bytes.of(match.key().key()), info.valueBytes(), info.createRevision(), info.modRevision(), info.version(), Parameters.leaseOrNull(info.lease()), match.excerpt());
-}
+    private static SearchPage.Match encode(Search.Match match) {
+        VersionInfo info = match.key().info();
+        return new SearchPage.Match(
+                Bytes.of(match.key().key()),
+                info.valueBytes(),
+                info.createRevision(),
+                info.modRevision(),
+                info.version(),
+                Parameters.leaseOrNull(info.lease()),
+                match.excerpt());
+    }
 
     private static byte[] text(byte @Nullable [] text) {
         if (text == null || text.length == 0 || text.length > Search.MAX_TEXT_BYTES) {

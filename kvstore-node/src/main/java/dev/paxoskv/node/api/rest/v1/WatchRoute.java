@@ -29,13 +29,17 @@ public record WatchRoute(Services services) {
         }
         boolean previous = target.flag("prev");
         long first = firstRevision(target, exchange.request().getHeader("Last-Event-ID"));
-        LongFunction<WatchRequest> from = revision -> key == null
-                ? ofPrefix(Objects.requireNonNull(prefix), revision) : WatchRequest.ofKey(key, revision);
+        LongFunction<WatchRequest> from = revision ->
+                key == null ? ofPrefix(Objects.requireNonNull(prefix), revision) : WatchRequest.ofKey(key, revision);
         WatchRequest keys = from.apply(1);
         exchange.when(
                 services.watching().admit(exchange.context(), keys.from(), keys.to(), first),
                 revision -> new WatchSending(exchange, services)
-                        .start(from.apply(first == 0 ? revision + 1 : first).withPrevious(previous).inFragments(), revision));
+                        .start(
+                                from.apply(first == 0 ? revision + 1 : first)
+                                        .withPrevious(previous)
+                                        .inFragments(),
+                                revision));
     }
 
     private static byte @Nullable [] key(RequestTarget target) {

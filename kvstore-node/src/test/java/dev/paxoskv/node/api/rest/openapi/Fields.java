@@ -26,7 +26,10 @@ import org.jspecify.annotations.Nullable;
 public final class Fields {
     private static final Map<Class<?>, Object> VALUES = Map.of(
             String.class,
-            "text", Instant.class, Instant.ofEpochSecond(1), long.class,
+            "text",
+            Instant.class,
+            Instant.ofEpochSecond(1),
+            long.class,
             1L,
             Long.class,
             1L,
@@ -66,20 +69,20 @@ public final class Fields {
      */
     public static Map<String, String> ofAnswer(Class<?> record, boolean optional) throws Exception {
         Map<String, String> text = ofExample(example(record, optional, Bytes.of("text")));
-Map<String, String> binary = ofExample(example(record, optional, Bytes.of(new byte[] {-1})));
-if (optional) {
-text.putAll(binary);
-} else {
-text.keySet().retainAll(binary.keySet());
-}
-return text;
-}
+        Map<String, String> binary = ofExample(example(record, optional, Bytes.of(new byte[] {-1})));
+        if (optional) {
+            text.putAll(binary);
+        } else {
+            text.keySet().retainAll(binary.keySet());
+        }
+        return text;
+    }
 
-private static Map<String, String> ofExample(Object record) throws IOException {
-String json = Json.write(record);
-Object read = Wire.read(json.getBytes(UTF_8), record.getClass());
-assertThat(read).as("what a client reads").isEqualTo(record);
-return ofJson(json);
+    private static Map<String, String> ofExample(Object record) throws IOException {
+        String json = Json.write(record);
+        Object read = Wire.read(json.getBytes(UTF_8), record.getClass());
+        assertThat(read).as("what a client reads").isEqualTo(record);
+        return ofJson(json);
     }
 
     public static Map<String, String> ofJson(String json) throws IOException {
@@ -108,8 +111,7 @@ return ofJson(json);
         if (type instanceof Class<?> record && record.isRecord()) {
             return instance(record, optional, bytes);
         }
-        Object value =
-                type == Bytes.class ? bytes : VALUES.get(type);
+        Object value = type == Bytes.class ? bytes : VALUES.get(type);
         if (value == null) {
             throw new IllegalArgumentException("add an example of the type " + type);
         }

@@ -40,8 +40,7 @@ public final class RestTargets {
                         "JSON body",
                         input -> Parameters.memberId(
                                 "member_id",
-                                JsonBody.read(input, MemberWire.NewMember.class)
-                                        .memberId()),
+                                JsonBody.read(input, MemberWire.NewMember.class).memberId()),
                         "{\"name\": \"n1\", \"member_id\": \"00ff\"}"));
     }
 

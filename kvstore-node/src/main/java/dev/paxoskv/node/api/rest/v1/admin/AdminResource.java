@@ -56,21 +56,29 @@ public class AdminResource {
     @Path("/status")
     public CompletionStage<Status> status(RoutingContext http) {
         NodeIdentity identity = maintenance.identity(context(http));
-        return services.members()
-                .view(context(http), false)
-                .thenApply(view -> encode(view, identity));
-}
+        return services.members().view(context(http), false).thenApply(view -> encode(view, identity));
+    }
 
-private Status encode(ClusterView view, NodeIdentity identity) {
-NodeStatus node = view.node();
-return new Status(node.member().toString(), node.name(), ClusterJson.role(node), ClusterJson.lowerCase(node.state()), node.detail(), node.isReady(), node.commitIndex(), node.appliedIndex(), node.revision(), ClusterJson.clusterId(node).orElse(null),
-                        membership(view),
-                        identity.peerAddress(),
-                        identity.httpAddress(),
-                        identity.grpcAddress(),
-                        ClusterJson.members(view),
-                        view.featureLevel(),
-                        version);
+    private Status encode(ClusterView view, NodeIdentity identity) {
+        NodeStatus node = view.node();
+        return new Status(
+                node.member().toString(),
+                node.name(),
+                ClusterJson.role(node),
+                ClusterJson.lowerCase(node.state()),
+                node.detail(),
+                node.isReady(),
+                node.commitIndex(),
+                node.appliedIndex(),
+                node.revision(),
+                ClusterJson.clusterId(node).orElse(null),
+                membership(view),
+                identity.peerAddress(),
+                identity.httpAddress(),
+                identity.grpcAddress(),
+                ClusterJson.members(view),
+                view.featureLevel(),
+                version);
     }
 
     /** Returns this node's role in the newest configuration that it knows, unless it has learned of its removal. */

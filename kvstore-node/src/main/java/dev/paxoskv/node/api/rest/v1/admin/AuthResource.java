@@ -100,7 +100,7 @@ public class AuthResource {
                 .thenApply(token -> new Token(token, Logins.TOKEN_LIFE.toSeconds()));
     }
 
-static Changed changed(AuthReply reply) {
-return new Changed(reply.authRevision());
-}
+    static Changed changed(AuthReply reply) {
+        return new Changed(reply.authRevision());
+    }
 }

@@ -40,7 +40,8 @@ public class ClassResource {
     @GET
     public CompletionStage<ClassList> classes(RoutingContext http) {
         return classes.list(context(http))
-                .thenApply(all -> new ClassList(all.stream().map(ClassResource::encode).toList()));
+                .thenApply(all ->
+                        new ClassList(all.stream().map(ClassResource::encode).toList()));
     }
 
     /** Creates or replaces a class. The body may be an element of the list. */
@@ -80,7 +81,14 @@ public class ClassResource {
         return classes.remove(context(http), name).thenApply(Revision::new);
     }
 
-private static ClassRule encode(RequestClass rule) {
-return new ClassRule(rule.name(), rule.users(), rule.roles(), rule.prefixes().stream().map(Bytes::of).toList(), rule.weight(), rule.maxRequestsPerSecond(), rule.maxBytesPerSecond());
-}
+    private static ClassRule encode(RequestClass rule) {
+        return new ClassRule(
+                rule.name(),
+                rule.users(),
+                rule.roles(),
+                rule.prefixes().stream().map(Bytes::of).toList(),
+                rule.weight(),
+                rule.maxRequestsPerSecond(),
+                rule.maxBytesPerSecond());
+    }
 }

@@ -71,7 +71,15 @@ public class ClusterResource {
             NodeStatus node = view.node();
             return new Cluster(
                     ClusterJson.clusterId(node).orElse(""),
-                    node.member().toString(), node.name(), ClusterJson.role(node), ClusterJson.lowerCase(node.state()), node.detail(), node.isReady(), node.commitIndex(), node.appliedIndex(), node.revision(),
+                    node.member().toString(),
+                    node.name(),
+                    ClusterJson.role(node),
+                    ClusterJson.lowerCase(node.state()),
+                    node.detail(),
+                    node.isReady(),
+                    node.commitIndex(),
+                    node.appliedIndex(),
+                    node.revision(),
                     node.leaderMember().map(ClusterJson::leader).orElse(null),
                     new Cluster.Ballot(
                             node.promised().round(), node.promised().member().toString()),
@@ -115,7 +123,8 @@ public class ClusterResource {
     @Consumes(MediaType.APPLICATION_JSON)
     @Measured("leader_transfer")
     public CompletionStage<ClusterChange> transfer(RoutingContext http, Transfer body) {
-        return members.transfer(context(http), () -> optionalId(body.memberId())).thenApply(ClusterJson::change);
+        return members.transfer(context(http), () -> optionalId(body.memberId()))
+                .thenApply(ClusterJson::change);
     }
 
     /** Adds a learner. */
@@ -125,11 +134,15 @@ public class ClusterResource {
     @Measured("member_add")
     public CompletionStage<RestResponse<AddedMember>> add(
             RoutingContext http, @RestQuery(EPOCH) @Nullable String epoch, NewMember body) {
-        Supplier<MemberDetails> node = () -> new MemberDetails(optionalId(body.memberId()), body.name(), body.peerAddress(), body.httpAddress(), body.grpcAddress());
-return members.add(context(http), () -> expectedEpoch(epoch, body.expectedEpoch()), node)
+        Supplier<MemberDetails> node = () -> new MemberDetails(
+                optionalId(body.memberId()), body.name(), body.peerAddress(), body.httpAddress(), body.grpcAddress());
+        return members.add(context(http), () -> expectedEpoch(epoch, body.expectedEpoch()), node)
                 .thenApply(added -> RestResponse.ResponseBuilder.create(
                                 RestResponse.Status.CREATED,
-                                new AddedMember(ClusterJson.change(added.outcome()), added.member().id().toString(), added.member().name()))
+                                new AddedMember(
+                                        ClusterJson.change(added.outcome()),
+                                        added.member().id().toString(),
+                                        added.member().name()))
                         .header(
                                 "Location",
                                 "/api/v1/cluster/members/" + added.member().id())
@@ -150,8 +163,10 @@ return members.add(context(http), () -> expectedEpoch(epoch, body.expectedEpoch(
     @Measured("member_update")
     public CompletionStage<ClusterChange> update(
             RoutingContext http, @RestPath String id, @RestQuery(EPOCH) @Nullable String epoch, Update body) {
-        Supplier<MemberDetails> changes = () -> new MemberDetails(memberId(id), body.name(), body.peerAddress(), body.httpAddress(), body.grpcAddress());
-return members.update(context(http), epoch(epoch), new Given<>(id, changes)).thenApply(ClusterJson::change);
+        Supplier<MemberDetails> changes = () -> new MemberDetails(
+                memberId(id), body.name(), body.peerAddress(), body.httpAddress(), body.grpcAddress());
+        return members.update(context(http), epoch(epoch), new Given<>(id, changes))
+                .thenApply(ClusterJson::change);
     }
 
     /** Promotes a learner that has caught up to a voter. */
@@ -160,7 +175,8 @@ return members.update(context(http), epoch(epoch), new Given<>(id, changes)).the
     @Measured("member_promote")
     public CompletionStage<ClusterChange> promote(
             RoutingContext http, @RestPath String id, @RestQuery(EPOCH) @Nullable String epoch) {
-        return members.promote(context(http), epoch(epoch), new Given<>(id, () -> memberId(id))).thenApply(ClusterJson::change);
+        return members.promote(context(http), epoch(epoch), new Given<>(id, () -> memberId(id)))
+                .thenApply(ClusterJson::change);
     }
 
     /** Removes a member permanently. If it leads, transfers the leadership first. */
@@ -169,12 +185,13 @@ return members.update(context(http), epoch(epoch), new Given<>(id, changes)).the
     @Measured("member_remove")
     public CompletionStage<ClusterChange> remove(
             RoutingContext http, @RestPath String id, @RestQuery(EPOCH) @Nullable String epoch) {
-        return members.remove(context(http), epoch(epoch), new Given<>(id, () -> memberId(id))).thenApply(ClusterJson::change);
+        return members.remove(context(http), epoch(epoch), new Given<>(id, () -> memberId(id)))
+                .thenApply(ClusterJson::change);
     }
 
-private static LongSupplier epoch(@Nullable String text) {
-return () -> Parameters.expectedEpoch(text);
-}
+    private static LongSupplier epoch(@Nullable String text) {
+        return () -> Parameters.expectedEpoch(text);
+    }
 
     private static MemberId memberId(String id) {
         return Parameters.memberId("the member id", id);

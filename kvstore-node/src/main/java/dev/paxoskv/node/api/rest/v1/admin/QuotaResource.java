@@ -41,7 +41,8 @@ public class QuotaResource {
     @GET
     public CompletionStage<QuotaList> quotas(RoutingContext http) {
         return quotas.list(context(http))
-                .thenApply(all -> new QuotaList(all.stream().map(QuotaResource::encode).toList()));
+                .thenApply(all ->
+                        new QuotaList(all.stream().map(QuotaResource::encode).toList()));
     }
 
     /** Limits the keys with a prefix. Answers when all existing keys were counted. */
@@ -69,8 +70,14 @@ public class QuotaResource {
         return prefix;
     }
 
-/** A quota, and what its keys use. */
-public static QuotaInfo encode(Quota quota) {
-return new QuotaInfo(Bytes.of(quota.prefix()), quota.maxKeys(), quota.maxBytes(), quota.keys(), quota.bytes(), quota.isCounted());
-}
+    /** A quota, and what its keys use. */
+    public static QuotaInfo encode(Quota quota) {
+        return new QuotaInfo(
+                Bytes.of(quota.prefix()),
+                quota.maxKeys(),
+                quota.maxBytes(),
+                quota.keys(),
+                quota.bytes(),
+                quota.isCounted());
+    }
 }

@@ -132,10 +132,12 @@ public class RoleResource {
                 access, start == null || start.length == 0 ? FIRST_KEY : start, end == null ? NO_END : end);
     }
 
-static RoleInfo.Permission encode(Permission permission) {
-String access = ClusterJson.lowerCase(permission.access());
-Bytes first = Bytes.of(permission.key());
-byte[] end = permission.rangeEnd();
-return end.length == 0 ? new RoleInfo.Permission(access, first, null, null) : new RoleInfo.Permission(access, null, first, Arrays.equals(end, NO_END) ? null : Bytes.of(end));
-}
+    static RoleInfo.Permission encode(Permission permission) {
+        String access = ClusterJson.lowerCase(permission.access());
+        Bytes first = Bytes.of(permission.key());
+        byte[] end = permission.rangeEnd();
+        return end.length == 0
+                ? new RoleInfo.Permission(access, first, null, null)
+                : new RoleInfo.Permission(access, null, first, Arrays.equals(end, NO_END) ? null : Bytes.of(end));
+    }
 }

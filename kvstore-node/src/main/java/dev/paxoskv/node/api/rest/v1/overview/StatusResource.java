@@ -42,17 +42,40 @@ public class StatusResource {
                 .thenApply(status -> encode(status.cluster(), status.history()));
     }
 
-private static StatusReport encode(ClusterStatus all, Overview.@Nullable History history) {
-return new StatusReport(ClusterJson.clusterId(all.node()).orElse(null), all.node().member().toString(), all.health(), all.leader().map(leader -> ClusterJson.leader(leader.member())).orElse(null), all.ballot(), all.voters(), all.reachableVoters(), all.quorum(), all.revision(), history == null ? null : history(history), all.alarms(), all.notices(), all.members().stream().map(each -> member(each, all)).toList());
-}
+    private static StatusReport encode(ClusterStatus all, Overview.@Nullable History history) {
+        return new StatusReport(
+                ClusterJson.clusterId(all.node()).orElse(null),
+                all.node().member().toString(),
+                all.health(),
+                all.leader().map(leader -> ClusterJson.leader(leader.member())).orElse(null),
+                all.ballot(),
+                all.voters(),
+                all.reachableVoters(),
+                all.quorum(),
+                all.revision(),
+                history == null ? null : history(history),
+                all.alarms(),
+                all.notices(),
+                all.members().stream().map(each -> member(each, all)).toList());
+    }
 
-private static StatusReport.History history(Overview.History oldest) {
-return new StatusReport.History(oldest.revision(), oldest.millis() == null ? null : Instant.ofEpochMilli(oldest.millis()));
-}
+    private static StatusReport.History history(Overview.History oldest) {
+        return new StatusReport.History(
+                oldest.revision(), oldest.millis() == null ? null : Instant.ofEpochMilli(oldest.millis()));
+    }
 
-private static StatusReport.Reported member(ClusterStatus.Reported reported, ClusterStatus all) {
-Member member = reported.member();
-MemberStatus status = reported.status();
-return new StatusReport.Reported(member.id().toString(), member.name(), ClusterJson.lowerCase(member.role()), member.peerAddress(), member.httpAddress(), member.grpcAddress(), reported.reachable(), reported.error(), status == null ? null : new StatusReport.Own(status, all.lag(status)));
-}
+    private static StatusReport.Reported member(ClusterStatus.Reported reported, ClusterStatus all) {
+        Member member = reported.member();
+        MemberStatus status = reported.status();
+        return new StatusReport.Reported(
+                member.id().toString(),
+                member.name(),
+                ClusterJson.lowerCase(member.role()),
+                member.peerAddress(),
+                member.httpAddress(),
+                member.grpcAddress(),
+                reported.reachable(),
+                reported.error(),
+                status == null ? null : new StatusReport.Own(status, all.lag(status)));
+    }
 }

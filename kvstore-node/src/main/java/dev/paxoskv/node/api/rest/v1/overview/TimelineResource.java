@@ -43,16 +43,23 @@ public class TimelineResource {
         return services.overview()
                 .timeline(context(http), Duration.ofSeconds(seconds))
                 .thenApply(past -> new TimelineReport(
-                        past.points().stream().map(point -> new Point(Instant.ofEpochMilli(point.millis()), point.figures())).toList(),
+                        past.points().stream()
+                                .map(point -> new Point(Instant.ofEpochMilli(point.millis()), point.figures()))
+                                .toList(),
                         past.events().stream().map(TimelineResource::happened).toList()));
     }
 
-private static Happened happened(Event event) {
-return new Happened(Instant.ofEpochMilli(event.millis()), event.kind(), event.severity(), event.text(), event.deletion() == null ? null : deleted(event.deletion()));
-}
+    private static Happened happened(Event event) {
+        return new Happened(
+                Instant.ofEpochMilli(event.millis()),
+                event.kind(),
+                event.severity(),
+                event.text(),
+                event.deletion() == null ? null : deleted(event.deletion()));
+    }
 
-private static Deleted deleted(Deletion of) {
-Bytes prefix = of.prefix() == null ? null : Bytes.of(of.prefix());
-return new Deleted(of.firstRevision(), of.revision(), of.keys(), prefix, of.user());
-}
+    private static Deleted deleted(Deletion of) {
+        Bytes prefix = of.prefix() == null ? null : Bytes.of(of.prefix());
+        return new Deleted(of.firstRevision(), of.revision(), of.keys(), prefix, of.user());
+    }
 }

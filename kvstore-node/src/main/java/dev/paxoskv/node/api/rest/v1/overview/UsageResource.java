@@ -54,11 +54,16 @@ public class UsageResource {
                 .sizes(context(http), Queries.grouping(target), Queries.limit(target, 20, 100))
                 .thenApply(report -> new Sizes(
                         report.revision(),
-                        report.total().keys(), report.total().bytes(),
+                        report.total().keys(),
+                        report.total().bytes(),
                         false,
                         true,
                         report.largest().stream()
-                                .map(group -> new Group(LoadJson.place(group.place()), group.size().keys(), group.size().bytes(), false))
+                                .map(group -> new Group(
+                                        LoadJson.place(group.place()),
+                                        group.size().keys(),
+                                        group.size().bytes(),
+                                        false))
                                 .toList(),
                         report.quotas().stream().map(QuotaResource::encode).toList()));
     }
@@ -67,13 +72,16 @@ public class UsageResource {
     @GET
     @Path("/leases")
     public CompletionStage<HeldLeases> leases(RoutingContext http) {
-        return services.leases().inUse(context(http), Queries.limit(Queries.of(http, "limit"), 100, 1000))
+        return services.leases()
+                .inUse(context(http), Queries.limit(Queries.of(http, "limit"), 100, 1000))
                 .thenApply(some -> new HeldLeases(
-                        some.revision(), some.items().stream().map(UsageResource::held).toList(), some.more()));
+                        some.revision(),
+                        some.items().stream().map(UsageResource::held).toList(),
+                        some.more()));
     }
 
-private static Held held(Leases.Held lease) {
-Bytes first = lease.firstKey() == null ? null : Bytes.of(lease.firstKey());
-return new Held(Parameters.hex(lease.id()), lease.ttl(), lease.remaining(), lease.keys(), first);
-}
+    private static Held held(Leases.Held lease) {
+        Bytes first = lease.firstKey() == null ? null : Bytes.of(lease.firstKey());
+        return new Held(Parameters.hex(lease.id()), lease.ttl(), lease.remaining(), lease.keys(), first);
+    }
 }
