@@ -1,0 +1,115 @@
+package dev.paxoskv.client;
+
+import dev.paxoskv.client.internal.http.Endpoints;
+import dev.paxoskv.client.internal.http.Http;
+import dev.paxoskv.client.internal.http.Login;
+import dev.paxoskv.client.internal.http.RestClient;
+import dev.paxoskv.client.internal.http.Terms;
+import dev.paxoskv.client.internal.http.UserPassword;
+import java.net.URI;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Supplier;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLSocketFactory;
+import org.jspecify.annotations.Nullable;
+
+/** The settings of a {@link PaxosKvClient}. It reads no environment variables. Used by one thread. */
+public final class ClientBuilder {
+    private static final Duration LONGEST = Duration.ofDays(1);
+
+    private final String endpoints;
+    private Duration timeout = Duration.ofSeconds(15);
+    private Duration retryTime = Duration.ofSeconds(15);
+    private Supplier<Login> login = () -> Login.NONE;
+    private @Nullable Path authorities;
+    private @Nullable Path certificate;
+    private @Nullable Path key;
+    private @Nullable SSLContext context;
+
+    ClientBuilder(String endpoints) {
+        this.endpoints = endpoints;
+    }
+
+    /** Sets the time for the response of one endpoint, or for each 16 KiB of a larger one: 15 seconds by default. */
+    public ClientBuilder timeout(Duration timeout) {
+        Arguments.require(timeout.compareTo(LONGEST) <= 0 && timeout.toMillis() > 0, "the timeout must be from 1 ms to 1 day (got " + timeout + ")");
+        this.timeout = timeout;
+        return this;
+    }
+
+    /** Sets the time after which a request starts no retry: 15 seconds by default. It always tries each endpoint once. */
+    public ClientBuilder retryFor(Duration time) {
+        Arguments.require(time.compareTo(LONGEST) <= 0 && !time.isNegative(), "the time for retries must be from 0 to 1 day (got " + time + ")");
+        retryTime = time;
+        return this;
+    }
+
+    /** Logs in with a password. */
+    public ClientBuilder password(String user, String password) {
+        UserPassword credentials = new UserPassword(Arguments.name(user), Objects.requireNonNull(password));
+        login = () -> credentials.login(warning -> {});
+        return this;
+    }
+
+    /** Logs in with a bearer token. The supplier is called for each request, in any thread, so that the token can change. */
+    public ClientBuilder token(Supplier<String> current) {
+        login = () -> (sender, request) -> sender.send(request.authorized("Bearer " + current.get().strip()));
+        return this;
+    }
+
+    /** Verifies the nodes with the CA certificates in this PEM file, instead of those of the Java runtime. */
+    public ClientBuilder caCertificates(Path file) {
+        authorities = Objects.requireNonNull(file);
+        return this;
+    }
+
+    /** Presents the certificate and the private key in these PEM files. New connections use the files' current content. */
+    public ClientBuilder clientCertificate(Path certificate, Path key) {
+        this.certificate = Objects.requireNonNull(certificate);
+        this.key = Objects.requireNonNull(key);
+        return this;
+    }
+
+    /** Uses this context for TLS, instead of PEM files. */
+    public ClientBuilder sslContext(SSLContext context) {
+        this.context = Objects.requireNonNull(context);
+        return this;
+    }
+
+    /**
+     * Creates the client. It connects with its first request.
+     *
+     * @throws IllegalArgumentException if an endpoint or a PEM file is invalid, or the settings contradict each other
+     */
+    public PaxosKvClient build() {
+        boolean hasFiles = authorities != null || certificate != null;
+        boolean hasTls = hasFiles || context != null;
+        Arguments.require(!hasFiles || context == null, "give either an SSLContext or PEM files");
+        List<URI> nodes = Endpoints.parseAll(endpoints, () -> hasTls, Terms.LIBRARY);
+        Arguments.require(
+                !hasTls || nodes.stream().allMatch(Endpoints::isSecure),
+                "an endpoint with http:// would ignore the TLS settings; write https://");
+        Supplier<SSLSocketFactory> tls = nodes.stream().anyMatch(Endpoints::isSecure) ? tls(hasFiles) : null;
+        return new PaxosKvClient(new RestClient(connections(tls, login, timeout), nodes, Terms.LIBRARY).retrying(retryTime));
+    }
+
+    private Supplier<SSLSocketFactory> tls(boolean hasFiles) {
+        if (hasFiles) {
+            return new TlsFiles(authorities, certificate, key)::current;
+        }
+        SSLSocketFactory fixed = context != null ? context.getSocketFactory() : (SSLSocketFactory) SSLSocketFactory.getDefault();
+        return () -> fixed;
+    }
+
+    private static Supplier<Http> connections(@Nullable Supplier<SSLSocketFactory> tls, Supplier<Login> login, Duration timeout) {
+        return () -> {
+            Http http = new Http(tls == null ? null : tls.get(), timeout);
+            http.setTlsRenewal(previous -> tls == null ? previous : tls.get());
+            http.setLogin(login.get());
+            return http;
+        };
+    }
+}

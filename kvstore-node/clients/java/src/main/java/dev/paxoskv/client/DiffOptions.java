@@ -1,0 +1,66 @@
+package dev.paxoskv.client;
+
+import dev.paxoskv.client.internal.http.Call;
+import dev.paxoskv.client.model.DiffPage;
+import java.time.Instant;
+import org.jspecify.annotations.Nullable;
+
+/** What a diff compares. Each method that is not static changes this object, and returns it. */
+public final class DiffOptions {
+    private final @Nullable String from;
+    private final @Nullable Long undo;
+    private @Nullable Long to;
+    private boolean onlyDeleted;
+    private boolean includeLeased;
+
+    private DiffOptions(@Nullable String from, @Nullable Long undo) {
+        this.from = from;
+        this.undo = undo;
+    }
+
+    /** Compares the state at this revision with the current one. */
+    public static DiffOptions since(long revision) {
+        return new DiffOptions(Long.toString(Arguments.revision(revision)), null);
+    }
+
+    /** Compares the state at this time with the current one. */
+    public static DiffOptions since(Instant time) {
+        return new DiffOptions(time.toString(), null);
+    }
+
+    /** Compares only the keys that this revision changed, with their state before it. */
+    public static DiffOptions undo(long revision) {
+        return new DiffOptions(null, Arguments.revision(revision));
+    }
+
+    /** Compares with this revision instead of the current one. */
+    public DiffOptions until(long revision) {
+        to = Arguments.revision(revision);
+        return this;
+    }
+
+    /** Selects only the keys that are missing in the newer state. */
+    public DiffOptions onlyDeleted() {
+        onlyDeleted = true;
+        return this;
+    }
+
+    /** Lets a revert also change keys that had or have a lease. */
+    public DiffOptions includeLeased() {
+        includeLeased = true;
+        return this;
+    }
+
+    Call addToDiff(Call call) {
+        return addSelection(call).with("from", from).with("to", to);
+    }
+
+    Call addToRevert(Call call, DiffPage plan) {
+        Call pinned = addSelection(call).with("plan_revision", plan.revision());
+        return undo == null ? pinned.with("to", plan.fromRevision()) : pinned;
+    }
+
+    private Call addSelection(Call call) {
+        return call.with("undo", undo).flag("only_deleted", onlyDeleted).flag("include_leased", includeLeased);
+    }
+}

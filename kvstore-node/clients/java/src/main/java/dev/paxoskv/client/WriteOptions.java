@@ -1,0 +1,51 @@
+package dev.paxoskv.client;
+
+import dev.paxoskv.client.error.ConditionFailedException;
+import dev.paxoskv.client.internal.http.Call;
+import java.time.Duration;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The options of a put, or the condition of a deletion. A write has at most one condition, and throws a
+ * {@link ConditionFailedException} if it does not hold. Each method changes this object, and returns it.
+ */
+public final class WriteOptions {
+    private UnaryOperator<Call> condition = UnaryOperator.identity();
+    private @Nullable String lease;
+    private @Nullable Long ttl;
+
+    /** Writes only if the key was last written in this revision. 0 means that the key does not exist. */
+    public WriteOptions ifRevision(long modRevision) {
+        return modRevision == 0 ? ifAbsent() : when("If-Match", "\"" + Arguments.revision(modRevision) + "\"");
+    }
+
+    public WriteOptions ifAbsent() {
+        return when("If-None-Match", "*");
+    }
+
+    public WriteOptions ifPresent() {
+        return when("If-Match", "*");
+    }
+
+    private WriteOptions when(String header, String value) {
+        condition = call -> call.header(header, value);
+        return this;
+    }
+
+    /** Attaches the key to the lease with this id. */
+    public WriteOptions lease(String id) {
+        lease = Arguments.name(id);
+        return this;
+    }
+
+    /** Deletes the key after this time, unless it is written again. */
+    public WriteOptions ttl(Duration ttl) {
+        this.ttl = Arguments.seconds(ttl);
+        return this;
+    }
+
+    Call addTo(Call call) {
+        return condition.apply(call).with("lease", lease).with("ttl", ttl);
+    }
+}

@@ -1,0 +1,290 @@
+package dev.paxoskv.client.internal.http;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
+import java.io.BufferedInputStream;
+import java.io.Closeable;
+import java.io.EOFException;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.net.ConnectException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.net.SocketException;
+import java.net.URI;
+import java.time.Duration;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import javax.net.ssl.SSLHandshakeException;
+import javax.net.ssl.SSLParameters;
+import javax.net.ssl.SSLSocket;
+import javax.net.ssl.SSLSocketFactory;
+import org.jspecify.annotations.Nullable;
+
+/** A connection to one endpoint. Used by one thread. */
+final class HttpConnection implements Closeable {
+    private static final int CONNECT_MILLIS = 2000;
+    /** Well below the time after which servers close idle connections: a write on a closed one has an unknown outcome. */
+    private static final long MAX_IDLE_NANOS = TimeUnit.SECONDS.toNanos(5);
+
+    /** A busy client must follow changes of DNS and of its certificate too. */
+    private static final long MAX_AGE_NANOS = TimeUnit.MINUTES.toNanos(1);
+
+    /** Socket buffers take this much at once, even if the server reads nothing. */
+    private static final int PART_BYTES = 16 << 10;
+
+    private static final String VERSION = "HTTP/1.1";
+    private static final int STATUS_END = "HTTP/1.1 200".length();
+    private static final int CONTINUE = 100;
+    private static final int OK = 200;
+    private static final int NO_CONTENT = 204;
+    private static final int NOT_MODIFIED = 304;
+
+    private final URI endpoint;
+    private final Socket socket;
+    /** The TCP connection below TLS. Closing it also ends a write that waits for the server. */
+    private final PacedSocket transport;
+
+    private final InputStream in;
+    private final OutputStream out;
+    private final long opened = System.nanoTime();
+    private boolean answered;
+    private boolean reusable;
+    private long idleSince;
+
+    private HttpConnection(URI endpoint, Socket socket, PacedSocket transport) throws IOException {
+        this.endpoint = endpoint;
+        this.socket = socket;
+        this.transport = transport;
+        in = new BufferedInputStream(socket.getInputStream());
+        out = socket.getOutputStream();
+    }
+
+    /** Connects to the first address of the host that accepts a connection. */
+    static HttpConnection open(URI endpoint, @Nullable SSLSocketFactory tls, Duration timeout) throws IOException {
+        boolean secure = Endpoints.isSecure(endpoint);
+        String name = Endpoints.host(endpoint);
+        String host = name.startsWith("[") ? name.substring(1, name.length() - 1) : name; // an IPv6 address
+        int port = Endpoints.port(endpoint);
+        PacedSocket socket = connect(host, port, Math.min(CONNECT_MILLIS, millis(timeout)));
+        try {
+            socket.expect(PacedSocket.PART_BYTES, timeout);
+            return new HttpConnection(endpoint, secure ? secured(socket, host, port, tls) : socket, socket);
+        } catch (IOException e) {
+            socket.close();
+            throw e;
+        }
+    }
+
+    private static int millis(Duration timeout) {
+        return (int) Math.max(1, Math.min(timeout.toMillis(), Integer.MAX_VALUE));
+    }
+
+    void allowSilence(Duration longest, Duration interval, PacedSocket.Check check) {
+        transport.expect(1, longest);
+        transport.whileSilent(interval, check);
+    }
+
+    static PacedSocket connect(String host, int port, int timeoutMillis) throws IOException {
+        IOException failure = null;
+        for (InetAddress address : addresses(host)) {
+            try {
+                return PacedSocket.open(new InetSocketAddress(address, port), timeoutMillis);
+            } catch (IOException e) {
+                failure = e;
+            }
+        }
+        throw failed(String.valueOf(failure == null ? "no address" : failure.getMessage()), failure);
+    }
+
+    private static InetAddress[] addresses(String host) throws IOException {
+        try {
+            return InetAddress.getAllByName(host);
+        } catch (IOException e) {
+            throw failed("unknown host " + host, e);
+        }
+    }
+
+    private static ConnectException failed(String reason, @Nullable IOException cause) {
+        ConnectException failure = new ConnectException(reason);
+        failure.initCause(cause);
+        return failure;
+    }
+
+    private static Socket secured(Socket plain, String host, int port, @Nullable SSLSocketFactory tls)
+            throws IOException {
+        if (tls == null) {
+            throw new SSLHandshakeException("there are no TLS settings for " + host);
+        }
+        SSLSocket socket = (SSLSocket) tls.createSocket(plain, host, port, true);
+        SSLParameters parameters = socket.getSSLParameters();
+        parameters.setEndpointIdentificationAlgorithm("HTTPS"); // verifies that the certificate is for this host
+        socket.setSSLParameters(parameters);
+        try {
+            socket.startHandshake();
+            return socket;
+        } catch (SSLHandshakeException e) {
+            throw e;
+        } catch (IOException e) { // such as a timeout; no request was sent yet
+            SSLHandshakeException failure = new SSLHandshakeException(
+                    e.getMessage() + "; for a node without TLS, write http:// before its address");
+            failure.initCause(e);
+            throw failure;
+        }
+    }
+
+    /** Whether the last response was read to its end a moment ago, and the server keeps the connection open. */
+    boolean isReusableFor(URI other) {
+        long now = System.nanoTime();
+        return reusable && endpoint.equals(other) && now - idleSince < MAX_IDLE_NANOS && now - opened < MAX_AGE_NANOS && transport.isQuiet();
+    }
+
+    HttpReply exchange(String method, String path, byte[] body, Map<String, String> headers, Duration timeout)
+            throws IOException {
+        reusable = false;
+        transport.expect(PacedSocket.PART_BYTES, timeout);
+        try {
+            write(head(method, path, body, headers), timeout);
+            write(body, timeout);
+            out.flush();
+        } catch (IOException e) {
+            return earlyReply(method, e);
+        }
+        return reply(method);
+    }
+
+    /** Writes in parts. The server has the time of the timeout for each of them. */
+    private void write(byte[] bytes, Duration timeout) throws IOException {
+        int first = Math.min(bytes.length, PART_BYTES);
+        out.write(bytes, 0, first);
+        for (int start = first; start < bytes.length; start += PART_BYTES) {
+            CompletableFuture<Void> taken = new CompletableFuture<>();
+            var unused = taken.orTimeout(timeout.toMillis(), TimeUnit.MILLISECONDS).whenComplete((nothing, late) -> {
+                if (late != null) {
+                    close(transport);
+                }
+            });
+            out.write(bytes, start, Math.min(PART_BYTES, bytes.length - start));
+            taken.complete(null);
+        }
+    }
+
+    /**
+     * Reads the response to a request that was not sent completely. A server may reject a request and close the connection
+     * before it has read the whole body. Without a response, the server has not executed the request.
+     */
+    private HttpReply earlyReply(String method, IOException failure) throws IOException {
+        try {
+            return reply(method);
+        } catch (IOException e) {
+            failure.addSuppressed(e);
+            throw failed("the server did not read the request", failure);
+        }
+    }
+
+    private byte[] head(String method, String path, byte[] body, Map<String, String> headers) {
+        StringBuilder head = new StringBuilder(method).append(' ');
+        head.append(endpoint.getRawPath()).append(path).append(" HTTP/1.1\r\n");
+        append(head, "Host", endpoint.getRawAuthority());
+        if (body.length > 0 || !method.equals("GET")) {
+            append(head, "Content-Length", Integer.toString(body.length));
+        }
+        headers.forEach((name, value) -> append(head, name, value));
+        return head.append("\r\n").toString().getBytes(ISO_8859_1);
+    }
+
+    private static void append(StringBuilder head, String name, String value) {
+        if (value.chars().anyMatch(c -> c < ' ' || c > '~')) {
+            throw new IllegalArgumentException("the header " + name + " must be printable ASCII");
+        }
+        head.append(name).append(": ").append(value).append("\r\n");
+    }
+
+    private HttpReply reply(String method) throws IOException {
+        int status = CONTINUE;
+        Map<String, String> headers = Map.of();
+        boolean kept = false;
+        while (status < OK) { // skips interim responses
+            String line = statusLine();
+            status = status(line);
+            headers = headers();
+            kept = line.startsWith(VERSION) && !"close".equalsIgnoreCase(headers.get("Connection"));
+        }
+        boolean empty = status == NO_CONTENT || status == NOT_MODIFIED || method.equals("HEAD");
+        return new HttpReply(
+                status, headers, new HttpBody(in, empty ? Map.of("Content-Length", "0") : headers, this, kept));
+    }
+
+    /** The port for peers, and a port with TLS, close the connection at the first bytes of plain HTTP. */
+    private String statusLine() throws IOException {
+        try {
+            String line = HttpBody.line(in);
+            answered = true;
+            return line;
+        } catch (EOFException | SocketException closed) {
+            if (answered || Endpoints.isSecure(endpoint)) {
+                throw closed;
+            }
+            EOFException failure = new EOFException(
+                    closed.getMessage() + "; if this repeats, check the port, and whether the node needs https://");
+            failure.initCause(closed);
+            throw failure;
+        }
+    }
+
+    private static int status(String line) throws IOException {
+        try {
+            if (line.startsWith("HTTP/1.") && line.length() >= STATUS_END) {
+                return Integer.parseInt(line, VERSION.length() + 1, STATUS_END, 10);
+            }
+        } catch (NumberFormatException e) {
+            // reported below
+        }
+        throw new IOException("the answer is not HTTP/1.1; check the port, and whether the node needs https://");
+    }
+
+    private Map<String, String> headers() throws IOException {
+        Map<String, String> headers = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+        int left = HttpBody.MAX_LINE;
+        for (String line = HttpBody.line(in); !line.isEmpty(); line = HttpBody.line(in)) {
+            left -= line.length();
+            int colon = line.indexOf(':');
+            if (colon < 0 || left < 0) {
+                throw new IOException("the answer has invalid headers");
+            }
+            headers.putIfAbsent(
+                    line.substring(0, colon), line.substring(colon + 1).strip());
+        }
+        return headers;
+    }
+
+    /** The body of the last response was read. */
+    void ended(boolean kept) {
+        reusable = kept;
+        idleSince = System.nanoTime();
+    }
+
+    /** Ends the reads and writes of another thread. */
+    void abort() {
+        close(transport);
+    }
+
+    @Override
+    public void close() {
+        reusable = false;
+        close(socket);
+        close(transport);
+    }
+
+    private static void close(Socket socket) {
+        try {
+            socket.close();
+        } catch (IOException e) {
+            // the connection is of no more use in any case
+        }
+    }
+}
