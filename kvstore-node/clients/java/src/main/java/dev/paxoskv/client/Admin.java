@@ -41,7 +41,9 @@ public final class Admin {
 
     /** Adds the running node with this peer address as a learner. */
     public AddedMember addLearner(String peerAddress, long expectedEpoch) {
-        return rest.send(change("POST", "", expectedEpoch).json(new MemberWire.NewMember("", "", peerAddress, "", "", "")), AddedMember.class);
+        return rest.send(
+                change("POST", "", expectedEpoch).json(new MemberWire.NewMember("", "", peerAddress, "", "", "")),
+                AddedMember.class);
     }
 
     /** Turns a learner that has caught up into a voter. */

@@ -60,7 +60,8 @@ public final class Auth {
     }
 
     public void setPassword(String user, String password) {
-        rest.send(Call.write("PUT", USERS + Arguments.segment(user) + "/password").json(new AuthWire.NewPassword(password)));
+        rest.send(Call.write("PUT", USERS + Arguments.segment(user) + "/password")
+                .json(new AuthWire.NewPassword(password)));
     }
 
     public void grantRole(String user, String role) {
@@ -92,7 +93,8 @@ public final class Auth {
     }
 
     public void grantPermission(String role, Access access, Keys keys) {
-        rest.send(keys.addTo(permissions("PUT", role).with("access", access.name().toLowerCase(Locale.ROOT))));
+        rest.send(
+                keys.addTo(permissions("PUT", role).with("access", access.name().toLowerCase(Locale.ROOT))));
     }
 
     /** Removes the permission for exactly these keys. */

@@ -35,14 +35,18 @@ public final class ClientBuilder {
 
     /** Sets the time for the response of one endpoint, or for each 16 KiB of a larger one: 15 seconds by default. */
     public ClientBuilder timeout(Duration timeout) {
-        Arguments.require(timeout.compareTo(LONGEST) <= 0 && timeout.toMillis() > 0, "the timeout must be from 1 ms to 1 day (got " + timeout + ")");
+        Arguments.require(
+                timeout.compareTo(LONGEST) <= 0 && timeout.toMillis() > 0,
+                "the timeout must be from 1 ms to 1 day (got " + timeout + ")");
         this.timeout = timeout;
         return this;
     }
 
     /** Sets the time after which a request starts no retry: 15 seconds by default. It always tries each endpoint once. */
     public ClientBuilder retryFor(Duration time) {
-        Arguments.require(time.compareTo(LONGEST) <= 0 && !time.isNegative(), "the time for retries must be from 0 to 1 day (got " + time + ")");
+        Arguments.require(
+                time.compareTo(LONGEST) <= 0 && !time.isNegative(),
+                "the time for retries must be from 0 to 1 day (got " + time + ")");
         retryTime = time;
         return this;
     }
@@ -56,7 +60,8 @@ public final class ClientBuilder {
 
     /** Logs in with a bearer token. The supplier is called for each request, in any thread, so that the token can change. */
     public ClientBuilder token(Supplier<String> current) {
-        login = () -> (sender, request) -> sender.send(request.authorized("Bearer " + current.get().strip()));
+        login = () -> (sender, request) ->
+                sender.send(request.authorized("Bearer " + current.get().strip()));
         return this;
     }
 
@@ -93,18 +98,21 @@ public final class ClientBuilder {
                 !hasTls || nodes.stream().allMatch(Endpoints::isSecure),
                 "an endpoint with http:// would ignore the TLS settings; write https://");
         Supplier<SSLSocketFactory> tls = nodes.stream().anyMatch(Endpoints::isSecure) ? tls(hasFiles) : null;
-        return new PaxosKvClient(new RestClient(connections(tls, login, timeout), nodes, Terms.LIBRARY).retrying(retryTime));
+        return new PaxosKvClient(
+                new RestClient(connections(tls, login, timeout), nodes, Terms.LIBRARY).retrying(retryTime));
     }
 
     private Supplier<SSLSocketFactory> tls(boolean hasFiles) {
         if (hasFiles) {
             return new TlsFiles(authorities, certificate, key)::current;
         }
-        SSLSocketFactory fixed = context != null ? context.getSocketFactory() : (SSLSocketFactory) SSLSocketFactory.getDefault();
+        SSLSocketFactory fixed =
+                context != null ? context.getSocketFactory() : (SSLSocketFactory) SSLSocketFactory.getDefault();
         return () -> fixed;
     }
 
-    private static Supplier<Http> connections(@Nullable Supplier<SSLSocketFactory> tls, Supplier<Login> login, Duration timeout) {
+    private static Supplier<Http> connections(
+            @Nullable Supplier<SSLSocketFactory> tls, Supplier<Login> login, Duration timeout) {
         return () -> {
             Http http = new Http(tls == null ? null : tls.get(), timeout);
             http.setTlsRenewal(previous -> tls == null ? previous : tls.get());

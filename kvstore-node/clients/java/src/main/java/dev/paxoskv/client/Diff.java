@@ -66,8 +66,12 @@ public final class Diff {
         try {
             return rest.send(part, RevertResult.class);
         } catch (UnavailableException e) { // it would promise that nothing was changed
-            throw reverted == 0 ? e : new UnknownOutcomeException(
-                    "the revert has stopped after " + reverted + " keys: " + e.getMessage(), e.status(), e.code());
+            throw reverted == 0
+                    ? e
+                    : new UnknownOutcomeException(
+                            "the revert has stopped after " + reverted + " keys: " + e.getMessage(),
+                            e.status(),
+                            e.code());
         }
     }
 }

@@ -28,7 +28,8 @@ public final class FencedLock implements AutoCloseable {
         Lease lease = hold(leases, options.ttl);
         Optional<LockWire.Acquired> claim = Optional.empty();
         try {
-            claim = LockWait.acquire(rest, name, new LockWire.Contender(lease.id(), options.value), wait, lease::requireValid);
+            claim = LockWait.acquire(
+                    rest, name, new LockWire.Contender(lease.id(), options.value), wait, lease::requireValid);
             return claim.map(acquired -> new FencedLock(lease, acquired));
         } catch (NotFoundException e) {
             throw new LeaseLostException(e.getMessage(), e.status(), e.code());

@@ -54,7 +54,10 @@ public final class Keys {
     }
 
     Call addTo(Call call) {
-        return call.with("key", wire.key()).with("prefix", wire.prefix()).with("start", wire.start()).with("end", wire.end());
+        return call.with("key", wire.key())
+                .with("prefix", wire.prefix())
+                .with("start", wire.start())
+                .with("end", wire.end());
     }
 
     /** Adds the parameters for a route that has no {@code key}. */
@@ -62,7 +65,8 @@ public final class Keys {
         Bytes key = wire.key();
         return key == null
                 ? addTo(call)
-                : range(key, Bytes.of(Arrays.copyOf(key.toByteArray(), key.size() + 1))).addTo(call);
+                : range(key, Bytes.of(Arrays.copyOf(key.toByteArray(), key.size() + 1)))
+                        .addTo(call);
     }
 
     Call addAsKeyOrPrefix(Call call) {

@@ -38,7 +38,8 @@ public final class Lease implements AutoCloseable {
             since = System.nanoTime();
             rest.send(LeaseCalls.renew(granted.id()).readOnly());
         }
-        LeaseRenewal renewal = LeaseRenewal.start(rest, granted.id(), ttl.minus(ttl.dividedBy(10)), since, seconds -> {});
+        LeaseRenewal renewal =
+                LeaseRenewal.start(rest, granted.id(), ttl.minus(ttl.dividedBy(10)), since, seconds -> {});
         Lease lease = new Lease(rest, resources, granted.id(), renewal);
         resources.add(lease, lease::close);
         renewal.onExpiry(() -> resources.remove(lease));

@@ -41,7 +41,8 @@ public final class Leases {
      * @throws NotFoundException if it has ended
      */
     public Duration renew(String id) {
-        return Duration.ofSeconds(rest.send(LeaseCalls.renew(Arguments.name(id)), LeaseWire.Renewed.class).ttl());
+        return Duration.ofSeconds(rest.send(LeaseCalls.renew(Arguments.name(id)), LeaseWire.Renewed.class)
+                .ttl());
     }
 
     /** Ends a lease and deletes its keys. Does nothing if it has ended. */

@@ -32,7 +32,8 @@ public final class Pages<T> implements Iterable<T> {
 
     static <P, T> Pages<T> read(RestClient rest, Call call, Class<P> type, Function<P, Page<T>> content) {
         return new Pages<>(
-                content.apply(rest.send(call, type)), cursor -> content.apply(rest.send(call.with("cursor", cursor), type)));
+                content.apply(rest.send(call, type)),
+                cursor -> content.apply(rest.send(call.with("cursor", cursor), type)));
     }
 
     /** Returns the revision of the first page. All pages of a list or a diff show this revision. */

@@ -58,8 +58,6 @@ public final class PaxosKvClient implements AutoCloseable {
 
     /**
      * Creates a client for PaxosKV's own programs. Like its parameter, this method is not part of the public API.
-     *
-     * @hidden
      */
     public static PaxosKvClient over(RestClient rest) {
         return new PaxosKvClient(rest);
@@ -96,7 +94,8 @@ public final class PaxosKvClient implements AutoCloseable {
 
     /** Writes a key, and returns the revision of the write. */
     public long put(Bytes key, Bytes value, WriteOptions options) {
-        return rest.send(options.addTo(Call.write("PUT", path(key))).bytes(value.toByteArray())).number("X-KV-Revision");
+        return rest.send(options.addTo(Call.write("PUT", path(key))).bytes(value.toByteArray()))
+                .number("X-KV-Revision");
     }
 
     public boolean delete(String key) {
@@ -131,7 +130,10 @@ public final class PaxosKvClient implements AutoCloseable {
 
     /** Returns keys in ascending order of their bytes, as they are at one revision. */
     public Pages<Entry> list(Keys keys, ReadOptions options) {
-        return Pages.read(rest, options.addToList(keys.addAsRange(Call.get(KV))), KeyPage.class,
+        return Pages.read(
+                rest,
+                options.addToList(keys.addAsRange(Call.get(KV))),
+                KeyPage.class,
                 page -> new Pages.Page<>(page.revision(), page.items(), page.cursor()));
     }
 
@@ -140,12 +142,16 @@ public final class PaxosKvClient implements AutoCloseable {
     }
 
     public long count(Keys keys, ReadOptions options) {
-        return rest.send(options.addTo(keys.addAsRange(Call.get(KV))).flag("count_only", true), KeyCount.class).count();
+        return rest.send(options.addTo(keys.addAsRange(Call.get(KV))).flag("count_only", true), KeyCount.class)
+                .count();
     }
 
     /** Finds the keys that contain a text of up to 256 bytes. There is no index, and each page shows the newest revision. */
     public Pages<SearchPage.Match> search(String text, SearchOptions options) {
-        return Pages.read(rest, options.addTo(Call.get("/api/v1/search").with("q", text)), SearchPage.class,
+        return Pages.read(
+                rest,
+                options.addTo(Call.get("/api/v1/search").with("q", text)),
+                SearchPage.class,
                 page -> new Pages.Page<>(page.revision(), page.items(), page.cursor()));
     }
 
@@ -169,18 +175,24 @@ public final class PaxosKvClient implements AutoCloseable {
 
     /** Returns the versions of a key that are not compacted, the newest first. */
     public Pages<HistoryPage.Version> history(Bytes key) {
-        return Pages.read(rest, Call.get("/api/v1/history").with("key", key), HistoryPage.class,
+        return Pages.read(
+                rest,
+                Call.get("/api/v1/history").with("key", key),
+                HistoryPage.class,
                 page -> new Pages.Page<>(page.revision(), page.items(), page.cursor()));
     }
 
     /** Returns the revision that the store had at a time. */
     public long revisionAt(Instant time) {
-        return rest.send(Call.get(REVISION).with("at", time), RevisionTime.class).revision();
+        return rest.send(Call.get(REVISION).with("at", time), RevisionTime.class)
+                .revision();
     }
 
     /** Returns the second in which a revision was written, if the store knows it. */
     public Optional<Instant> timeOf(long revision) {
-        return Optional.ofNullable(rest.send(Call.get(REVISION).with("at", Arguments.revision(revision)), RevisionTime.class).time());
+        return Optional.ofNullable(
+                rest.send(Call.get(REVISION).with("at", Arguments.revision(revision)), RevisionTime.class)
+                        .time());
     }
 
     /** Compares two states of a key or a prefix. {@link Diff#revert} undoes the differences. */

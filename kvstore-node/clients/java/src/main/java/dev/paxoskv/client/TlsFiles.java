@@ -34,7 +34,9 @@ final class TlsFiles {
     private SSLSocketFactory read() throws TlsException {
         return TlsContexts.of(
                         authorities == null ? null : TlsContexts.trusting(Pem.certificates(authorities)),
-                        certificate == null || key == null ? null : new CurrentKeyManager(Credentials.read(certificate, key)))
+                        certificate == null || key == null
+                                ? null
+                                : new CurrentKeyManager(Credentials.read(certificate, key)))
                 .getSocketFactory();
     }
 

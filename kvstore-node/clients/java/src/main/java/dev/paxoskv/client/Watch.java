@@ -38,7 +38,8 @@ public final class Watch implements AutoCloseable {
         long current = currentRevision(rest, keys); // the member of the stream may be lagging
         received = options.fromRevision == 0 ? current : options.fromRevision - 1;
         Consumer<String> outages = options.outages;
-        EventStream events = new EventStream(rest, call.with("from_revision", received + 1), outages != null ? outages : this::log);
+        EventStream events =
+                new EventStream(rest, call.with("from_revision", received + 1), outages != null ? outages : this::log);
         events.setMaxEventBytes(options.maxEventBytes);
         events.setMonitor(new WatchMonitor(rest, CHECK_INTERVAL, client -> currentRevision(client, keys)));
         events.onProgress(this::progress);
@@ -108,7 +109,9 @@ public final class Watch implements AutoCloseable {
             }
             WatchEvent event = pending;
             if (event == null && failure != null) {
-                throw failure instanceof RuntimeException known ? known : new IllegalStateException("the watch has failed", failure);
+                throw failure instanceof RuntimeException known
+                        ? known
+                        : new IllegalStateException("the watch has failed", failure);
             }
             if (event != null) {
                 pending = null;

@@ -9,6 +9,7 @@ public final class WatchOptions {
     long fromRevision;
     boolean previous;
     int maxEventBytes = 64 << 20;
+
     @Nullable Consumer<String> outages;
 
     /** Starts with the changes of this revision instead of the next one. */

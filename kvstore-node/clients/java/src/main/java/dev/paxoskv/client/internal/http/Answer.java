@@ -30,7 +30,13 @@ public record Answer(URI endpoint, int status, Map<String, String> headers, byte
 
     /** Returns the response to a read of one key. A proxy that compresses it makes its entity tag weak. */
     public Entry entry(Bytes key) {
-        return new Entry(key, Bytes.of(body), number("X-KV-Create-Revision"), parse(modRevision().replace("W/", "")), number("X-KV-Version"), headers.get("X-KV-Lease"));
+        return new Entry(
+                key,
+                Bytes.of(body),
+                number("X-KV-Create-Revision"),
+                parse(modRevision().replace("W/", "")),
+                number("X-KV-Version"),
+                headers.get("X-KV-Lease"));
     }
 
     private long parse(String number) {

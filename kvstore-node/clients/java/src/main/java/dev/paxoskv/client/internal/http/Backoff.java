@@ -12,7 +12,8 @@ public final class Backoff {
     /** Pauses for at most this time. Returns false if the thread is interrupted, and leaves it so. */
     public boolean pause(long mostNanos) {
         try {
-            TimeUnit.NANOSECONDS.sleep(Math.min(mostNanos, ThreadLocalRandom.current().nextLong(nanos / 2, nanos)));
+            TimeUnit.NANOSECONDS.sleep(
+                    Math.min(mostNanos, ThreadLocalRandom.current().nextLong(nanos / 2, nanos)));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }

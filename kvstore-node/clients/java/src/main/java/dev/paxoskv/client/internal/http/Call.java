@@ -49,7 +49,8 @@ public record Call(String method, String target, byte[] body, Map<String, String
             return this;
         }
         String escaped = value instanceof Bytes bytes ? escape(bytes.toByteArray()) : escape(value.toString());
-        return new Call(method, target + (target.contains("?") ? "&" : "?") + name + "=" + escaped, body, headers, effect);
+        return new Call(
+                method, target + (target.contains("?") ? "&" : "?") + name + "=" + escaped, body, headers, effect);
     }
 
     /** Adds a parameter only if it is true, because an older node rejects those that it does not know. */

@@ -38,7 +38,8 @@ public final class Endpoints {
             throw new IllegalArgumentException(terms.endpoints() + " is empty; " + EXAMPLE);
         }
         if (given.size() > MOST) {
-            throw new IllegalArgumentException(terms.endpoints() + " accepts at most " + MOST + " addresses, got " + given.size());
+            throw new IllegalArgumentException(
+                    terms.endpoints() + " accepts at most " + MOST + " addresses, got " + given.size());
         }
         return given.stream().map(address -> parse(address, secure, terms)).toList();
     }

@@ -107,7 +107,8 @@ public final class EventStream {
 
     private void start(URI endpoint, HttpReply reply, Http http) throws IOException {
         if (reply.status() != 200) {
-            throw rejection(new Answer(endpoint, reply.status(), reply.headers(), reply.body().readNBytes(LONGEST_PROBLEM)));
+            throw rejection(new Answer(
+                    endpoint, reply.status(), reply.headers(), reply.body().readNBytes(LONGEST_PROBLEM)));
         }
         WatchMonitor checks = monitor;
         if (checks == null) {

@@ -94,7 +94,9 @@ final class Failover {
             if (call.effect() == Call.Effect.WRITE) {
                 throw new UnknownOutcomeException(
                         "no response from " + endpoint + ": " + client.reason(e)
-                                + "; the outcome of a write is unknown: read the key before you retry", 0, "");
+                                + "; the outcome of a write is unknown: read the key before you retry",
+                        0,
+                        "");
             }
         }
         return null;

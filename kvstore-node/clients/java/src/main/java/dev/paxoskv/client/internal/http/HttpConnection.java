@@ -52,6 +52,7 @@ final class HttpConnection implements Closeable {
     private final InputStream in;
     private final OutputStream out;
     private final long opened = System.nanoTime();
+    private volatile boolean aborted;
     private boolean answered;
     private boolean reusable;
     private long idleSince;
@@ -140,7 +141,11 @@ final class HttpConnection implements Closeable {
     /** Whether the last response was read to its end a moment ago, and the server keeps the connection open. */
     boolean isReusableFor(URI other) {
         long now = System.nanoTime();
-        return reusable && endpoint.equals(other) && now - idleSince < MAX_IDLE_NANOS && now - opened < MAX_AGE_NANOS && transport.isQuiet();
+        return reusable
+                && endpoint.equals(other)
+                && now - idleSince < MAX_IDLE_NANOS
+                && now - opened < MAX_AGE_NANOS
+                && transport.isQuiet();
     }
 
     HttpReply exchange(String method, String path, byte[] body, Map<String, String> headers, Duration timeout)
@@ -152,6 +157,9 @@ final class HttpConnection implements Closeable {
             write(body, timeout);
             out.flush();
         } catch (IOException e) {
+            if (aborted || Thread.currentThread().isInterrupted()) {
+                throw e; // these also fail a write whose last byte was sent
+            }
             return earlyReply(method, e);
         }
         return reply(method);
@@ -163,11 +171,12 @@ final class HttpConnection implements Closeable {
         out.write(bytes, 0, first);
         for (int start = first; start < bytes.length; start += PART_BYTES) {
             CompletableFuture<Void> taken = new CompletableFuture<>();
-            var unused = taken.orTimeout(timeout.toMillis(), TimeUnit.MILLISECONDS).whenComplete((nothing, late) -> {
-                if (late != null) {
-                    close(transport);
-                }
-            });
+            var unused = taken.orTimeout(timeout.toMillis(), TimeUnit.MILLISECONDS)
+                    .whenComplete((nothing, late) -> {
+                        if (late != null) {
+                            close(transport);
+                        }
+                    });
             out.write(bytes, start, Math.min(PART_BYTES, bytes.length - start));
             taken.complete(null);
         }
@@ -270,12 +279,14 @@ final class HttpConnection implements Closeable {
 
     /** Ends the reads and writes of another thread. */
     void abort() {
+        aborted = true;
         close(transport);
     }
 
     @Override
     public void close() {
         reusable = false;
+        transport.expect(1, Duration.ZERO); // TLS would wait for a last message of the server
         close(socket);
         close(transport);
     }

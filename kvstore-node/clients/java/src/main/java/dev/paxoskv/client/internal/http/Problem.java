@@ -37,12 +37,7 @@ public record Problem(int status, String code, String text, String outcome, bool
         }
         String shortened = text.length() > MAX_TEXT ? text.substring(0, MAX_TEXT) + "..." : text;
         String code = json.code();
-        return new Problem(
-                answer.status(),
-                code,
-                shortened + hint(answer, code),
-                json.outcome(),
-                answer.isProblem());
+        return new Problem(answer.status(), code, shortened + hint(answer, code), json.outcome(), answer.isProblem());
     }
 
     /** Names the fix if the endpoint is the cause. The gRPC port answers with plain text, as that of etcd does. */

@@ -97,7 +97,8 @@ final class TokenLogin implements Login {
             throw failure;
         }
         if (reply.status() >= SERVER_ERRORS) {
-            throw new ConnectException("the login failed: " + Problem.parse(reply.body()).detail() + " (HTTP " + reply.status() + ")");
+            throw new ConnectException(
+                    "the login failed: " + Problem.parse(reply.body()).detail() + " (HTTP " + reply.status() + ")");
         }
         return reply;
     }

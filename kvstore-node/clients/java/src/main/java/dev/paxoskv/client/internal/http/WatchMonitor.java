@@ -44,7 +44,13 @@ public final class WatchMonitor {
 
     /** Throws if the member does not answer, or has no leader. Any other status can be that of a proxy without this path. */
     void silent(URI endpoint) throws IOException {
-        if (client.ask(endpoint, Call.get("/q/health/ready")).status() == 503) {
+        int status;
+        try {
+            status = client.ask(endpoint, Call.get("/q/health/ready")).status();
+        } catch (IOException e) {
+            throw new IOException("the node does not answer: " + client.reason(e), e);
+        }
+        if (status == 503) {
             throw new IOException("the node is not ready");
         }
     }

@@ -41,7 +41,8 @@ public final class LeaseRenewal implements AutoCloseable {
     }
 
     private static ScheduledThreadPoolExecutor timer() {
-        ScheduledThreadPoolExecutor timer = new ScheduledThreadPoolExecutor(1, task -> daemon("paxoskv-lease-timer", task));
+        ScheduledThreadPoolExecutor timer =
+                new ScheduledThreadPoolExecutor(1, task -> daemon("paxoskv-lease-timer", task));
         timer.setRemoveOnCancelPolicy(true);
         timer.setKeepAliveTime(10, TimeUnit.SECONDS);
         timer.allowCoreThreadTimeOut(true);
@@ -93,7 +94,8 @@ public final class LeaseRenewal implements AutoCloseable {
 
     private boolean renew(long sent) {
         try {
-            long seconds = client.send(LeaseCalls.renew(id), LeaseWire.Renewed.class).ttl();
+            long seconds =
+                    client.send(LeaseCalls.renew(id), LeaseWire.Renewed.class).ttl();
             if (seconds <= 0) {
                 return false; // not the response of a node
             }

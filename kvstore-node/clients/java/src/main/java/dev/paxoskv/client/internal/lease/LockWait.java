@@ -60,10 +60,16 @@ public final class LockWait {
     }
 
     /** Fails like a read, because a place in the queue that the caller does not know of ends with the lease. */
-    private static LockWire.Acquired request(RestClient client, String name, LockWire.Contender contender, long seconds) {
+    private static LockWire.Acquired request(
+            RestClient client, String name, LockWire.Contender contender, long seconds) {
         Duration least = Duration.ofSeconds(2 * seconds);
         return (client.timeout().compareTo(least) < 0 ? client.withTimeout(least) : client)
-                .send(Call.write("POST", path(name)).with("wait", seconds).json(contender).readOnly(), LockWire.Acquired.class);
+                .send(
+                        Call.write("POST", path(name))
+                                .with("wait", seconds)
+                                .json(contender)
+                                .readOnly(),
+                        LockWire.Acquired.class);
     }
 
     /** A wait ends with its token, and the login may have a new one. */
