@@ -1,5 +1,6 @@
 package dev.paxoskv.operator;
 
+import dev.paxoskv.client.internal.input.Spelling;
 import io.quarkus.runtime.StartupEvent;
 import jakarta.annotation.Priority;
 import jakarta.enterprise.event.Observes;
@@ -10,7 +11,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import org.jboss.logging.Logger;
@@ -47,31 +47,12 @@ final class SettingsCheck {
                     && name.startsWith(PREFIX)
                     && !OF_OTHERS.matcher(name).matches()) {
                 warnings.add(name + " is not a setting, and is ignored"
-                        + intended(name)
+                        + Spelling.closest(name, TYPES.keySet())
                                 .map(setting -> "; did you mean " + setting + "?")
                                 .orElse(""));
             }
         });
         return warnings;
-    }
-
-    private static Optional<String> intended(String typed) {
-        return TYPES.keySet().stream().filter(name -> isNearMiss(typed, name)).findFirst();
-    }
-
-    /** Returns whether the names differ in one place, by at most two characters. */
-    private static boolean isNearMiss(String typed, String name) {
-        int shorter = Math.min(typed.length(), name.length());
-        int same = 0;
-        while (same < shorter && typed.charAt(same) == name.charAt(same)) {
-            same++;
-        }
-        for (int back = 1;
-                same < shorter && typed.charAt(typed.length() - back) == name.charAt(name.length() - back);
-                back++) {
-            same++;
-        }
-        return Math.max(typed.length(), name.length()) - same <= 2;
     }
 
     private static Map<String, Class<?>> typesByVariable() {

@@ -1,5 +1,7 @@
 package dev.paxoskv.operator.admin;
 
+import dev.paxoskv.client.internal.tls.CertificateHosts;
+import dev.paxoskv.client.internal.tls.TlsContexts;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.net.Socket;
@@ -12,13 +14,10 @@ import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
 import java.util.Collection;
 import java.util.List;
-import java.util.Locale;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
-import javax.net.ssl.TrustManager;
-import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509ExtendedTrustManager;
 import javax.net.ssl.X509TrustManager;
 import org.jspecify.annotations.Nullable;
@@ -34,8 +33,6 @@ import org.jspecify.annotations.Nullable;
 public record ClusterTrust(
         String authorities, String domain, @Nullable ClientCertificate login) {
 
-    private static final int DNS_NAME = 2;
-
     /** A text without secrets that changes with the authorities, and with each renewal of the login certificate. */
     public String certificates() {
         return login == null ? authorities : authorities + login.certificate().getSerialNumber();
@@ -43,13 +40,11 @@ public record ClusterTrust(
 
     /** The TLS context for connections to the members. */
     SSLContext context() throws GeneralSecurityException {
-        SSLContext context = SSLContext.getInstance("TLS");
-        context.init(keyManagers(), new TrustManager[] {new Verifier(this, trustManager())}, null);
-        return context;
+        return TlsContexts.of(new Verifier(this, trustManager()), keyManager());
     }
 
-    /** Key managers that send the login certificate only to members that trust its authority. */
-    private KeyManager @Nullable [] keyManagers() throws GeneralSecurityException {
+    /** Sends the login certificate only to members that trust its authority. */
+    private @Nullable KeyManager keyManager() throws GeneralSecurityException {
         if (login == null) {
             return null;
         }
@@ -60,7 +55,7 @@ public record ClusterTrust(
             store.setKeyEntry("login", login.key(), noPassword, new Certificate[] {login.certificate()});
             KeyManagerFactory factory = KeyManagerFactory.getInstance("PKIX");
             factory.init(store, noPassword);
-            return factory.getKeyManagers();
+            return factory.getKeyManagers()[0];
         } catch (IOException impossible) {
             throw new IllegalStateException("an empty key store needs no input", impossible);
         }
@@ -79,33 +74,14 @@ public record ClusterTrust(
     private X509TrustManager trustManager() throws GeneralSecurityException {
         Collection<? extends Certificate> trusted = CertificateFactory.getInstance("X.509")
                 .generateCertificates(new ByteArrayInputStream(authorities.getBytes(StandardCharsets.UTF_8)));
-        try {
-            KeyStore store = KeyStore.getInstance("PKCS12");
-            store.load(null, null);
-            int number = 0;
-            for (Certificate certificate : trusted) {
-                store.setCertificateEntry("ca" + number++, certificate);
-            }
-            TrustManagerFactory factory = TrustManagerFactory.getInstance("PKIX");
-            factory.init(store);
-            return (X509TrustManager) factory.getTrustManagers()[0];
-        } catch (IOException impossible) {
-            throw new IllegalStateException("an empty key store needs no input", impossible);
-        }
+        return TlsContexts.trusting(
+                trusted.stream().map(X509Certificate.class::cast).toList());
     }
 
     private void checkName(X509Certificate certificate) throws CertificateException {
-        Collection<List<?>> names = certificate.getSubjectAlternativeNames();
-        String suffix = "." + domain;
-        boolean ours = names != null
-                && names.stream()
-                        .filter(name -> name.get(0).equals(DNS_NAME))
-                        .anyMatch(name -> String.valueOf(name.get(1))
-                                .toLowerCase(Locale.ROOT)
-                                .endsWith(suffix));
-        if (!ours) {
+        if (!CertificateHosts.includeAnyBelow(certificate, domain)) {
             throw new CertificateException(
-                    "the certificate is not for *" + suffix + ": add this to its subject alternative names");
+                    "the certificate is not for *." + domain + ": add this to its subject alternative names");
         }
     }
 

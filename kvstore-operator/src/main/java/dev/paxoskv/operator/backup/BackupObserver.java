@@ -1,6 +1,6 @@
 package dev.paxoskv.operator.backup;
 
-import dev.paxoskv.operator.api.v1alpha1.Durations;
+import dev.paxoskv.client.internal.input.Durations;
 import dev.paxoskv.operator.api.v1alpha1.PaxosKVBackup;
 import dev.paxoskv.operator.api.v1alpha1.PaxosKVBackupSpec;
 import dev.paxoskv.operator.api.v1alpha1.PaxosKVBackupStatus;

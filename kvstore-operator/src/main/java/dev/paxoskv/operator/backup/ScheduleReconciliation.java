@@ -1,9 +1,9 @@
 package dev.paxoskv.operator.backup;
 
+import dev.paxoskv.client.internal.input.Durations;
 import dev.paxoskv.operator.Names;
 import dev.paxoskv.operator.Rejection;
 import dev.paxoskv.operator.api.v1alpha1.BackupRetentionSpec;
-import dev.paxoskv.operator.api.v1alpha1.Durations;
 import dev.paxoskv.operator.api.v1alpha1.PaxosKVBackup;
 import dev.paxoskv.operator.api.v1alpha1.PaxosKVBackupSchedule;
 import dev.paxoskv.operator.api.v1alpha1.PaxosKVBackupScheduleSpec;

@@ -1,7 +1,7 @@
 package dev.paxoskv.operator.observe;
 
+import dev.paxoskv.client.internal.input.Durations;
 import dev.paxoskv.operator.Rejection;
-import dev.paxoskv.operator.api.v1alpha1.Durations;
 import dev.paxoskv.operator.api.v1alpha1.ReplacementSpec;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Pod;

@@ -1,12 +1,12 @@
 package dev.paxoskv.operator.observe;
 
+import dev.paxoskv.client.internal.input.Durations;
 import dev.paxoskv.operator.Names;
 import dev.paxoskv.operator.admin.ClusterReport;
 import dev.paxoskv.operator.admin.ClusterTrust;
 import dev.paxoskv.operator.admin.NodeAddress;
 import dev.paxoskv.operator.admin.NodeAdmin;
 import dev.paxoskv.operator.admin.NodeStatus;
-import dev.paxoskv.operator.api.v1alpha1.Durations;
 import dev.paxoskv.operator.api.v1alpha1.PaxosKVCluster;
 import dev.paxoskv.operator.api.v1alpha1.PaxosKVClusterStatus;
 import dev.paxoskv.operator.api.v1alpha1.UpdateStrategySpec;

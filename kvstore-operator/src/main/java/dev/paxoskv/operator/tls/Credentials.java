@@ -1,10 +1,9 @@
 package dev.paxoskv.operator.tls;
 
+import dev.paxoskv.client.internal.tls.CertificateRules;
 import dev.paxoskv.operator.admin.ClientCertificate;
 import dev.paxoskv.operator.admin.ClusterTrust;
 import java.security.GeneralSecurityException;
-import java.security.PrivateKey;
-import java.security.Signature;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
@@ -86,33 +85,13 @@ record Credentials(String certificate, String key, String authorities) {
     void check(String domain, List<String> hosts, Instant now) throws UnusableException {
         X509Certificate first = first();
         MemberCertificate.check(first, hosts, now);
-        if (!matches(Pem.key(key), first)) {
+        if (!CertificateRules.isPair(first, Pem.key(key))) {
             throw new UnusableException("the private key does not belong to the certificate");
         }
         try {
             new ClusterTrust(authorities, domain, null).check(Pem.certificates(certificate));
         } catch (GeneralSecurityException untrusted) {
             throw new UnusableException("members would reject the certificate: " + untrusted.getMessage());
-        }
-    }
-
-    private static boolean matches(PrivateKey key, X509Certificate certificate) {
-        String algorithm = switch (key.getAlgorithm()) {
-            case "RSA" -> "SHA256withRSA";
-            case "EC", "ECDSA" -> "SHA256withECDSA";
-            default -> key.getAlgorithm();
-        };
-        byte[] message = {1, 2, 3};
-        try {
-            Signature signature = Signature.getInstance(algorithm);
-            signature.initSign(key);
-            signature.update(message);
-            byte[] signed = signature.sign();
-            signature.initVerify(certificate.getPublicKey());
-            signature.update(message);
-            return signature.verify(signed);
-        } catch (GeneralSecurityException otherAlgorithm) {
-            return false;
         }
     }
 }

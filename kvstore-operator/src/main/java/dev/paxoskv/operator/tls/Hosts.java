@@ -18,8 +18,6 @@ import java.util.stream.IntStream;
 /** The host names and IP addresses in the certificate of a cluster's members. */
 final class Hosts {
 
-    private static final int DNS_NAME = 2;
-
     private Hosts() {}
 
     /**
@@ -62,17 +60,6 @@ final class Hosts {
                         ordinal,
                         cluster.getMetadata().getNamespace()))
                 .toList();
-    }
-
-    /** Whether a certificate is valid for the host name of a member. A wildcard matches exactly one label. */
-    static boolean include(X509Certificate certificate, String host) throws CertificateParsingException {
-        Collection<List<?>> names = certificate.getSubjectAlternativeNames();
-        String wildcard = "*" + host.substring(host.indexOf('.'));
-        return names != null
-                && names.stream()
-                        .filter(name -> name.get(0).equals(DNS_NAME))
-                        .map(name -> String.valueOf(name.get(1)))
-                        .anyMatch(name -> name.equalsIgnoreCase(host) || name.equalsIgnoreCase(wildcard));
     }
 
     /** Whether a host is an IP address, and not a name. */

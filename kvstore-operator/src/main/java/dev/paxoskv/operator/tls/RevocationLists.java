@@ -1,11 +1,12 @@
 package dev.paxoskv.operator.tls;
 
-import java.security.GeneralSecurityException;
+import dev.paxoskv.client.internal.tls.Revocations;
 import java.security.cert.X509CRL;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /** Checks certificate revocation lists by the rules of a node, which does not start with an unusable one. */
 final class RevocationLists {
@@ -28,27 +29,18 @@ final class RevocationLists {
         StringBuilder lists = new StringBuilder();
         for (X509CRL list : Pem.revocationLists(text)) {
             String name = "the revocation list of " + list.getIssuerX500Principal();
-            if (issuers.stream().noneMatch(issuer -> hasSigned(issuer, list))) {
+            if (!Revocations.isSignedByAny(list, issuers)) {
                 throw new UnusableException(name + " is not signed by a trusted CA: remove it");
             }
-            if (list.getNextUpdate() != null && list.getNextUpdate().toInstant().isBefore(now)) {
-                throw new UnusableException(
-                        name + " expired at " + list.getNextUpdate().toInstant() + ": get a current one from the CA");
+            Optional<Instant> expiry = Revocations.expiryBefore(list, now);
+            if (expiry.isPresent()) {
+                throw new UnusableException(name + " expired at " + expiry.get() + ": get a current one from the CA");
             }
-            if (chain.stream().anyMatch(certificate -> list.getRevokedCertificate(certificate) != null)) {
+            if (new Revocations(List.of(list)).includeAny(chain)) {
                 throw new UnusableException(name + " revokes the certificate of the members: replace that first");
             }
             lists.append(Pem.of(list));
         }
         return lists.toString();
-    }
-
-    private static boolean hasSigned(X509Certificate issuer, X509CRL list) {
-        try {
-            list.verify(issuer.getPublicKey());
-            return issuer.getSubjectX500Principal().equals(list.getIssuerX500Principal());
-        } catch (GeneralSecurityException otherKey) {
-            return false;
-        }
     }
 }

@@ -37,7 +37,7 @@ public record PaxosKVBackupScheduleSpec(
 
         @JsonPropertyDescription("How late a backup may start, for example 2h. Later ones are skipped. By default, a "
                 + "missed backup starts as soon as possible.")
-        @Pattern(Durations.PATTERN) @Nullable String startingDeadline,
+        @Pattern(Formats.DURATION) @Nullable String startingDeadline,
 
         @JsonPropertyDescription("The template of the backups.") @Required
         PaxosKVBackupSpec template,

@@ -26,7 +26,7 @@ public record PaxosKVBackupSpec(
         @Nullable DeletionPolicy deletionPolicy,
 
         @JsonPropertyDescription("How long the backup may take, including waiting. The default is 1h.")
-        @Pattern(Durations.PATTERN) @Nullable String timeout,
+        @Pattern(Formats.DURATION) @Nullable String timeout,
 
         @JsonPropertyDescription(
                 "CPU and memory of the pod that writes the file. The default is a tenth of a CPU and 256 " + "MiB.")

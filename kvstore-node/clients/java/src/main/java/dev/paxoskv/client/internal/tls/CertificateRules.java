@@ -1,5 +1,9 @@
 package dev.paxoskv.client.internal.tls;
 
+import java.nio.charset.StandardCharsets;
+import java.security.GeneralSecurityException;
+import java.security.PrivateKey;
+import java.security.Signature;
 import java.security.cert.CertificateParsingException;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
@@ -43,6 +47,30 @@ public final class CertificateRules {
     /** Like {@link #missingServerUsage}, for what a member also needs to connect to other members. */
     public static Optional<String> missingClientUsage(X509Certificate certificate, String name) {
         return hasExtendedUsage(certificate, CLIENT_AUTH) ? Optional.empty() : Optional.of(lacks(name, "clientAuth"));
+    }
+
+    /** Whether the key belongs to the certificate. */
+    public static boolean isPair(X509Certificate certificate, PrivateKey key) {
+        byte[] message = "pair".getBytes(StandardCharsets.US_ASCII);
+        try {
+            Signature signature = Signature.getInstance(signatureAlgorithm(key));
+            signature.initSign(key);
+            signature.update(message);
+            byte[] signed = signature.sign();
+            signature.initVerify(certificate.getPublicKey());
+            signature.update(message);
+            return signature.verify(signed);
+        } catch (GeneralSecurityException notEvenAlike) {
+            return false;
+        }
+    }
+
+    private static String signatureAlgorithm(PrivateKey key) {
+        return switch (key.getAlgorithm()) {
+            case "RSA" -> "SHA256withRSA";
+            case "EC", "ECDSA" -> "SHA256withECDSA";
+            default -> key.getAlgorithm();
+        };
     }
 
     private static boolean hasExtendedUsage(X509Certificate certificate, String usage) {

@@ -1,10 +1,7 @@
 package dev.paxoskv.client.internal.tls;
 
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.security.GeneralSecurityException;
 import java.security.PrivateKey;
-import java.security.Signature;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
 import java.util.List;
@@ -27,7 +24,7 @@ public record Credentials(List<X509Certificate> chain, PrivateKey key) {
         requireValid(chain.get(0), certificate);
         Credentials credentials =
                 new Credentials(chain, Pem.key(key, chain.get(0).getPublicKey()));
-        if (!credentials.isPair()) {
+        if (!CertificateRules.isPair(credentials.certificate(), credentials.key())) {
             throw new TlsException("the private key in " + key + " does not match the certificate in " + certificate);
         }
         return credentials;
@@ -47,29 +44,5 @@ public record Credentials(List<X509Certificate> chain, PrivateKey key) {
 
     public X509Certificate certificate() {
         return chain.get(0);
-    }
-
-    /** Whether the key belongs to the certificate. */
-    public boolean isPair() {
-        byte[] message = "pair".getBytes(StandardCharsets.US_ASCII);
-        try {
-            Signature signature = Signature.getInstance(signatureAlgorithm());
-            signature.initSign(key);
-            signature.update(message);
-            byte[] signed = signature.sign();
-            signature.initVerify(certificate().getPublicKey());
-            signature.update(message);
-            return signature.verify(signed);
-        } catch (GeneralSecurityException notEvenAlike) {
-            return false;
-        }
-    }
-
-    private String signatureAlgorithm() {
-        return switch (key.getAlgorithm()) {
-            case "RSA" -> "SHA256withRSA";
-            case "EC", "ECDSA" -> "SHA256withECDSA";
-            default -> key.getAlgorithm();
-        };
     }
 }

@@ -1,0 +1,10 @@
+package dev.paxoskv.operator.api.v1alpha1;
+
+/** Patterns in the schemas of several resources. */
+final class Formats {
+
+    /** Up to 99,999 of one of the units s, m, h, d. */
+    static final String DURATION = "^[1-9][0-9]{0,4}[smhd]$";
+
+    private Formats() {}
+}
