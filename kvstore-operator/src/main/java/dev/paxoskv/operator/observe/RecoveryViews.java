@@ -1,7 +1,6 @@
 package dev.paxoskv.operator.observe;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.paxoskv.client.internal.wire.CommandWire;
 import dev.paxoskv.operator.Names;
 import dev.paxoskv.operator.api.v1alpha1.PaxosKVClusterSpec;
 import dev.paxoskv.operator.api.v1alpha1.RecoveryStatus;
@@ -11,8 +10,6 @@ import dev.paxoskv.operator.plan.Memory.Stage;
 import dev.paxoskv.operator.plan.VolumeContent;
 import dev.paxoskv.operator.plan.VolumeJob;
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
-import java.io.IOException;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -22,8 +19,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Converts a recovery and its jobs to the types of the planner. */
 final class RecoveryViews {
-
-    private static final ObjectMapper MAPPER = new ObjectMapper();
 
     private RecoveryViews() {}
 
@@ -69,24 +64,14 @@ final class RecoveryViews {
 
     /** Parses the result that the pod of the job reported; null if it is invalid. */
     static @Nullable VolumeContent content(String message) {
-        try {
-            JsonNode json = MAPPER.readTree(message);
-            if (json.path("empty").asBoolean()) {
-                return VolumeContent.EMPTY;
-            }
-            Set<String> voters = new HashSet<>();
-            json.path("voters").forEach(voter -> voters.add(voter.asText()));
-            return !json.path("cluster_id").isTextual()
-                    ? null
-                    : new VolumeContent(
-                            json.path("cluster_id").asText(),
-                            json.path("member_id").asText(),
-                            Long.parseLong(json.path("config_epoch").asText()),
-                            voters,
-                            json.path("removed").asBoolean(),
-                            Long.parseLong(json.path("last_index").asText()));
-        } catch (IOException | NumberFormatException e) {
+        Optional<CommandWire.Directory> directory = CommandWire.parse(message, CommandWire.Directory.class);
+        if (directory.isPresent() && directory.get().empty()) {
+            return VolumeContent.EMPTY;
+        }
+        CommandWire.Content found = directory.map(CommandWire.Directory::content).orElse(null);
+        if (found == null || found.clusterId().isEmpty() || found.configEpoch() == null || found.lastIndex() == null) {
             return null;
         }
+        return new VolumeContent(found.clusterId(), found.memberId(), found.configEpoch(), Set.copyOf(found.voters()), found.removed(), found.lastIndex());
     }
 }

@@ -2,11 +2,11 @@ package dev.paxoskv.node.cli.archive;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
+import dev.paxoskv.client.internal.wire.ArchiverStatus;
+import dev.paxoskv.client.internal.wire.Wire;
 import dev.paxoskv.node.archive.Archiver;
-import dev.paxoskv.node.cli.client.Json;
 import dev.paxoskv.node.cli.console.Causes;
 import dev.paxoskv.node.cli.console.CommandFailure;
 import dev.paxoskv.node.cli.console.ExitCode;
@@ -19,6 +19,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.function.ToDoubleFunction;
 
 /** Serves the metrics, the health and the status of an archiver over plain HTTP. They contain no keys or values. */
@@ -88,7 +89,7 @@ final class ArchiverEndpoint implements AutoCloseable {
         try (exchange) {
             switch (exchange.getRequestURI().getPath()) {
                 case "/metrics" -> answer(exchange, 200, "text/plain; version=0.0.4; charset=utf-8", metrics.scrape());
-                case "/status" -> answer(exchange, 200, "application/json", Json.print(status()) + "\n");
+                case "/status" -> answer(exchange, 200, "application/json", new String(Wire.write(status()), UTF_8) + "\n");
                 case "/healthz" -> answer(exchange, 200, TEXT, "ok\n");
                 case "/readyz" -> {
                     boolean ready =
@@ -110,24 +111,23 @@ final class ArchiverEndpoint implements AutoCloseable {
         }
     }
 
-    private ObjectNode status() {
+    private ArchiverStatus status() {
         Archiver.Status status = archiver.status();
-        ObjectNode json = Json.object();
-        status.cluster().ifPresent(cluster -> json.put("cluster_id", cluster.toString()));
-        if (status.toMillis() != 0) {
-            json.put("earliest_time", ArchiveInput.time(status.fromMillis()))
-                    .put("latest_time", ArchiveInput.time(status.toMillis()))
-                    .put("first_log_index", Long.toString(status.firstSlot()))
-                    .put("last_log_index", Long.toString(status.lastSlot()));
-        }
-        json.put("gaps", status.gaps()).put("bytes", Long.toString(status.bytes()));
         Archiver.Health health = archiver.health();
-        if (health.snapshotMillis() != 0) {
-            json.put("snapshot_time", ArchiveInput.time(health.snapshotMillis()));
-        }
-        json.put("clock_jumps", health.doubts()).put("clock_skew_ms", Long.toString(health.skewMillis()));
+        boolean restorable = status.toMillis() != 0;
         String error = problems.current();
-        return error.isEmpty() ? json : json.put("error", error);
+        return new ArchiverStatus(
+                status.cluster().map(Object::toString).orElse(null),
+                restorable ? Instant.ofEpochMilli(status.fromMillis()) : null,
+                restorable ? Instant.ofEpochMilli(status.toMillis()) : null,
+                restorable ? status.firstSlot() : null,
+                restorable ? status.lastSlot() : null,
+                status.gaps(),
+                status.bytes(),
+                health.snapshotMillis() == 0 ? null : Instant.ofEpochMilli(health.snapshotMillis()),
+                health.doubts(),
+                health.skewMillis(),
+                error.isEmpty() ? null : error);
     }
 
     @Override

@@ -1,13 +1,14 @@
 package dev.paxoskv.node.cli.offline;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.paxoskv.node.cli.client.Json;
+import dev.paxoskv.client.internal.wire.CommandWire;
 import dev.paxoskv.node.cli.console.Console;
 import dev.paxoskv.node.cli.console.Output;
 import dev.paxoskv.node.recovery.AlreadyCreated;
 import dev.paxoskv.node.recovery.Created;
 import dev.paxoskv.node.recovery.Origin;
 import dev.paxoskv.node.recovery.RestoreResult;
+import java.util.Optional;
 
 /** Reports the result of commands that found a cluster. */
 final class FoundedReport {
@@ -23,26 +24,17 @@ final class FoundedReport {
     }
 
     static ObjectNode json(RestoreResult founding) {
-        ObjectNode json = Json.object()
-                .put("cluster_id", founding.genesis().cluster().toString())
-                .put("member_id", founding.member().toString())
-                .put(
-                        "config_epoch",
-                        Long.toString(founding.genesis().configuration().epoch()));
-        return switch (founding) {
-            case Created founded -> {
-                Origin origin = founded.origin();
-                json.put("done_before", false)
-                        .put("log_index", Long.toString(origin.slot()))
-                        .put("slot", Long.toString(origin.slot())) // a deprecated alias
-                        .put("revision", Long.toString(origin.revision()))
-                        .put("keys", Long.toString(origin.keys()));
-                origin.cluster().ifPresent(cluster -> json.put("from_cluster_id", cluster.toString()));
-                origin.etcd().ifPresent(etcd -> json.set("from_etcd", EtcdReport.json(etcd)));
-                yield json;
-            }
-            case AlreadyCreated _ -> json.put("done_before", true);
+        Optional<Origin> origin = switch (founding) {
+            case Created founded -> Optional.of(founded.origin());
+            case AlreadyCreated _ -> Optional.empty();
         };
+        ObjectNode json = CommandWire.tree(new CommandWire.Founded(cluster(founding), founding.member().toString(), founding.genesis().configuration().epoch(), origin.isEmpty(), origin.map(FoundedReport::source).orElse(null)));
+        origin.flatMap(Origin::etcd).ifPresent(etcd -> json.set("from_etcd", EtcdReport.json(etcd)));
+        return json;
+    }
+
+    private static CommandWire.Source source(Origin origin) {
+        return new CommandWire.Source(origin.slot(), origin.revision(), origin.keys(), origin.cluster().map(Object::toString).orElse(null));
     }
 
     /** Returns the lines of the text output. */

@@ -1,7 +1,7 @@
 package dev.paxoskv.node.cli.offline;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.paxoskv.client.internal.wire.CommandWire;
 import dev.paxoskv.node.cli.client.Json;
 import dev.paxoskv.node.cli.console.Causes;
 import dev.paxoskv.node.cli.console.CommandFailure;
@@ -113,12 +113,9 @@ public final class RecoverCommand implements Callable<Integer> {
 
     private void describe(StorageEngine storage) {
         Optional<Survivor> survivor = QuorumLoss.inspect(directory, storage);
-        print(
-                survivor.map(RecoverCommand::describe).orElse("The directory never belonged to a cluster."),
-                survivor.map(RecoverCommand::json).orElseGet(() -> Json.object().put("empty", true)));
-    }
-
-    private void print(String text, ObjectNode json) {
+        String text = survivor.map(RecoverCommand::describe).orElse("The directory never belonged to a cluster.");
+        String lastIndex = survivor.map(found -> Long.toString(found.goesOnTo())).orElse("");
+        ObjectNode json = CommandWire.tree(new CommandWire.Directory(survivor.isEmpty(), survivor.map(RecoverCommand::content).orElse(null)));
         if (resultFile != null) {
             try {
                 Files.writeString(resultFile, Json.print(json) + "\n");
@@ -126,21 +123,11 @@ public final class RecoverCommand implements Callable<Integer> {
                 throw new CommandFailure(ExitCode.ERROR, "cannot write " + resultFile + ": " + Causes.of(e));
             }
         }
-        founding.output().print(console, text, json.path("last_index").asText(), () -> json);
+        founding.output().print(console, text, lastIndex, () -> json);
     }
 
-    private static ObjectNode json(Survivor survivor) {
-        ObjectNode json = Json.object()
-                .put("empty", false)
-                .put("cluster_id", survivor.genesis().cluster().toString())
-                .put("member_id", survivor.member().toString())
-                .put("config_epoch", Long.toString(survivor.configuration().epoch()))
-                .put("removed", survivor.wasRemoved())
-                .put("commit_index", Long.toString(survivor.chosenUpTo()))
-                .put("last_index", Long.toString(survivor.goesOnTo()));
-        ArrayNode voters = json.putArray("voters");
-        survivor.configuration().voters().forEach(voter -> voters.add(voter.toString()));
-        return json;
+    private static CommandWire.Content content(Survivor survivor) {
+        return new CommandWire.Content(survivor.genesis().cluster().toString(), survivor.member().toString(), survivor.configuration().epoch(), survivor.wasRemoved(), survivor.chosenUpTo(), survivor.goesOnTo(), survivor.configuration().voters().stream().map(Object::toString).toList());
     }
 
     private void requireAcknowledgement(Survivor survivor) {

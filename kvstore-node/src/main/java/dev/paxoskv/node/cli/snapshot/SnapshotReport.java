@@ -1,16 +1,15 @@
 package dev.paxoskv.node.cli.snapshot;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.paxoskv.node.cli.client.Json;
+import dev.paxoskv.client.internal.wire.CommandWire;
 import dev.paxoskv.node.cli.console.Console;
 import dev.paxoskv.node.cli.console.Output;
 import dev.paxoskv.node.cli.console.TextTable;
 import dev.paxoskv.node.input.Times;
-import dev.paxoskv.node.paxos.model.Member;
 import dev.paxoskv.node.snapshot.SnapshotFile;
 import dev.paxoskv.node.snapshot.SnapshotHeader;
 import java.time.Instant;
+import java.util.List;
 import java.util.Locale;
 
 /**
@@ -47,27 +46,10 @@ public record SnapshotReport(SnapshotFile.Verified snapshot) {
     /** Returns the JSON object; 64-bit numbers are strings. */
     ObjectNode json() {
         SnapshotHeader header = snapshot.header();
-        ObjectNode json = Json.object();
-        json.put("cluster_id", header.genesis().cluster().toString())
-                .put("log_index", Long.toString(header.slot()))
-                .put("slot", Long.toString(header.slot())) // a deprecated alias
-                .put("revision", Long.toString(header.revision()))
-                .put("compact_revision", Long.toString(header.compactRevision()))
-                .put("keys", Long.toString(header.liveEntries()))
-                .put("old_versions", Long.toString(header.historyEntries()))
-                .put("size_bytes", Long.toString(snapshot.bytes()))
-                .put("taken", Instant.ofEpochMilli(header.takenMillis()).toString())
-                .put("config_epoch", Long.toString(header.latestConfiguration().epoch()))
-                .put("feature_level", header.featureLevel())
-                .put("sha256", snapshot.sha256());
-        ArrayNode members = json.putArray("members");
-        for (Member member : header.latestConfiguration().members()) {
-            members.addObject()
-                    .put("member_id", member.id().toString())
-                    .put("name", member.name())
-                    .put("role", member.role().name().toLowerCase(Locale.ROOT));
-        }
-        return json;
+        List<CommandWire.SnapshotMember> members = header.latestConfiguration().members().stream()
+                .map(member -> new CommandWire.SnapshotMember(member.id().toString(), member.name(), member.role().name().toLowerCase(Locale.ROOT)))
+                .toList();
+        return CommandWire.tree(new CommandWire.Snapshot(header.genesis().cluster().toString(), header.slot(), header.revision(), header.compactRevision(), header.liveEntries(), header.historyEntries(), snapshot.bytes(), Instant.ofEpochMilli(header.takenMillis()), header.latestConfiguration().epoch(), header.featureLevel(), snapshot.sha256(), members));
     }
 
     /** Returns a readable size in bytes. */
