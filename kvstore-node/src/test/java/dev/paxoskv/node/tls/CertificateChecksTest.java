@@ -5,6 +5,7 @@ import static java.nio.file.StandardOpenOption.APPEND;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
+import dev.paxoskv.client.internal.tls.CertificateHosts;
 import dev.paxoskv.client.internal.tls.Pem;
 import dev.paxoskv.client.internal.tls.TlsException;
 import dev.paxoskv.node.tls.TestAuthority.Extension;
@@ -40,6 +41,13 @@ class CertificateChecksTest {
         lists = Files.writeString(directory.resolve("crl.pem"), authority.revoking());
         options = authority.options(node, null, lists, false);
         identity = new TlsIdentity(options);
+    }
+
+    @Test
+    void anAddressMatchesInEachOfItsForms() throws IOException {
+        X509Certificate certificate = Pem.certificates(authority.issue("node", Extension.BOTH_LOOPBACKS).certificate()).getFirst();
+        assertThat(List.of("127.0.0.1", "127.000.0.01", "::1", "[::1]", "0:0:0:0:0:0:0:0001", "[::1%eth9]", "::1%2")).allMatch(host -> CertificateHosts.include(certificate, host));
+        assertThat(List.of("localhost", "127.1", "127.0.0.257", "[127.0.0.1]", "::2", ":::1", "[::1", "::ffff:127.0.0.1")).noneMatch(host -> CertificateHosts.include(certificate, host));
     }
 
     @Test

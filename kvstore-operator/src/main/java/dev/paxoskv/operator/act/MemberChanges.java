@@ -1,9 +1,9 @@
 package dev.paxoskv.operator.act;
 
+import dev.paxoskv.client.internal.wire.MemberWire.NewMember;
 import dev.paxoskv.operator.Names;
 import dev.paxoskv.operator.admin.NodeAddress;
 import dev.paxoskv.operator.admin.NodeAdmin;
-import dev.paxoskv.operator.admin.NodeAdmin.NewMember;
 import dev.paxoskv.operator.admin.NodeAdmin.Reply;
 import dev.paxoskv.operator.api.v1alpha1.PaxosKVCluster;
 import dev.paxoskv.operator.observe.Observed;
@@ -44,7 +44,8 @@ final class MemberChanges {
                 Names.pod(name, change.ordinal()),
                 host + ":" + Names.PEER_PORT,
                 host + ":" + Names.HTTP_PORT,
-                host + ":" + Names.GRPC_PORT);
+                host + ":" + Names.GRPC_PORT,
+                /* expectedEpoch= */ "");
         return sendToLeader(leader -> admin.addLearner(leader, change.epoch(), member));
     }
 

@@ -1,5 +1,13 @@
 package dev.paxoskv.operator.admin;
 
+import dev.paxoskv.client.internal.http.Call;
+import dev.paxoskv.client.internal.wire.AdminWire;
+import dev.paxoskv.client.internal.wire.AdminWire.ClassRule;
+import dev.paxoskv.client.internal.wire.ArchiverStatus;
+import dev.paxoskv.client.internal.wire.MemberWire;
+import dev.paxoskv.client.internal.wire.MemberWire.NewMember;
+import dev.paxoskv.client.model.Cluster;
+import dev.paxoskv.client.model.MemberList;
 import dev.paxoskv.operator.Names;
 import dev.paxoskv.operator.OperatorSettings;
 import jakarta.inject.Inject;
@@ -11,7 +19,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
-/** Administers nodes over their REST API. */
+/** Administers nodes with the Java client. */
 @Singleton
 public final class HttpNodeAdmin implements NodeAdmin {
 
@@ -31,87 +39,70 @@ public final class HttpNodeAdmin implements NodeAdmin {
     }
 
     @Override
-    public Map<NodeAddress, NodeStatus> statuses(List<NodeAddress> nodes) {
-        Map<NodeAddress, CompletableFuture<Optional<NodeStatus>>> asked = new HashMap<>();
+    public Map<NodeAddress, AdminWire.Status> statuses(List<NodeAddress> nodes) {
+        Map<NodeAddress, CompletableFuture<Optional<AdminWire.Status>>> asked = new HashMap<>();
         for (NodeAddress node : nodes) {
-            asked.put(
-                    node,
-                    requests.getAsync(node, "/api/v1/admin/status")
-                            .thenApply(json -> json.map(NodeJson::status))
-                            .exceptionally(_ -> Optional.empty()));
+            asked.put(node, requests.getAsync(node, Call.get("/api/v1/admin/status"), AdminWire.Status.class));
         }
-        Map<NodeAddress, NodeStatus> statuses = new HashMap<>();
-        asked.forEach((node, answer) -> answer.join().ifPresent(status -> statuses.put(node, status)));
+        Map<NodeAddress, AdminWire.Status> statuses = new HashMap<>();
+        asked.forEach((node, answer) -> answer.join().filter(status -> isOfNode(status.memberId(), status.configuration())).ifPresent(status -> statuses.put(node, status)));
         return statuses;
     }
 
     @Override
-    public Optional<ClusterReport> confirmed(NodeAddress node) {
-        return requests.getAsync(node, "/api/v1/cluster?confirmed=true")
-                .thenApply(json -> json.map(NodeJson::cluster))
-                .exceptionally(_ -> Optional.empty())
-                .join();
+    public Optional<Cluster> confirmed(NodeAddress node) {
+        return requests.get(node, Call.get("/api/v1/cluster").flag("confirmed", true), Cluster.class)
+                .filter(answer -> !answer.clusterId().isEmpty() && isOfNode(answer.memberId(), answer.configuration()));
+    }
+
+    /** Missing fields are read as empty, so the JSON of another program would look like a node with an empty disk. */
+    private static boolean isOfNode(String memberId, MemberList configuration) {
+        return !memberId.isEmpty() && configuration.members().stream().noneMatch(member -> member.memberId().isEmpty() || member.role().isEmpty());
     }
 
     @Override
     public Reply bootstrap(NodeAddress node, String clusterId, String memberId) {
-        return requests.send(
-                "POST", node, "/api/v1/admin/bootstrap", Map.of("cluster_id", clusterId, "member_id", memberId));
+        return requests.send(node, Call.write("POST", "/api/v1/admin/bootstrap").json(new AdminWire.Bootstrap(clusterId, memberId)));
     }
 
     @Override
     public Reply addLearner(NodeAddress node, long expectedEpoch, NewMember member) {
-        return requests.send(
-                "POST",
-                node,
-                "/api/v1/cluster/members?expected_epoch=" + expectedEpoch,
-                Map.of(
-                        "member_id", member.memberId(),
-                        "name", member.name(),
-                        "peer_address", member.peer(),
-                        "http_address", member.http(),
-                        "grpc_address", member.grpc()));
+        return requests.send(node, memberChange("POST", "", expectedEpoch).json(member));
     }
 
     @Override
     public Reply promote(NodeAddress node, long expectedEpoch, String memberId) {
-        return requests.send("POST", node, member(memberId) + "/promote?expected_epoch=" + expectedEpoch, Map.of());
+        return requests.send(node, memberChange("POST", "/" + Call.escape(memberId) + "/promote", expectedEpoch));
     }
 
     @Override
     public Reply remove(NodeAddress node, long expectedEpoch, String memberId) {
-        return requests.send("DELETE", node, member(memberId) + "?expected_epoch=" + expectedEpoch, Map.of());
+        return requests.send(node, memberChange("DELETE", "/" + Call.escape(memberId), expectedEpoch));
     }
 
     @Override
     public Reply transferLeader(NodeAddress node, String memberId) {
-        return requests.send("PUT", node, "/api/v1/cluster/leader", Map.of("member_id", memberId));
+        return requests.send(node, Call.write("PUT", "/api/v1/cluster/leader").json(new MemberWire.Transfer(memberId)));
     }
 
     @Override
-    public Optional<ArchiverReport> archiver(String host) {
-        return archivers
-                .getAsync(new NodeAddress(host, null), "/status")
-                .thenApply(json -> json.map(ArchiverReport::of))
-                .exceptionally(_ -> Optional.empty())
-                .join();
+    public Optional<ArchiverStatus> archiver(String host) {
+        return archivers.get(new NodeAddress(host, null), Call.get("/status"), ArchiverStatus.class);
     }
 
     @Override
-    public Optional<List<RequestClass>> classes(NodeAddress node) {
-        return requests.get(node, CLASSES)
-                .map(json ->
-                        json.path("classes").valueStream().map(RequestClass::of).toList());
+    public Optional<List<ClassRule>> classes(NodeAddress node) {
+        return requests.get(node, Call.get(CLASSES), AdminWire.ClassList.class).map(AdminWire.ClassList::classes);
     }
 
     @Override
-    public Reply setClass(NodeAddress node, RequestClass rule) {
-        return requests.send("PUT", node, CLASSES + "/" + rule.name(), rule.json());
+    public Reply setClass(NodeAddress node, ClassRule rule) {
+        return requests.send(node, Call.write("PUT", CLASSES + "/" + Call.escape(rule.name())).json(rule));
     }
 
     @Override
     public Reply removeClass(NodeAddress node, String name) {
-        return requests.send("DELETE", node, CLASSES + "/" + name, Map.of());
+        return requests.send(node, Call.write("DELETE", CLASSES + "/" + Call.escape(name)));
     }
 
     @Override
@@ -119,7 +110,7 @@ public final class HttpNodeAdmin implements NodeAdmin {
         return new HttpNodeUsers(requests);
     }
 
-    private static String member(String memberId) {
-        return "/api/v1/cluster/members/" + memberId;
+    private static Call memberChange(String method, String path, long expectedEpoch) {
+        return Call.write(method, "/api/v1/cluster/members" + path).with("expected_epoch", expectedEpoch);
     }
 }

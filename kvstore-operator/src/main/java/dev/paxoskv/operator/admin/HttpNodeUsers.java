@@ -1,12 +1,12 @@
 package dev.paxoskv.operator.admin;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import dev.paxoskv.client.internal.http.Call;
+import dev.paxoskv.client.internal.wire.AuthWire;
+import dev.paxoskv.client.model.RoleInfo;
+import dev.paxoskv.client.model.RoleInfo.Permission;
+import dev.paxoskv.client.model.UserInfo;
 import dev.paxoskv.operator.admin.NodeAdmin.Reply;
-import java.net.URLEncoder;
-import java.nio.charset.StandardCharsets;
-import java.util.Base64;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -29,126 +29,80 @@ final class HttpNodeUsers implements NodeUsers {
 
     @Override
     public Optional<String> revision(NodeAddress node) {
-        return requests.get(node, ROOT)
-                .map(json -> json.path("enabled").asText() + " "
-                        + json.path("auth_revision").asText());
+        return status(node).map(status -> status.enabled() + " " + status.authRevision());
     }
 
     @Override
     public Optional<Boolean> isEnabled(NodeAddress node) {
-        return requests.get(node, ROOT).map(json -> json.path("enabled").asBoolean());
+        return status(node).map(AuthWire.Status::enabled);
+    }
+
+    private Optional<AuthWire.Status> status(NodeAddress node) {
+        return requests.get(node, Call.get(ROOT), AuthWire.Status.class);
     }
 
     @Override
     public Optional<UserTable> read(NodeAddress node) {
-        Map<String, User> users = new HashMap<>();
+        Map<String, UserInfo> users = new HashMap<>();
         Map<String, Set<Permission>> roles = new HashMap<>();
-        Optional<JsonNode> state = requests.get(node, ROOT);
-        Optional<JsonNode> userNames = requests.get(node, USERS);
-        Optional<JsonNode> roleNames = requests.get(node, ROLES);
-        if (state.isEmpty() || userNames.isEmpty() || roleNames.isEmpty()) {
+        Optional<Boolean> enabled = isEnabled(node);
+        Optional<AuthWire.UserNames> userNames = requests.get(node, Call.get(USERS), AuthWire.UserNames.class);
+        Optional<AuthWire.RoleNames> roleNames = requests.get(node, Call.get(ROLES), AuthWire.RoleNames.class);
+        if (enabled.isEmpty() || userNames.isEmpty() || roleNames.isEmpty()) {
             return Optional.empty();
         }
-        for (JsonNode name : userNames.get().path("users")) {
-            Optional<JsonNode> user = requests.get(node, USERS + "/" + encoded(name.asText()));
+        for (String name : userNames.get().users()) {
+            Optional<UserInfo> user = requests.get(node, Call.get(user(name)), UserInfo.class);
             if (user.isEmpty()) {
                 return Optional.empty();
             }
-            users.put(name.asText(), user(user.get()));
+            users.put(name, user.get());
         }
-        for (JsonNode name : roleNames.get().path("roles")) {
-            Optional<JsonNode> role = requests.get(node, ROLES + "/" + encoded(name.asText()));
+        for (String name : roleNames.get().roles()) {
+            Optional<RoleInfo> role = requests.get(node, Call.get(role(name)), RoleInfo.class);
             if (role.isEmpty()) {
                 return Optional.empty();
             }
-            roles.put(name.asText(), permissions(role.get()));
+            roles.put(name, Set.copyOf(role.get().permissions()));
         }
-        return Optional.of(new UserTable(state.get().path("enabled").asBoolean(), users, roles));
-    }
-
-    private static User user(JsonNode json) {
-        Set<String> roles = new HashSet<>();
-        json.path("roles").forEach(role -> roles.add(role.asText()));
-        return new User(json.path("has_password").asBoolean(), roles);
-    }
-
-    private static Set<Permission> permissions(JsonNode json) {
-        Set<Permission> permissions = new HashSet<>();
-        for (JsonNode permission : json.path("permissions")) {
-            String key = parameter(permission, "key");
-            String end = parameter(permission, "end");
-            permissions.add(new Permission(
-                    permission.path("access").asText(),
-                    !key.isEmpty() ? key : parameter(permission, "start") + (end.isEmpty() ? "" : "&" + end)));
-        }
-        return permissions;
-    }
-
-    /** The query parameter for a field, which may be encoded in Base64. Empty if the field is missing. */
-    private static String parameter(JsonNode json, String name) {
-        JsonNode text = json.path(name);
-        JsonNode bytes = json.path(name + "_base64");
-        if (text.isMissingNode() && bytes.isMissingNode()) {
-            return "";
-        }
-        return name + "="
-                + (bytes.isMissingNode()
-                        ? encoded(text.asText())
-                        : encoded(Base64.getDecoder().decode(bytes.asText())));
-    }
-
-    private static String encoded(String text) {
-        return Permission.encoded(text);
-    }
-
-    private static String encoded(byte[] bytes) {
-        return URLEncoder.encode(new String(bytes, StandardCharsets.ISO_8859_1), StandardCharsets.ISO_8859_1)
-                .replace("+", "%20");
+        return Optional.of(new UserTable(enabled.get(), users, roles));
     }
 
     @Override
     public Optional<Boolean> accepts(NodeAddress node, String user, String password) {
-        Reply reply = requests.send("POST", node, ROOT + "/login", Map.of("user", user, "password", password));
+        Reply reply = requests.send(node, Call.write("POST", ROOT + "/login").json(new AuthWire.Login(user, password)));
         return reply.done() || reply.text().startsWith(WRONG_PASSWORD) ? Optional.of(reply.done()) : Optional.empty();
     }
 
     @Override
     public Reply change(NodeAddress node, UserChange change) {
+        return requests.send(node, call(change));
+    }
+
+    private static Call call(UserChange change) {
         return switch (change) {
-            case UserChange.AddRole(String role) -> requests.send("POST", node, ROLES, Map.of("name", role));
-            case UserChange.DeleteRole(String role) -> requests.send("DELETE", node, role(role), Map.of());
-            case UserChange.Grant(String role, Permission permission) ->
-                requests.send(
-                        "PUT",
-                        node,
-                        role(role) + "/permissions?access=" + permission.access() + "&" + permission.range(),
-                        Map.of());
-            case UserChange.Revoke(String role, Permission permission) ->
-                requests.send("DELETE", node, role(role) + "/permissions?" + permission.range(), Map.of());
-            case UserChange.AddUser(String user, Optional<String> password) ->
-                requests.send(
-                        "POST",
-                        node,
-                        USERS,
-                        password.map(text -> Map.of("name", user, "password", text))
-                                .orElse(Map.of("name", user)));
-            case UserChange.DeleteUser(String user) -> requests.send("DELETE", node, user(user), Map.of());
-            case UserChange.ChangePassword(String user, String password) ->
-                requests.send("PUT", node, user(user) + "/password", Map.of("password", password));
-            case UserChange.GrantRole(String user, String role) ->
-                requests.send("PUT", node, user(user) + "/roles/" + encoded(role), Map.of());
-            case UserChange.RevokeRole(String user, String role) ->
-                requests.send("DELETE", node, user(user) + "/roles/" + encoded(role), Map.of());
-            case UserChange.Enable(boolean enabled) ->
-                requests.send("POST", node, ROOT + (enabled ? "/enable" : "/disable"), Map.of());
+            case UserChange.AddRole(String role) -> Call.write("POST", ROLES).json(new AuthWire.NewRole(role));
+            case UserChange.DeleteRole(String role) -> Call.write("DELETE", role(role));
+            case UserChange.Grant(String role, Permission permission) -> permissionChange("PUT", role, permission).with("access", permission.access());
+            case UserChange.Revoke(String role, Permission permission) -> permissionChange("DELETE", role, permission);
+            case UserChange.AddUser(String user, Optional<String> password) -> Call.write("POST", USERS).json(new AuthWire.NewUser(user, password.orElse(null)));
+            case UserChange.DeleteUser(String user) -> Call.write("DELETE", user(user));
+            case UserChange.ChangePassword(String user, String password) -> Call.write("PUT", user(user) + "/password").json(new AuthWire.NewPassword(password));
+            case UserChange.GrantRole(String user, String role) -> Call.write("PUT", user(user) + "/roles/" + Call.escape(role));
+            case UserChange.RevokeRole(String user, String role) -> Call.write("DELETE", user(user) + "/roles/" + Call.escape(role));
+            case UserChange.Enable(boolean enabled) -> Call.write("POST", ROOT + (enabled ? "/enable" : "/disable"));
         };
     }
 
+    private static Call permissionChange(String method, String role, Permission permission) {
+        return Call.write(method, role(role) + "/permissions").with("key", permission.key()).with("start", permission.start()).with("end", permission.end());
+    }
+
     private static String user(String name) {
-        return USERS + "/" + encoded(name);
+        return USERS + "/" + Call.escape(name);
     }
 
     private static String role(String name) {
-        return ROLES + "/" + encoded(name);
+        return ROLES + "/" + Call.escape(name);
     }
 }

@@ -1,5 +1,10 @@
 package dev.paxoskv.operator.admin;
 
+import dev.paxoskv.client.internal.wire.AdminWire;
+import dev.paxoskv.client.internal.wire.AdminWire.ClassRule;
+import dev.paxoskv.client.internal.wire.ArchiverStatus;
+import dev.paxoskv.client.internal.wire.MemberWire.NewMember;
+import dev.paxoskv.client.model.Cluster;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -11,10 +16,10 @@ import java.util.Optional;
 public interface NodeAdmin {
 
     /** Requests the status of all these nodes concurrently. The result omits nodes that do not answer. */
-    Map<NodeAddress, NodeStatus> statuses(List<NodeAddress> nodes);
+    Map<NodeAddress, AdminWire.Status> statuses(List<NodeAddress> nodes);
 
     /** The configuration, confirmed by a quorum after the call began. */
-    Optional<ClusterReport> confirmed(NodeAddress node);
+    Optional<Cluster> confirmed(NodeAddress node);
 
     /** Makes an empty node the first member of a new cluster. */
     Reply bootstrap(NodeAddress node, String clusterId, String memberId);
@@ -28,20 +33,17 @@ public interface NodeAdmin {
     Reply transferLeader(NodeAddress node, String memberId);
 
     /** What the archiver at the IP address of a pod reports. */
-    Optional<ArchiverReport> archiver(String host);
+    Optional<ArchiverStatus> archiver(String host);
 
     /** The users and roles of the cluster. */
     NodeUsers users();
 
     /** The classes of requests. Also empty if the node has a version without classes. */
-    Optional<List<RequestClass>> classes(NodeAddress node);
+    Optional<List<ClassRule>> classes(NodeAddress node);
 
-    Reply setClass(NodeAddress node, RequestClass rule);
+    Reply setClass(NodeAddress node, ClassRule rule);
 
     Reply removeClass(NodeAddress node, String name);
-
-    /** A new member, with its advertised addresses. */
-    record NewMember(String memberId, String name, String peer, String http, String grpc) {}
 
     /**
      * The result of a change.

@@ -1,61 +1,83 @@
 package dev.paxoskv.operator.admin;
 
-import java.net.http.HttpClient;
+import dev.paxoskv.client.internal.http.Http;
+import dev.paxoskv.client.internal.http.RestClient;
+import dev.paxoskv.client.internal.http.Terms;
+import java.net.URI;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
-import java.util.Map;
-import java.util.concurrent.Executor;
-import java.util.concurrent.Executors;
-import org.jspecify.annotations.Nullable;
+import java.util.List;
+import java.util.SequencedMap;
+import javax.net.ssl.SSLSocketFactory;
 
-/** HTTP clients: one for all nodes without TLS, and one for each cluster with TLS, which has its own CA certificates. */
+/** Keeps a client for each node that is in use, so that consecutive requests share a connection. Thread-safe. */
 final class NodeClients {
 
-    /** The maximum number of clients with TLS. Beyond it, the least recently used client shuts down. */
-    private static final int MAX_SECURED = 1000;
+    private static final int MAX_CLUSTERS = 1000;
+    private static final int MAX_NODES = 10_000;
 
     private final Duration timeout;
+    private final int port;
+    private final InstantSource clock;
 
-    /** Without it, each client would keep platform threads of its own, for hundreds of clusters. */
-    private final Executor executor = Executors.newVirtualThreadPerTaskExecutor();
+    // both start with the least recently used entry
+    private final SequencedMap<ClusterTrust, SSLSocketFactory> sockets = new LinkedHashMap<>();
+    private final SequencedMap<NodeAddress, Used> clients = new LinkedHashMap<>();
 
-    private final HttpClient plaintext;
-    private final Map<ClusterTrust, HttpClient> secured = new LinkedHashMap<>(16, 0.75f, true) {
-        private static final long serialVersionUID = 1;
+    private record Used(RestClient client, Instant time) {}
 
-        @Override
-        protected boolean removeEldestEntry(Map.Entry<ClusterTrust, HttpClient> eldest) {
-            boolean full = size() > MAX_SECURED;
-            if (full) {
-                eldest.getValue().shutdown();
-            }
-            return full;
-        }
-    };
-
-    NodeClients(Duration timeout) {
+    /** @param timeout longer than any request; a client that was not used for this time is closed by a later call */
+    NodeClients(Duration timeout, int port, InstantSource clock) {
         this.timeout = timeout;
-        this.plaintext = client(null);
+        this.port = port;
+        this.clock = clock;
     }
 
-    HttpClient of(NodeAddress node) {
-        ClusterTrust trust = node.trust();
-        if (trust == null) {
-            return plaintext;
-        }
-        synchronized (secured) {
-            return secured.computeIfAbsent(trust, this::client);
+    URI endpoint(NodeAddress node) {
+        String host = node.host().contains(":") ? "[" + node.host() + "]" : node.host();
+        return URI.create((node.trust() == null ? "http://" : "https://") + host + ":" + port);
+    }
+
+    synchronized RestClient of(NodeAddress node) {
+        Used known = clients.get(node);
+        RestClient client = known == null ? create(node) : known.client();
+        Instant now = clock.instant();
+        clients.putLast(node, new Used(client, now));
+        closeUnusedSince(now.minus(timeout));
+        return client;
+    }
+
+    /** Addresses change with each restart of a pod, and nothing else would close their connections. */
+    private void closeUnusedSince(Instant limit) {
+        for (Iterator<Used> all = clients.values().iterator(); all.hasNext(); ) {
+            Used oldest = all.next();
+            if (clients.size() <= MAX_NODES && !oldest.time().isBefore(limit)) {
+                return;
+            }
+            all.remove();
+            // closing a TLS socket can wait for the node
+            Thread.startVirtualThread(oldest.client()::close);
         }
     }
 
-    private HttpClient client(@Nullable ClusterTrust trust) {
-        HttpClient.Builder builder = HttpClient.newBuilder()
-                .version(HttpClient.Version.HTTP_1_1)
-                .connectTimeout(timeout)
-                .executor(executor);
+    private RestClient create(NodeAddress node) {
+        SSLSocketFactory tls = node.trust() == null ? null : sockets(node.trust());
+        return new RestClient(() -> new Http(tls, timeout), List.of(endpoint(node)), Terms.LIBRARY);
+    }
+
+    private SSLSocketFactory sockets(ClusterTrust trust) {
         try {
-            return (trust == null ? builder : builder.sslContext(trust.context())).build();
+            SSLSocketFactory known = sockets.get(trust);
+            SSLSocketFactory factory = known == null ? trust.context().getSocketFactory() : known;
+            sockets.putLast(trust, factory);
+            if (sockets.size() > MAX_CLUSTERS) {
+                sockets.pollFirstEntry();
+            }
+            return factory;
         } catch (GeneralSecurityException unusable) {
             throw new IllegalArgumentException("unusable authorities of *." + trust.domain(), unusable);
         }

@@ -1,8 +1,8 @@
 package dev.paxoskv.operator.admin;
 
+import dev.paxoskv.client.model.RoleInfo.Permission;
+import dev.paxoskv.client.model.UserInfo;
 import dev.paxoskv.operator.admin.NodeAdmin.Reply;
-import java.net.URLEncoder;
-import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -33,47 +33,11 @@ public interface NodeUsers {
      * @param users by their names
      * @param roles the permissions of each role
      */
-    record UserTable(boolean enabled, Map<String, User> users, Map<String, Set<Permission>> roles) {
+    record UserTable(boolean enabled, Map<String, UserInfo> users, Map<String, Set<Permission>> roles) {
 
         public UserTable {
             users = Map.copyOf(users);
             roles = Map.copyOf(roles);
-        }
-    }
-
-    /** A user. */
-    record User(boolean hasPassword, Set<String> roles) {
-
-        public User {
-            roles = Set.copyOf(roles);
-        }
-    }
-
-    /**
-     * A permission for one key or for a range of keys.
-     *
-     * @param access read, write or readwrite
-     * @param range the query parameters of the REST API that select the keys
-     */
-    record Permission(String access, String range) {
-
-        /** A permission for a single key. */
-        public static Permission ofKey(String access, String key) {
-            return new Permission(access, "key=" + encoded(key));
-        }
-
-        /** A permission for all keys with an ASCII prefix. The range ends before the next prefix of the same length. */
-        public static Permission ofPrefix(String access, String prefix) {
-            if (prefix.isEmpty()) {
-                return new Permission(access, "start=%00");
-            }
-            int last = prefix.length() - 1;
-            String end = prefix.substring(0, last) + (char) (prefix.charAt(last) + 1);
-            return new Permission(access, "start=" + encoded(prefix) + "&end=" + encoded(end));
-        }
-
-        static String encoded(String text) {
-            return URLEncoder.encode(text, StandardCharsets.UTF_8).replace("+", "%20");
         }
     }
 

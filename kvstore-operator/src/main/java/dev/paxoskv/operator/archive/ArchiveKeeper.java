@@ -1,8 +1,8 @@
 package dev.paxoskv.operator.archive;
 
+import dev.paxoskv.client.internal.wire.ArchiverStatus;
 import dev.paxoskv.operator.Names;
 import dev.paxoskv.operator.Rejection;
-import dev.paxoskv.operator.admin.ArchiverReport;
 import dev.paxoskv.operator.admin.ClusterTrust;
 import dev.paxoskv.operator.admin.NodeAdmin;
 import dev.paxoskv.operator.api.v1alpha1.ArchiveSpec;
@@ -132,7 +132,7 @@ public final class ArchiveKeeper {
                 .orElseGet(() -> silent(pod, known));
     }
 
-    private Optional<ArchiverReport> ask(Pod pod) {
+    private Optional<ArchiverStatus> ask(Pod pod) {
         String address = pod.getStatus() == null ? null : pod.getStatus().getPodIP();
         return address == null || address.isEmpty() ? Optional.empty() : admin.archiver(address);
     }

@@ -1,6 +1,6 @@
 package dev.paxoskv.operator.archive;
 
-import dev.paxoskv.operator.admin.ArchiverReport;
+import dev.paxoskv.client.internal.wire.ArchiverStatus;
 import dev.paxoskv.operator.api.v1alpha1.ArchiveStatus;
 import java.time.Duration;
 import java.time.Instant;
@@ -58,22 +58,22 @@ public record ArchiveState(
      * @param known the last known window at this location
      */
     static ArchiveState of(
-            ArchiverReport report, String location, String clusterId, @Nullable ArchiveStatus known, Instant now) {
-        ArchiverReport.Window window = report.window();
+            ArchiverStatus report, String location, String clusterId, @Nullable ArchiveStatus known, Instant now) {
         String error = report.error() == null ? "" : ": " + cut(report.error());
-        if (window == null) {
+        if (report.clusterId() == null || report.earliestTime() == null || report.latestTime() == null) {
             return error.isEmpty()
                     ? new ArchiveState(Reason.ArchiverStarting, "the archiver has no restorable point yet", known)
                     : new ArchiveState(Reason.ArchiveBehind, "the archiver fails" + error, known);
         }
-        ArchiveStatus status = status(location, window);
-        if (!window.clusterId().equals(clusterId)) {
+        // the times are not rounded, so that users can copy them to a restore
+        ArchiveStatus status = new ArchiveStatus(location, report.clusterId(), report.earliestTime().toString(), report.latestTime().toString(), report.gaps(), report.bytes());
+        if (!report.clusterId().equals(clusterId)) {
             return new ArchiveState(
                     Reason.ArchiveBehind,
-                    "the archiver still follows the earlier cluster " + window.clusterId() + error,
+                    "the archiver still follows the earlier cluster " + report.clusterId() + error,
                     status);
         }
-        if (window.latest().plus(TOLERATED).isBefore(now)) {
+        if (report.latestTime().plus(TOLERATED).isBefore(now)) {
             return new ArchiveState(
                     Reason.ArchiveBehind,
                     "the latest restorable point is more than " + TOLERATED.toMinutes() + " minutes old" + error,
@@ -83,23 +83,12 @@ public record ArchiveState(
         if (!error.isEmpty()) {
             return new ArchiveState(Reason.UpToDateWithErrors, text + ", but the archiver fails" + error, status);
         }
-        return window.gaps() == 0
+        return report.gaps() == 0
                 ? new ArchiveState(Reason.UpToDate, text, status)
                 : new ArchiveState(
                         Reason.UpToDateWithGaps,
                         text + ", but cannot restore some earlier periods: paxoskv archive status lists them",
                         status);
-    }
-
-    /** The times are not rounded, so that users can copy them to a restore. */
-    private static ArchiveStatus status(String location, ArchiverReport.Window window) {
-        return new ArchiveStatus(
-                location,
-                window.clusterId(),
-                window.earliest().toString(),
-                window.latest().toString(),
-                window.gaps(),
-                window.bytes());
     }
 
     /** The part of a window whose change is worth a write of the status. */

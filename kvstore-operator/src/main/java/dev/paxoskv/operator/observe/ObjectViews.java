@@ -1,7 +1,6 @@
 package dev.paxoskv.operator.observe;
 
 import dev.paxoskv.operator.Names;
-import dev.paxoskv.operator.admin.NodeStatus;
 import dev.paxoskv.operator.api.v1alpha1.MemberStatus;
 import dev.paxoskv.operator.api.v1alpha1.PaxosKVCluster;
 import dev.paxoskv.operator.api.v1alpha1.PaxosKVClusterStatus;
@@ -12,7 +11,6 @@ import dev.paxoskv.operator.plan.ClaimView;
 import dev.paxoskv.operator.plan.ClaimView.Restoration;
 import dev.paxoskv.operator.plan.FormingRecord;
 import dev.paxoskv.operator.plan.Memory;
-import dev.paxoskv.operator.plan.NodeReport;
 import dev.paxoskv.operator.plan.RestoreJob;
 import dev.paxoskv.operator.plan.RestoreRecord;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -158,14 +156,6 @@ final class ObjectViews {
             return Restoration.NONE;
         }
         return annotations.containsKey(Names.RESTORED) ? Restoration.RESTORED : Restoration.PREPARED;
-    }
-
-    static NodeReport report(String cluster, NodeStatus status) {
-        List<Integer> ordinals = status.memberNames().stream()
-                .map(name -> Names.ordinalOfPod(cluster, name))
-                .filter(ordinal -> ordinal >= 0)
-                .toList();
-        return new NodeReport(status.memberId(), status.clusterId(), status.ready(), status.appliedSlot(), ordinals);
     }
 
     /** Whether the controller of a StatefulSet has seen its latest change. */

@@ -1,7 +1,7 @@
 package dev.paxoskv.operator.observe;
 
+import dev.paxoskv.client.internal.wire.AdminWire;
 import dev.paxoskv.operator.admin.NodeAddress;
-import dev.paxoskv.operator.admin.NodeStatus;
 import dev.paxoskv.operator.plan.ClusterObservation;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import java.util.Map;
@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 public record Observed(
         ClusterObservation observation,
         @Nullable StatefulSet set,
-        Map<Integer, NodeStatus> statuses,
+        Map<Integer, AdminWire.Status> statuses,
         Map<Integer, NodeAddress> hosts) {
 
     public Observed {

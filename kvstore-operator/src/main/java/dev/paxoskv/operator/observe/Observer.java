@@ -1,12 +1,12 @@
 package dev.paxoskv.operator.observe;
 
 import dev.paxoskv.client.internal.input.Durations;
+import dev.paxoskv.client.internal.wire.AdminWire;
+import dev.paxoskv.client.model.Cluster;
 import dev.paxoskv.operator.Names;
-import dev.paxoskv.operator.admin.ClusterReport;
 import dev.paxoskv.operator.admin.ClusterTrust;
 import dev.paxoskv.operator.admin.NodeAddress;
 import dev.paxoskv.operator.admin.NodeAdmin;
-import dev.paxoskv.operator.admin.NodeStatus;
 import dev.paxoskv.operator.api.v1alpha1.PaxosKVCluster;
 import dev.paxoskv.operator.api.v1alpha1.PaxosKVClusterStatus;
 import dev.paxoskv.operator.api.v1alpha1.UpdateStrategySpec;
@@ -14,7 +14,6 @@ import dev.paxoskv.operator.plan.ClaimView;
 import dev.paxoskv.operator.plan.ClusterObservation;
 import dev.paxoskv.operator.plan.FormingRecord;
 import dev.paxoskv.operator.plan.Intent;
-import dev.paxoskv.operator.plan.Membership;
 import dev.paxoskv.operator.plan.Memory;
 import dev.paxoskv.operator.plan.PodView;
 import dev.paxoskv.operator.plan.RestoreJob;
@@ -83,8 +82,8 @@ public final class Observer {
         LostNodes.Found nodes =
                 lostNodes.find(resource.getSpec().replacement(), claims, pods, objects, clock.instant());
         Map<Integer, NodeAddress> hosts = hosts(pods, trust);
-        Optional<ClusterReport> report = confirmed(name, hosts, resource.getStatus());
-        Map<Integer, NodeStatus> statuses = statuses(hosts);
+        Optional<Cluster> report = confirmed(name, hosts, resource.getStatus());
+        Map<Integer, AdminWire.Status> statuses = statuses(hosts);
         ClusterObservation observation = new ClusterObservation(
                 intent,
                 formed,
@@ -93,7 +92,7 @@ public final class Observer {
                 set == null ? null : setView(set),
                 claimViews(resource, claims, nodes),
                 podViews(resource, set, pods, statuses, nodes),
-                report.map(found -> membership(name, found)).orElse(null),
+                report.map(found -> NodeViews.membership(name, found)).orElse(null),
                 List.of());
         return new Observed(
                 observation.withForeignClaims(foreignClaims(name, observation, objects)), set, statuses, hosts);
@@ -165,7 +164,7 @@ public final class Observer {
     }
 
     /** Prefers the answer of the leader, because only the leader knows the progress of the members. */
-    private Optional<ClusterReport> confirmed(
+    private Optional<Cluster> confirmed(
             String name, Map<Integer, NodeAddress> hosts, @Nullable PaxosKVClusterStatus status) {
         SequencedSet<Integer> order = new LinkedHashSet<>();
         if (status != null && status.leader() != null) {
@@ -174,7 +173,7 @@ public final class Observer {
         order.addAll(hosts.keySet().stream().sorted().toList());
         order.retainAll(hosts.keySet());
         for (int ordinal : order) {
-            Optional<ClusterReport> answer =
+            Optional<Cluster> answer =
                     Optional.ofNullable(hosts.get(ordinal)).flatMap(admin::confirmed);
             if (answer.isPresent()) {
                 return Optional.of(fromLeader(name, hosts, answer.get()));
@@ -183,20 +182,20 @@ public final class Observer {
         return Optional.empty();
     }
 
-    private ClusterReport fromLeader(String name, Map<Integer, NodeAddress> hosts, ClusterReport answer) {
-        String leader = answer.leaderName();
-        NodeAddress host = leader == null ? null : hosts.get(Names.ordinalOfPod(name, leader));
-        return answer.answeredByLeader() || host == null
+    private Cluster fromLeader(String name, Map<Integer, NodeAddress> hosts, Cluster answer) {
+        Cluster.Leader leader = answer.leader();
+        NodeAddress host = leader == null ? null : hosts.get(Names.ordinalOfPod(name, leader.name()));
+        return NodeViews.isFromLeader(answer) || host == null
                 ? answer
                 : admin.confirmed(host).orElse(answer);
     }
 
-    private Map<Integer, NodeStatus> statuses(Map<Integer, NodeAddress> hosts) {
-        Map<NodeAddress, NodeStatus> byHost =
+    private Map<Integer, AdminWire.Status> statuses(Map<Integer, NodeAddress> hosts) {
+        Map<NodeAddress, AdminWire.Status> byHost =
                 admin.statuses(hosts.values().stream().distinct().toList());
-        Map<Integer, NodeStatus> statuses = new HashMap<>();
+        Map<Integer, AdminWire.Status> statuses = new HashMap<>();
         hosts.forEach((ordinal, host) -> {
-            NodeStatus status = byHost.get(host);
+            AdminWire.Status status = byHost.get(host);
             if (status != null) {
                 statuses.put(ordinal, status);
             }
@@ -229,14 +228,14 @@ public final class Observer {
             PaxosKVCluster resource,
             @Nullable StatefulSet set,
             Map<Integer, Pod> pods,
-            Map<Integer, NodeStatus> statuses,
+            Map<Integer, AdminWire.Status> statuses,
             LostNodes.Found nodes) {
         String name = resource.getMetadata().getName();
         Duration readyTimeout = readyTimeout(resource.getSpec().updateStrategy());
         Instant now = clock.instant();
         List<PodView> views = new ArrayList<>();
         pods.forEach((ordinal, pod) -> {
-            NodeStatus status = statuses.get(ordinal);
+            AdminWire.Status status = statuses.get(ordinal);
             boolean silent = ObjectViews.isSilent(pod, now);
             views.add(new PodView(
                     ordinal,
@@ -249,7 +248,7 @@ public final class Observer {
                     silent,
                     tls(pod.getMetadata()),
                     trouble(pod, silent, nodes.problems().get(ordinal)),
-                    status == null ? null : ObjectViews.report(name, status)));
+                    status == null ? null : NodeViews.report(name, status)));
         });
         views.sort(Comparator.comparingInt(PodView::ordinal));
         return views;
@@ -270,17 +269,5 @@ public final class Observer {
         return strategy == null || strategy.readyTimeout() == null
                 ? READY_TIMEOUT
                 : Durations.parse(strategy.readyTimeout());
-    }
-
-    private static Membership membership(String name, ClusterReport report) {
-        List<Membership.Member> members = report.members().stream()
-                .map(member -> new Membership.Member(
-                        member.id(),
-                        Names.ordinalOfPod(name, member.name()),
-                        member.voter(),
-                        member.caughtUp(),
-                        member.id().equals(report.leaderId())))
-                .toList();
-        return new Membership(report.clusterId(), report.epoch(), report.settled(), members, report.removed());
     }
 }

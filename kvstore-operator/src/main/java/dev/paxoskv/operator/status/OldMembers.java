@@ -1,6 +1,6 @@
 package dev.paxoskv.operator.status;
 
-import dev.paxoskv.operator.admin.NodeStatus;
+import dev.paxoskv.client.internal.wire.AdminWire;
 import dev.paxoskv.operator.api.v1alpha1.ArchiveSpec;
 import dev.paxoskv.operator.api.v1alpha1.PaxosKVClusterSpec;
 import dev.paxoskv.operator.api.v1alpha1.TlsSpec;
@@ -21,11 +21,11 @@ final class OldMembers {
     private OldMembers() {}
 
     /** Returns the warning; empty if the members that answer obey the whole spec. */
-    static Optional<String> warning(PaxosKVClusterSpec spec, Collection<NodeStatus> members) {
+    static Optional<String> warning(PaxosKVClusterSpec spec, Collection<AdminWire.Status> members) {
         // the level is that of the cluster, and a member that lags reports an older one
         OptionalInt level = members.stream()
                 .filter(member -> member.ready() && member.version().startsWith("0.1."))
-                .mapToInt(NodeStatus::featureLevel)
+                .mapToInt(AdminWire.Status::featureLevel)
                 .max();
         List<String> ignored = settings(spec)
                 .filter(setting -> setting.isUsed() && level.isPresent() && level.getAsInt() < setting.level())

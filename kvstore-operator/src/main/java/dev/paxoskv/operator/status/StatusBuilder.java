@@ -1,8 +1,8 @@
 package dev.paxoskv.operator.status;
 
+import dev.paxoskv.client.internal.wire.AdminWire;
 import dev.paxoskv.operator.Names;
 import dev.paxoskv.operator.act.Outcome;
-import dev.paxoskv.operator.admin.NodeStatus;
 import dev.paxoskv.operator.api.v1alpha1.MemberStatus;
 import dev.paxoskv.operator.api.v1alpha1.MemberStatus.Role;
 import dev.paxoskv.operator.api.v1alpha1.PaxosKVClusterStatus;
@@ -178,7 +178,7 @@ public final class StatusBuilder {
 
     private static Optional<String> oldestVersion(Findings found) {
         return found.seen().statuses().values().stream()
-                .map(NodeStatus::version)
+                .map(AdminWire.Status::version)
                 .filter(version -> !version.isEmpty())
                 .min(Comparator.comparing(StatusBuilder::sortable));
     }
@@ -216,7 +216,7 @@ public final class StatusBuilder {
 
     private static MemberStatus member(Findings found, String pod, int ordinal, @Nullable MemberStatus before) {
         ClusterObservation seen = found.seen().observation();
-        NodeStatus status = found.seen().statuses().get(ordinal);
+        AdminWire.Status status = found.seen().statuses().get(ordinal);
         Optional<ClaimView> claim =
                 seen.claims().stream().filter(any -> any.ordinal() == ordinal).findFirst();
         Membership membership = seen.membership();
@@ -231,7 +231,7 @@ public final class StatusBuilder {
                 role,
                 status != null && status.ready(),
                 status == null ? (before == null ? null : before.version()) : status.version(),
-                status == null ? (before == null ? null : before.appliedIndex()) : Long.toString(status.appliedSlot()),
+                status == null ? (before == null ? null : before.appliedIndex()) : Long.toString(status.appliedIndex()),
                 claim.map(ClaimView::uid).orElse(null));
     }
 

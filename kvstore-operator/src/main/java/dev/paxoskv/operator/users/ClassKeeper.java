@@ -2,14 +2,16 @@ package dev.paxoskv.operator.users;
 
 import static java.util.Objects.requireNonNullElse;
 
+import dev.paxoskv.client.internal.wire.AdminWire.ClassRule;
+import dev.paxoskv.client.model.Bytes;
 import dev.paxoskv.operator.admin.NodeAddress;
 import dev.paxoskv.operator.admin.NodeAdmin;
 import dev.paxoskv.operator.admin.NodeAdmin.Reply;
-import dev.paxoskv.operator.admin.RequestClass;
 import dev.paxoskv.operator.api.v1alpha1.ClassSpec;
 import io.fabric8.kubernetes.api.model.Quantity;
 import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
+import java.math.BigInteger;
 import java.util.List;
 
 /** Applies {@code spec.classes} to the members. */
@@ -25,19 +27,22 @@ public final class ClassKeeper {
 
     /** Sets the classes that differ, and only then removes the others, so that a renamed class keeps its limits. */
     public Reply keep(List<ClassSpec> spec, NodeAddress member) {
-        List<RequestClass> present = admin.classes(member).orElse(null);
+        List<ClassRule> present = admin.classes(member).orElse(null);
         if (present == null) {
             return Reply.rejected("cannot read the classes of the cluster: the member does not answer, or is too old");
         }
         for (ClassSpec each : spec) {
-            RequestClass desired = desired(each);
+            if (bytesPerSecond(each).bitLength() >= Long.SIZE) {
+                return Reply.rejected("cannot set the class " + each.name() + ": maxBytesPerSecond " + each.maxBytesPerSecond() + " is too large; omit it for no limit");
+            }
+            ClassRule desired = desired(each);
             Reply reply = present.contains(desired) ? Reply.DONE : admin.setClass(member, desired);
             if (!reply.done()) {
                 return Reply.rejected("cannot set the class " + each.name() + ": " + reply.text());
             }
         }
         List<String> listed = spec.stream().map(ClassSpec::name).toList();
-        for (RequestClass each : present) {
+        for (ClassRule each : present) {
             Reply reply = listed.contains(each.name()) ? Reply.DONE : admin.removeClass(member, each.name());
             if (!reply.done()) {
                 return Reply.rejected("cannot remove the class " + each.name() + ": " + reply.text());
@@ -46,16 +51,19 @@ public final class ClassKeeper {
         return Reply.DONE;
     }
 
-    private static RequestClass desired(ClassSpec spec) {
-        Quantity bytes = new Quantity(requireNonNullElse(spec.maxBytesPerSecond(), "0"));
-        return new RequestClass(
+    private static ClassRule desired(ClassSpec spec) {
+        List<String> prefixes = requireNonNullElse(spec.prefixes(), List.of());
+        return new ClassRule(
                 spec.name(),
                 requireNonNullElse(spec.users(), List.of()),
                 requireNonNullElse(spec.roles(), List.of()),
-                requireNonNullElse(spec.prefixes(), List.of()),
-                List.of(),
+                prefixes.stream().map(Bytes::of).toList(),
                 requireNonNullElse(spec.weight(), ClassSpec.DEFAULT_WEIGHT),
-                requireNonNullElse(spec.maxRequestsPerSecond(), 0L).toString(),
-                bytes.getNumericalAmount().toBigInteger().toString());
+                requireNonNullElse(spec.maxRequestsPerSecond(), 0L),
+                bytesPerSecond(spec).longValueExact());
+    }
+
+    private static BigInteger bytesPerSecond(ClassSpec spec) {
+        return new Quantity(requireNonNullElse(spec.maxBytesPerSecond(), "0")).getNumericalAmount().toBigInteger();
     }
 }

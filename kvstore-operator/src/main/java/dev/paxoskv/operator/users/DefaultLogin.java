@@ -1,6 +1,5 @@
 package dev.paxoskv.operator.users;
 
-import dev.paxoskv.operator.admin.NodeUsers.Permission;
 import dev.paxoskv.operator.admin.NodeUsers.UserTable;
 import dev.paxoskv.operator.api.v1alpha1.PaxosKVCluster;
 import dev.paxoskv.operator.api.v1alpha1.PaxosKVClusterStatus;
@@ -35,7 +34,7 @@ public final class DefaultLogin {
                 enabled,
                 false,
                 Map.of(ClientSecret.USER, new DesiredUser(Optional.of(password), Set.of(ROLE))),
-                Map.of(ROLE, Set.of(Permission.ofPrefix("readwrite", ""))));
+                Map.of(ROLE, Set.of(KeyAccess.ofPrefix("readwrite", ""))));
     }
 
     /** Whether the cluster has users, but not those of this class. */

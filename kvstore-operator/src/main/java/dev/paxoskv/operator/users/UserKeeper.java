@@ -1,10 +1,11 @@
 package dev.paxoskv.operator.users;
 
+import dev.paxoskv.client.model.RoleInfo.Permission;
+import dev.paxoskv.client.model.UserInfo;
 import dev.paxoskv.operator.Rejection;
 import dev.paxoskv.operator.admin.NodeAddress;
 import dev.paxoskv.operator.admin.NodeAdmin;
 import dev.paxoskv.operator.admin.NodeUsers;
-import dev.paxoskv.operator.admin.NodeUsers.Permission;
 import dev.paxoskv.operator.admin.NodeUsers.UserChange;
 import dev.paxoskv.operator.admin.NodeUsers.UserTable;
 import dev.paxoskv.operator.api.v1alpha1.AuthSpec;
@@ -193,7 +194,7 @@ public final class UserKeeper {
         List<UserChange> changes = new ArrayList<>();
         for (Map.Entry<String, DesiredUser> user : plan.users().entrySet()) {
             String name = user.getKey();
-            NodeUsers.User held = now.users().get(name);
+            UserInfo held = now.users().get(name);
             String password = user.getValue().password().orElse(null);
             if (held == null || !held.hasPassword() || password == null) {
                 continue;
@@ -226,8 +227,8 @@ public final class UserKeeper {
     private static Permission permission(PermissionSpec spec) {
         String access = spec.access().name().toLowerCase(Locale.ROOT);
         return spec.key() != null
-                ? Permission.ofKey(access, spec.key())
-                : Permission.ofPrefix(access, Objects.requireNonNullElse(spec.prefix(), ""));
+                ? KeyAccess.ofKey(access, spec.key())
+                : KeyAccess.ofPrefix(access, Objects.requireNonNullElse(spec.prefix(), ""));
     }
 
     private Optional<String> password(PaxosKVCluster cluster, UserSpec user) throws MissingPasswordException {

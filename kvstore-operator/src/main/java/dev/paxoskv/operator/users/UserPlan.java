@@ -1,7 +1,7 @@
 package dev.paxoskv.operator.users;
 
-import dev.paxoskv.operator.admin.NodeUsers.Permission;
-import dev.paxoskv.operator.admin.NodeUsers.User;
+import dev.paxoskv.client.model.RoleInfo.Permission;
+import dev.paxoskv.client.model.UserInfo;
 import dev.paxoskv.operator.admin.NodeUsers.UserChange;
 import dev.paxoskv.operator.admin.NodeUsers.UserTable;
 import java.util.ArrayList;
@@ -37,7 +37,7 @@ record UserPlan(
     /** The changes that lead from {@code now} to this plan, without passwords of users that have one. */
     List<UserChange> changes(UserTable now) {
         List<UserChange> changes = new ArrayList<>();
-        User root = now.users().get(ROOT);
+        UserInfo root = now.users().get(ROOT);
         if (root == null) {
             changes.add(new UserChange.AddUser(ROOT, Optional.empty()));
         }
@@ -84,13 +84,13 @@ record UserPlan(
             String role, Set<Permission> permissions, UserTable now, List<UserChange> changes) {
         now.roles().getOrDefault(role, Set.of()).stream()
                 .filter(held -> permissions.stream()
-                        .noneMatch(permission -> permission.range().equals(held.range())))
+                        .noneMatch(permission -> KeyAccess.haveSameKeys(permission, held)))
                 .forEach(held -> changes.add(new UserChange.Revoke(role, held)));
     }
 
     /** A user without a password cannot get one later, and is replaced. */
     private static void grantRoles(String name, DesiredUser user, UserTable now, List<UserChange> changes) {
-        User held = now.users().get(name);
+        UserInfo held = now.users().get(name);
         boolean replaced = held != null && held.hasPassword() != user.password().isPresent();
         if (replaced) {
             changes.add(new UserChange.DeleteUser(name));
@@ -105,7 +105,7 @@ record UserPlan(
     }
 
     private static void revokeRoles(String name, DesiredUser user, UserTable now, List<UserChange> changes) {
-        User held = now.users().get(name);
+        UserInfo held = now.users().get(name);
         if (held != null && held.hasPassword() == user.password().isPresent()) {
             held.roles().stream()
                     .filter(role -> !user.roles().contains(role))

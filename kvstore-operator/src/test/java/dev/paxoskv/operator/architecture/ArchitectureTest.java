@@ -135,6 +135,17 @@ class ArchitectureTest {
     }
 
     @Test
+    void readsNodesOnlyThroughTheClient() {
+        noClasses()
+                .that()
+                .resideInAnyPackage(ROOT + ".admin", ROOT + ".observe", ROOT + ".users", ROOT + ".backup", ROOT + ".archive")
+                .should()
+                .dependOnClassesThat()
+                .resideInAnyPackage("com.fasterxml.jackson..", "java.net.http")
+                .check(CLASSES);
+    }
+
+    @Test
     void packagesHaveNoCycles() {
         SlicesRuleDefinition.slices()
                 .matching(ROOT + ".(*)..")

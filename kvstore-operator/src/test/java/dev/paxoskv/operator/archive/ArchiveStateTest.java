@@ -2,7 +2,8 @@ package dev.paxoskv.operator.archive;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.paxoskv.operator.admin.ArchiverReport;
+import dev.paxoskv.client.internal.wire.ArchiverStatus;
+import dev.paxoskv.operator.admin.Answers;
 import dev.paxoskv.operator.api.v1alpha1.ArchiveStatus;
 import dev.paxoskv.operator.archive.ArchiveState.Reason;
 import java.time.Instant;
@@ -18,9 +19,9 @@ class ArchiveStateTest {
     private static final Instant NOW = Instant.parse("2026-01-31T10:41:30Z");
 
     private static ArchiveState state(String clusterId, int age, int gaps, @Nullable String error) {
-        ArchiverReport.Window window =
-                new ArchiverReport.Window(clusterId, Instant.EPOCH, NOW.minusSeconds(age), gaps, 1000 - age);
-        return ArchiveState.of(new ArchiverReport(window, error), "s3://safe", "c1", null, NOW);
+        ArchiverStatus report =
+                Answers.archive(clusterId, Instant.EPOCH, NOW.minusSeconds(age), gaps, 1000 - age, error);
+        return ArchiveState.of(report, "s3://safe", "c1", null, NOW);
     }
 
     @ParameterizedTest
@@ -44,11 +45,11 @@ class ArchiveStateTest {
     @Test
     void keepsKnownWindowUntilArchiverHasOne() {
         ArchiveStatus known = state("c1", 1, 0, null).window();
-        ArchiveState starting = ArchiveState.of(new ArchiverReport(null, null), "s3://safe", "c1", known, NOW);
+        ArchiveState starting = ArchiveState.of(Answers.emptyArchive(null), "s3://safe", "c1", known, NOW);
         assertThat(starting.reason()).isEqualTo(Reason.ArchiverStarting);
         assertThat(starting.window()).isEqualTo(known);
         ArchiveState failing = ArchiveState.of(
-                new ArchiverReport(null, "no bucket" + "!".repeat(9000)), "s3://safe", "c1", known, NOW);
+                Answers.emptyArchive("no bucket" + "!".repeat(9000)), "s3://safe", "c1", known, NOW);
         assertThat(failing.reason()).isEqualTo(Reason.ArchiveBehind);
         assertThat(failing.text()).contains("no bucket").hasSizeLessThan(1000);
         assertThat(failing.window()).isEqualTo(known);

@@ -3,7 +3,7 @@ package dev.paxoskv.operator.scenario;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.paxoskv.operator.admin.ArchiverReport;
+import dev.paxoskv.operator.admin.Answers;
 import dev.paxoskv.operator.api.v1alpha1.ArchiveStatus;
 import dev.paxoskv.operator.dependent.Monitor;
 import io.fabric8.kubernetes.api.model.Container;
@@ -47,7 +47,7 @@ class ArchiveScenarioTest {
         archiver.until("a pod of the archiver", () -> archiver.runs() && world.isStable(1));
         Instant latest = world.clock.instant().plus(Duration.ofHours(1));
         world.nodes.archiver =
-                new ArchiverReport(new ArchiverReport.Window(clusterId(), EARLIEST, latest, 0, 99), null);
+                Answers.archive(clusterId(), EARLIEST, latest, 0, 99, null);
         until("True", "UpToDate");
         return latest;
     }

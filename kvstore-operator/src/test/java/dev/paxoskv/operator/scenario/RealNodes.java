@@ -1,11 +1,11 @@
 package dev.paxoskv.operator.scenario;
 
+import dev.paxoskv.client.internal.wire.AdminWire;
 import dev.paxoskv.operator.OperatorSettings;
 import dev.paxoskv.operator.admin.ClusterTrust;
 import dev.paxoskv.operator.admin.HttpNodeAdmin;
 import dev.paxoskv.operator.admin.NodeAddress;
 import dev.paxoskv.operator.admin.NodeAdmin;
-import dev.paxoskv.operator.admin.NodeStatus;
 import dev.paxoskv.operator.scenario.NodeRuntime.JobEnd;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.ContainerPort;
@@ -455,10 +455,10 @@ final class RealNodes implements NodeRuntime {
                     .map(entry -> new NodeAddress(entry.getKey(), trust(entry.getValue().pod)))
                     .toList();
         }
-        Map<NodeAddress, NodeStatus> statuses = admin.statuses(hosts);
+        Map<NodeAddress, AdminWire.Status> statuses = admin.statuses(hosts);
         return statuses.size() == hosts.size()
                 && statuses.values().stream()
-                                .map(NodeStatus::appliedSlot)
+                                .map(AdminWire.Status::appliedIndex)
                                 .distinct()
                                 .count()
                         == 1;

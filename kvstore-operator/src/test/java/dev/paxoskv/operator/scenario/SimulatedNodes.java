@@ -1,15 +1,18 @@
 package dev.paxoskv.operator.scenario;
 
-import dev.paxoskv.operator.admin.ArchiverReport;
-import dev.paxoskv.operator.admin.ClusterReport;
+import dev.paxoskv.client.internal.wire.AdminWire;
+import dev.paxoskv.client.internal.wire.AdminWire.ClassRule;
+import dev.paxoskv.client.internal.wire.ArchiverStatus;
+import dev.paxoskv.client.internal.wire.MemberWire.NewMember;
+import dev.paxoskv.client.model.Cluster;
+import dev.paxoskv.client.model.MemberInfo;
+import dev.paxoskv.client.model.MemberList;
+import dev.paxoskv.operator.admin.Answers;
 import dev.paxoskv.operator.admin.ClusterTrust;
 import dev.paxoskv.operator.admin.NodeAddress;
 import dev.paxoskv.operator.admin.NodeAdmin;
-import dev.paxoskv.operator.admin.NodeAdmin.NewMember;
 import dev.paxoskv.operator.admin.NodeAdmin.Reply;
-import dev.paxoskv.operator.admin.NodeStatus;
 import dev.paxoskv.operator.admin.NodeUsers;
-import dev.paxoskv.operator.admin.RequestClass;
 import dev.paxoskv.operator.plan.SimPaxos;
 import dev.paxoskv.operator.plan.SimPaxos.Disk;
 import dev.paxoskv.operator.plan.TlsStage;
@@ -51,10 +54,10 @@ final class SimulatedNodes implements NodeAdmin, NodeRuntime {
     volatile boolean hidden;
 
     /** What archivers report; null if they do not answer. */
-    volatile @Nullable ArchiverReport archiver;
+    volatile @Nullable ArchiverStatus archiver;
 
     final SimulatedUsers users = new SimulatedUsers();
-    final Map<String, RequestClass> classes = new ConcurrentHashMap<>();
+    final Map<String, ClassRule> classes = new ConcurrentHashMap<>();
 
     /** Whether new nodes fail to start. */
     volatile boolean failing;
@@ -67,7 +70,7 @@ final class SimulatedNodes implements NodeAdmin, NodeRuntime {
     int formed;
 
     @Override
-    public Optional<ArchiverReport> archiver(String host) {
+    public Optional<ArchiverStatus> archiver(String host) {
         return Optional.ofNullable(archiver);
     }
 
@@ -119,12 +122,12 @@ final class SimulatedNodes implements NodeAdmin, NodeRuntime {
     }
 
     @Override
-    public Optional<List<RequestClass>> classes(NodeAddress node) {
+    public Optional<List<ClassRule>> classes(NodeAddress node) {
         return Optional.of(List.copyOf(classes.values()));
     }
 
     @Override
-    public Reply setClass(NodeAddress node, RequestClass rule) {
+    public Reply setClass(NodeAddress node, ClassRule rule) {
         if (rule.users().contains("")) {
             return Reply.rejected("invalid_class: a user has no name");
         }
@@ -262,47 +265,38 @@ final class SimulatedNodes implements NodeAdmin, NodeRuntime {
     }
 
     @Override
-    public synchronized Map<NodeAddress, NodeStatus> statuses(List<NodeAddress> addresses) {
-        Map<NodeAddress, NodeStatus> statuses = new HashMap<>();
+    public synchronized Map<NodeAddress, AdminWire.Status> statuses(List<NodeAddress> addresses) {
+        Map<NodeAddress, AdminWire.Status> statuses = new HashMap<>();
         for (NodeAddress address : addresses) {
             Disk disk = running.get(address.host());
             if (disk != null && !hidden && answers(address)) {
                 statuses.put(
                         address,
-                        new NodeStatus(
+                        Answers.status(
                                 disk.memberId,
                                 disk.clusterId,
                                 isReady(address.host()),
                                 disk.durable,
                                 Objects.requireNonNullElse(versions.get(disk), ""),
-                                11,
-                                List.of()));
+                                11));
             }
         }
         return statuses;
     }
 
     @Override
-    public synchronized Optional<ClusterReport> confirmed(NodeAddress address) {
+    public synchronized Optional<Cluster> confirmed(NodeAddress address) {
         SimPaxos now = cluster;
         if (now == null || hidden || !isReady(address.host()) || !answers(address)) {
             return Optional.empty();
         }
-        List<ClusterReport.MemberReport> members = new ArrayList<>();
+        List<MemberInfo> members = new ArrayList<>();
         now.members
                 .values()
-                .forEach(member -> members.add(new ClusterReport.MemberReport(
-                        member.id, "demo-" + member.ordinal, member.voter, now.caughtUp(member))));
-        SimPaxos.Member leader = now.members.get(now.leader);
-        return Optional.of(new ClusterReport(
-                now.id,
-                now.epoch,
-                now.isSettled(),
-                now.leader,
-                leader == null ? null : "demo-" + leader.ordinal,
-                true,
-                members,
-                now.removed));
+                .forEach(member -> members.add(Answers.member(
+                        member.id, "demo-" + member.ordinal, member.voter, now.caughtUp(member), 0)));
+        SimPaxos.Member leader = Objects.requireNonNull(now.members.get(now.leader));
+        return Optional.of(Answers.cluster(now.id, leader.id, new Cluster.Leader(leader.id, "demo-" + leader.ordinal), new MemberList(now.epoch, now.isSettled(), members, List.copyOf(now.removed))));
     }
 
     @Override

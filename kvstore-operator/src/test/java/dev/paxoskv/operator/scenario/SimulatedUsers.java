@@ -1,10 +1,14 @@
 package dev.paxoskv.operator.scenario;
 
+import dev.paxoskv.client.model.RoleInfo.Permission;
+import dev.paxoskv.client.model.UserInfo;
 import dev.paxoskv.operator.admin.NodeAddress;
 import dev.paxoskv.operator.admin.NodeAdmin.Reply;
 import dev.paxoskv.operator.admin.NodeUsers;
+import dev.paxoskv.operator.users.KeyAccess;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -38,8 +42,8 @@ final class SimulatedUsers implements NodeUsers {
 
     @Override
     public synchronized Optional<UserTable> read(NodeAddress node) {
-        Map<String, User> all = new HashMap<>();
-        users.forEach((name, held) -> all.put(name, new User(passwords.containsKey(name), held)));
+        Map<String, UserInfo> all = new HashMap<>();
+        users.forEach((name, held) -> all.put(name, new UserInfo(name, passwords.containsKey(name), List.copyOf(held))));
         return Optional.of(new UserTable(enabled, all, roles));
     }
 
@@ -56,7 +60,7 @@ final class SimulatedUsers implements NodeUsers {
             case UserChange.DeleteRole(String role) -> roles.remove(role);
             case UserChange.Grant(String role, Permission permission) -> {
                 Set<Permission> held = existing(roles, role);
-                held.removeIf(each -> each.range().equals(permission.range()));
+                held.removeIf(each -> KeyAccess.haveSameKeys(each, permission));
                 held.add(permission);
             }
             case UserChange.Revoke(String role, Permission permission) ->

@@ -3,10 +3,10 @@ package dev.paxoskv.operator.scenario;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.paxoskv.operator.admin.NodeAddress;
-import dev.paxoskv.operator.admin.NodeUsers.Permission;
 import dev.paxoskv.operator.admin.NodeUsers.UserChange;
 import dev.paxoskv.operator.admin.NodeUsers.UserTable;
 import dev.paxoskv.operator.api.v1alpha1.PaxosKVCluster;
+import dev.paxoskv.operator.users.KeyAccess;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.SecretBuilder;
@@ -178,7 +178,7 @@ class UsersScenarioTest {
                 new UserChange.AddRole("all-keys"),
                 new UserChange.AddUser("app", Optional.of("lost")));
         createWithLogin();
-        assertThat(users().roles()).containsEntry("all-keys", Set.of(Permission.ofPrefix("readwrite", "")));
+        assertThat(users().roles()).containsEntry("all-keys", Set.of(KeyAccess.ofPrefix("readwrite", "")));
         assertThat(users().users().get("app"))
                 .satisfies(app -> assertThat(app.roles()).containsExactly("all-keys"));
         assertThat(accepts(login().getOrDefault("password", ""))).isTrue();
@@ -219,7 +219,7 @@ class UsersScenarioTest {
         assertThat(users().users().keySet()).containsExactlyInAnyOrder("root", "alice", "bob");
         assertThat(users().roles())
                 .containsEntry(
-                        "app", Set.of(Permission.ofPrefix("readwrite", "app/"), Permission.ofKey("read", "color")));
+                        "app", Set.of(KeyAccess.ofPrefix("readwrite", "app/"), KeyAccess.ofKey("read", "color")));
         assertThat(world.nodes.users.accepts(ANY, "alice", "first")).hasValue(true);
 
         password("second");

@@ -2,7 +2,8 @@ package dev.paxoskv.operator.status;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.paxoskv.operator.admin.NodeStatus;
+import dev.paxoskv.client.internal.wire.AdminWire;
+import dev.paxoskv.operator.admin.Answers;
 import dev.paxoskv.operator.api.v1alpha1.PaxosKVClusterSpec;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.util.List;
@@ -30,10 +31,10 @@ class OldMembersTest {
         """)
     void namesWhatOneOldMemberIgnores(String version, int level, String setting, String ignored) {
         PaxosKVClusterSpec spec = Serialization.unmarshal("---\n" + setting, PaxosKVClusterSpec.class);
-        List<NodeStatus> members = List.of(
-                new NodeStatus("a", "c", true, 1, "0.2.0", level, List.of()),
-                new NodeStatus("b", "c", true, 1, version, level, List.of()),
-                new NodeStatus("new", null, false, 0, version, 0, List.of()));
+        List<AdminWire.Status> members = List.of(
+                Answers.status("a", "c", true, 1, "0.2.0", level),
+                Answers.status("b", "c", true, 1, version, level),
+                Answers.status("new", null, false, 0, version, 0));
 
         Optional<String> warning = OldMembers.warning(spec, members);
 
