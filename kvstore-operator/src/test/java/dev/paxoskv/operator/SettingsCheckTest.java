@@ -24,7 +24,13 @@ class SettingsCheckTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"IMAGES, IMAGE", "QUITE_INTERVAL, QUIET_INTERVAL", "NODETIMEOUT, NODE_TIMEOUT", "IMA, IMAGE", "NOD_TIMOUT, NODE_TIMEOUT"})
+    @CsvSource({
+        "IMAGES, IMAGE",
+        "QUITE_INTERVAL, QUIET_INTERVAL",
+        "NODETIMEOUT, NODE_TIMEOUT",
+        "IMA, IMAGE",
+        "NOD_TIMOUT, NODE_TIMEOUT"
+    })
     void suggestsTheNameForANearMiss(String typed, String intended) {
         assertThat(SettingsCheck.check(Map.of("PAXOSKV_OPERATOR_" + typed, "5s")))
                 .singleElement()

@@ -45,7 +45,9 @@ public final class HttpNodeAdmin implements NodeAdmin {
             asked.put(node, requests.getAsync(node, Call.get("/api/v1/admin/status"), AdminWire.Status.class));
         }
         Map<NodeAddress, AdminWire.Status> statuses = new HashMap<>();
-        asked.forEach((node, answer) -> answer.join().filter(status -> isOfNode(status.memberId(), status.configuration())).ifPresent(status -> statuses.put(node, status)));
+        asked.forEach((node, answer) -> answer.join()
+                .filter(status -> isOfNode(status.memberId(), status.configuration()))
+                .ifPresent(status -> statuses.put(node, status)));
         return statuses;
     }
 
@@ -57,12 +59,16 @@ public final class HttpNodeAdmin implements NodeAdmin {
 
     /** Missing fields are read as empty, so the JSON of another program would look like a node with an empty disk. */
     private static boolean isOfNode(String memberId, MemberList configuration) {
-        return !memberId.isEmpty() && configuration.members().stream().noneMatch(member -> member.memberId().isEmpty() || member.role().isEmpty());
+        return !memberId.isEmpty()
+                && configuration.members().stream()
+                        .noneMatch(member ->
+                                member.memberId().isEmpty() || member.role().isEmpty());
     }
 
     @Override
     public Reply bootstrap(NodeAddress node, String clusterId, String memberId) {
-        return requests.send(node, Call.write("POST", "/api/v1/admin/bootstrap").json(new AdminWire.Bootstrap(clusterId, memberId)));
+        return requests.send(
+                node, Call.write("POST", "/api/v1/admin/bootstrap").json(new AdminWire.Bootstrap(clusterId, memberId)));
     }
 
     @Override
@@ -97,7 +103,9 @@ public final class HttpNodeAdmin implements NodeAdmin {
 
     @Override
     public Reply setClass(NodeAddress node, ClassRule rule) {
-        return requests.send(node, Call.write("PUT", CLASSES + "/" + Call.escape(rule.name())).json(rule));
+        return requests.send(
+                node,
+                Call.write("PUT", CLASSES + "/" + Call.escape(rule.name())).json(rule));
     }
 
     @Override

@@ -83,19 +83,27 @@ final class HttpNodeUsers implements NodeUsers {
         return switch (change) {
             case UserChange.AddRole(String role) -> Call.write("POST", ROLES).json(new AuthWire.NewRole(role));
             case UserChange.DeleteRole(String role) -> Call.write("DELETE", role(role));
-            case UserChange.Grant(String role, Permission permission) -> permissionChange("PUT", role, permission).with("access", permission.access());
+            case UserChange.Grant(String role, Permission permission) ->
+                permissionChange("PUT", role, permission).with("access", permission.access());
             case UserChange.Revoke(String role, Permission permission) -> permissionChange("DELETE", role, permission);
-            case UserChange.AddUser(String user, Optional<String> password) -> Call.write("POST", USERS).json(new AuthWire.NewUser(user, password.orElse(null)));
+            case UserChange.AddUser(String user, Optional<String> password) ->
+                Call.write("POST", USERS).json(new AuthWire.NewUser(user, password.orElse(null)));
             case UserChange.DeleteUser(String user) -> Call.write("DELETE", user(user));
-            case UserChange.ChangePassword(String user, String password) -> Call.write("PUT", user(user) + "/password").json(new AuthWire.NewPassword(password));
-            case UserChange.GrantRole(String user, String role) -> Call.write("PUT", user(user) + "/roles/" + Call.escape(role));
-            case UserChange.RevokeRole(String user, String role) -> Call.write("DELETE", user(user) + "/roles/" + Call.escape(role));
+            case UserChange.ChangePassword(String user, String password) ->
+                Call.write("PUT", user(user) + "/password").json(new AuthWire.NewPassword(password));
+            case UserChange.GrantRole(String user, String role) ->
+                Call.write("PUT", user(user) + "/roles/" + Call.escape(role));
+            case UserChange.RevokeRole(String user, String role) ->
+                Call.write("DELETE", user(user) + "/roles/" + Call.escape(role));
             case UserChange.Enable(boolean enabled) -> Call.write("POST", ROOT + (enabled ? "/enable" : "/disable"));
         };
     }
 
     private static Call permissionChange(String method, String role, Permission permission) {
-        return Call.write(method, role(role) + "/permissions").with("key", permission.key()).with("start", permission.start()).with("end", permission.end());
+        return Call.write(method, role(role) + "/permissions")
+                .with("key", permission.key())
+                .with("start", permission.start())
+                .with("end", permission.end());
     }
 
     private static String user(String name) {

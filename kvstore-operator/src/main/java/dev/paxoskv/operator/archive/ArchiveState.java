@@ -66,7 +66,13 @@ public record ArchiveState(
                     : new ArchiveState(Reason.ArchiveBehind, "the archiver fails" + error, known);
         }
         // the times are not rounded, so that users can copy them to a restore
-        ArchiveStatus status = new ArchiveStatus(location, report.clusterId(), report.earliestTime().toString(), report.latestTime().toString(), report.gaps(), report.bytes());
+        ArchiveStatus status = new ArchiveStatus(
+                location,
+                report.clusterId(),
+                report.earliestTime().toString(),
+                report.latestTime().toString(),
+                report.gaps(),
+                report.bytes());
         if (!report.clusterId().equals(clusterId)) {
             return new ArchiveState(
                     Reason.ArchiveBehind,

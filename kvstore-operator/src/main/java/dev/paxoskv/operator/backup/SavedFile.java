@@ -10,6 +10,11 @@ public record SavedFile(String clusterId, String revision, String keys, long siz
     static Optional<SavedFile> parse(String message) {
         return CommandWire.parse(message, CommandWire.Snapshot.class)
                 .filter(file -> !file.sha256().isEmpty() && file.sizeBytes() > 0)
-                .map(file -> new SavedFile(file.clusterId(), Long.toString(file.revision()), Long.toString(file.keys()), file.sizeBytes(), file.sha256()));
+                .map(file -> new SavedFile(
+                        file.clusterId(),
+                        Long.toString(file.revision()),
+                        Long.toString(file.keys()),
+                        file.sizeBytes(),
+                        file.sha256()));
     }
 }

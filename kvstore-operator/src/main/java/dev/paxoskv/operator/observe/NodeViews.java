@@ -32,7 +32,12 @@ final class NodeViews {
         List<Membership.Member> members = configuration.members().stream()
                 .map(member -> member(cluster, answer, member))
                 .toList();
-        return new Membership(answer.clusterId(), configuration.configEpoch(), configuration.configCommitted(), members, Set.copyOf(configuration.removed()));
+        return new Membership(
+                answer.clusterId(),
+                configuration.configEpoch(),
+                configuration.configCommitted(),
+                members,
+                Set.copyOf(configuration.removed()));
     }
 
     /** Whether the leader answered. Only the leader knows which members are caught up. */
@@ -44,7 +49,12 @@ final class NodeViews {
         MemberInfo.Progress progress = member.progress();
         boolean near = progress != null && progress.connected() && progress.lag() < MAX_LAG;
         boolean leader = leads(answer, member.memberId());
-        return new Membership.Member(member.memberId(), Names.ordinalOfPod(cluster, member.name()), member.role().equals("voter"), isFromLeader(answer) && (leader || near), leader);
+        return new Membership.Member(
+                member.memberId(),
+                Names.ordinalOfPod(cluster, member.name()),
+                member.role().equals("voter"),
+                isFromLeader(answer) && (leader || near),
+                leader);
     }
 
     private static boolean leads(Cluster answer, String memberId) {

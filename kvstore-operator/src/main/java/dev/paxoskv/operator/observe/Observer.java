@@ -173,8 +173,7 @@ public final class Observer {
         order.addAll(hosts.keySet().stream().sorted().toList());
         order.retainAll(hosts.keySet());
         for (int ordinal : order) {
-            Optional<Cluster> answer =
-                    Optional.ofNullable(hosts.get(ordinal)).flatMap(admin::confirmed);
+            Optional<Cluster> answer = Optional.ofNullable(hosts.get(ordinal)).flatMap(admin::confirmed);
             if (answer.isPresent()) {
                 return Optional.of(fromLeader(name, hosts, answer.get()));
             }

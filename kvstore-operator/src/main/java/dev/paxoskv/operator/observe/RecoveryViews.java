@@ -68,10 +68,17 @@ final class RecoveryViews {
         if (directory.isPresent() && directory.get().empty()) {
             return VolumeContent.EMPTY;
         }
-        CommandWire.Content found = directory.map(CommandWire.Directory::content).orElse(null);
+        CommandWire.Content found =
+                directory.map(CommandWire.Directory::content).orElse(null);
         if (found == null || found.clusterId().isEmpty() || found.configEpoch() == null || found.lastIndex() == null) {
             return null;
         }
-        return new VolumeContent(found.clusterId(), found.memberId(), found.configEpoch(), Set.copyOf(found.voters()), found.removed(), found.lastIndex());
+        return new VolumeContent(
+                found.clusterId(),
+                found.memberId(),
+                found.configEpoch(),
+                Set.copyOf(found.voters()),
+                found.removed(),
+                found.lastIndex());
     }
 }

@@ -33,7 +33,8 @@ public final class ClassKeeper {
         }
         for (ClassSpec each : spec) {
             if (bytesPerSecond(each).bitLength() >= Long.SIZE) {
-                return Reply.rejected("cannot set the class " + each.name() + ": maxBytesPerSecond " + each.maxBytesPerSecond() + " is too large; omit it for no limit");
+                return Reply.rejected("cannot set the class " + each.name() + ": maxBytesPerSecond "
+                        + each.maxBytesPerSecond() + " is too large; omit it for no limit");
             }
             ClassRule desired = desired(each);
             Reply reply = present.contains(desired) ? Reply.DONE : admin.setClass(member, desired);
@@ -64,6 +65,8 @@ public final class ClassKeeper {
     }
 
     private static BigInteger bytesPerSecond(ClassSpec spec) {
-        return new Quantity(requireNonNullElse(spec.maxBytesPerSecond(), "0")).getNumericalAmount().toBigInteger();
+        return new Quantity(requireNonNullElse(spec.maxBytesPerSecond(), "0"))
+                .getNumericalAmount()
+                .toBigInteger();
     }
 }

@@ -26,6 +26,8 @@ public final class KeyAccess {
 
     /** Whether two permissions differ at most in their access. */
     public static boolean haveSameKeys(Permission one, Permission other) {
-        return Objects.equals(one.key(), other.key()) && Objects.equals(one.start(), other.start()) && Objects.equals(one.end(), other.end());
+        return Objects.equals(one.key(), other.key())
+                && Objects.equals(one.start(), other.start())
+                && Objects.equals(one.end(), other.end());
     }
 }

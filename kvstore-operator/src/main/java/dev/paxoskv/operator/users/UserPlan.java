@@ -83,8 +83,7 @@ record UserPlan(
     private static void revokePermissions(
             String role, Set<Permission> permissions, UserTable now, List<UserChange> changes) {
         now.roles().getOrDefault(role, Set.of()).stream()
-                .filter(held -> permissions.stream()
-                        .noneMatch(permission -> KeyAccess.haveSameKeys(permission, held)))
+                .filter(held -> permissions.stream().noneMatch(permission -> KeyAccess.haveSameKeys(permission, held)))
                 .forEach(held -> changes.add(new UserChange.Revoke(role, held)));
     }
 

@@ -14,22 +14,28 @@ public final class Answers {
 
     private Answers() {}
 
-    public static AdminWire.Status status(String memberId, @Nullable String clusterId, boolean ready, long applied, String version, int level) {
+    public static AdminWire.Status status(
+            String memberId, @Nullable String clusterId, boolean ready, long applied, String version, int level) {
         MemberList none = new MemberList(0, false, List.of(), List.of());
-        return new AdminWire.Status(memberId, "", "", "", "", ready, applied, applied, 0, clusterId, "", "", "", "", none, level, version);
+        return new AdminWire.Status(
+                memberId, "", "", "", "", ready, applied, applied, 0, clusterId, "", "", "", "", none, level, version);
     }
 
     /** The answer of the member with this id. */
-    public static Cluster cluster(String clusterId, String memberId, Cluster.@Nullable Leader leader, MemberList members) {
+    public static Cluster cluster(
+            String clusterId, String memberId, Cluster.@Nullable Leader leader, MemberList members) {
         Cluster.Ballot ballot = new Cluster.Ballot(1, memberId);
-        return new Cluster(clusterId, memberId, "", "", "", "", true, 0, 0, 0, leader, ballot, members, 0, null, "", false);
+        return new Cluster(
+                clusterId, memberId, "", "", "", "", true, 0, 0, 0, leader, ballot, members, 0, null, "", false);
     }
 
     public static MemberInfo member(String id, String name, boolean voter, boolean connected, long lag) {
-        return new MemberInfo(id, name, voter ? "voter" : "learner", "", "", "", new MemberInfo.Progress(connected, 0, 0, lag, 0));
+        return new MemberInfo(
+                id, name, voter ? "voter" : "learner", "", "", "", new MemberInfo.Progress(connected, 0, 0, lag, 0));
     }
 
-    public static ArchiverStatus archive(String clusterId, Instant earliest, Instant latest, int gaps, long bytes, @Nullable String error) {
+    public static ArchiverStatus archive(
+            String clusterId, Instant earliest, Instant latest, int gaps, long bytes, @Nullable String error) {
         return new ArchiverStatus(clusterId, earliest, latest, null, null, gaps, bytes, null, 0, 0, error);
     }
 

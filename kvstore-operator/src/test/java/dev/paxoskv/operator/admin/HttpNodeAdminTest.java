@@ -35,7 +35,14 @@ class HttpNodeAdminTest {
     private static final NodeAddress HOST = new NodeAddress("127.0.0.1", null);
     private static final String A = "00000000000000aa";
     private static final String B = "00000000000000bb";
-    private static final MemberList CONFIGURATION = new MemberList(7, true, List.of(new MemberInfo(A, "demo-0", "voter", "", "", "", null), Answers.member(B, "demo-1", false, true, 12), Answers.member("00000000000000dd", "demo-2", true, true, 5000)), List.of("00000000000000cc"));
+    private static final MemberList CONFIGURATION = new MemberList(
+            7,
+            true,
+            List.of(
+                    new MemberInfo(A, "demo-0", "voter", "", "", "", null),
+                    Answers.member(B, "demo-1", false, true, 12),
+                    Answers.member("00000000000000dd", "demo-2", true, true, 5000)),
+            List.of("00000000000000cc"));
 
     private record Answer(int status, String body) {}
 
@@ -138,19 +145,24 @@ class HttpNodeAdminTest {
         answers.put("GET /api/v1/admin/status", new Answer(200, """
             {"member_id":"%s","cluster_id":null,"ready":true,"chosen_slot":"41","applied_slot":"41","feature_level":2,"members":[],"version":"0.1.0"}\
             """.formatted(A)));
-        assertThat(admin.statuses(List.of(HOST)))
-                .containsEntry(HOST, Answers.status(A, null, true, 41, "0.1.0", 2));
+        assertThat(admin.statuses(List.of(HOST))).containsEntry(HOST, Answers.status(A, null, true, 41, "0.1.0", 2));
         answers.put(
                 "GET /api/v1/cluster?confirmed=true",
-                new Answer(
-                        200, cluster().replace("config_committed", "settled").replace("connected", "heard")));
+                new Answer(200, cluster().replace("config_committed", "settled").replace("connected", "heard")));
         Cluster report = admin.confirmed(HOST).orElseThrow();
         assertThat(report.configuration()).isEqualTo(CONFIGURATION);
     }
 
     /** Another program may have the address of a pod. Its answer must not look like an empty disk. */
     @ParameterizedTest
-    @ValueSource(strings = {"{}", "[]", "<html>", "{\"member_id\":7}", "{\"member_id\":\"a\",\"cluster_id\":\"c\",\"members\":[{}]}"})
+    @ValueSource(
+            strings = {
+                "{}",
+                "[]",
+                "<html>",
+                "{\"member_id\":7}",
+                "{\"member_id\":\"a\",\"cluster_id\":\"c\",\"members\":[{}]}"
+            })
     void ignoresAnswersOfOtherPrograms(String body) {
         answers.put("GET /api/v1/admin/status", new Answer(200, body));
         answers.put("GET /api/v1/cluster?confirmed=true", new Answer(200, body));
@@ -192,7 +204,8 @@ class HttpNodeAdminTest {
         requests.clear();
         held.forEach(permission -> admin.users().change(HOST, new NodeUsers.UserChange.Revoke("a b/c", permission)));
         String revoke = "DELETE " + role + "/permissions?";
-        assertThat(requests).containsExactlyInAnyOrder(revoke + "key=a%26b", revoke + "start=%00", revoke + "start=x&end=%FF");
+        assertThat(requests)
+                .containsExactlyInAnyOrder(revoke + "key=a%26b", revoke + "start=%00", revoke + "start=x&end=%FF");
     }
 
     private static String cluster() {

@@ -138,7 +138,8 @@ class ArchitectureTest {
     void readsNodesOnlyThroughTheClient() {
         noClasses()
                 .that()
-                .resideInAnyPackage(ROOT + ".admin", ROOT + ".observe", ROOT + ".users", ROOT + ".backup", ROOT + ".archive")
+                .resideInAnyPackage(
+                        ROOT + ".admin", ROOT + ".observe", ROOT + ".users", ROOT + ".backup", ROOT + ".archive")
                 .should()
                 .dependOnClassesThat()
                 .resideInAnyPackage("com.fasterxml.jackson..", "java.net.http")

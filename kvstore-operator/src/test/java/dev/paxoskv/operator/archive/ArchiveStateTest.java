@@ -48,8 +48,8 @@ class ArchiveStateTest {
         ArchiveState starting = ArchiveState.of(Answers.emptyArchive(null), "s3://safe", "c1", known, NOW);
         assertThat(starting.reason()).isEqualTo(Reason.ArchiverStarting);
         assertThat(starting.window()).isEqualTo(known);
-        ArchiveState failing = ArchiveState.of(
-                Answers.emptyArchive("no bucket" + "!".repeat(9000)), "s3://safe", "c1", known, NOW);
+        ArchiveState failing =
+                ArchiveState.of(Answers.emptyArchive("no bucket" + "!".repeat(9000)), "s3://safe", "c1", known, NOW);
         assertThat(failing.reason()).isEqualTo(Reason.ArchiveBehind);
         assertThat(failing.text()).contains("no bucket").hasSizeLessThan(1000);
         assertThat(failing.window()).isEqualTo(known);

@@ -36,7 +36,9 @@ class JobResultsTest {
 
     @Test
     void namesTheSourceOfARestore() {
-        assertThat(RestoreResult.describe("{\"keys\":\"0\",\"revision\":\"4\",\"from_cluster_id\":\"c\"}")).isEqualTo("0 keys of cluster c, at revision 4");
-        assertThat(RestoreResult.describe("{\"keys\":\"2\",\"revision\":\"4\",\"from_etcd\":{}}")).isEqualTo("2 keys of etcd, at revision 4");
+        assertThat(RestoreResult.describe("{\"keys\":\"0\",\"revision\":\"4\",\"from_cluster_id\":\"c\"}"))
+                .isEqualTo("0 keys of cluster c, at revision 4");
+        assertThat(RestoreResult.describe("{\"keys\":\"2\",\"revision\":\"4\",\"from_etcd\":{}}"))
+                .isEqualTo("2 keys of etcd, at revision 4");
     }
 }

@@ -16,22 +16,38 @@ import org.junit.jupiter.api.Test;
 class NodeViewsTest {
 
     private static final Cluster.Leader LEADER = new Cluster.Leader("a", "demo-0");
-    private static final MemberList MEMBERS = new MemberList(7, true, List.of(
-            new MemberInfo("a", "demo-0", "voter", "", "", "", null),
-            Answers.member("b", "demo-1", false, true, 999),
-            Answers.member("c", "demo-2", true, true, 1000),
-            Answers.member("d", "demo-3", true, false, 0),
-            new MemberInfo("e", "other", "voter", "", "", "", null)), List.of("f"));
+    private static final MemberList MEMBERS = new MemberList(
+            7,
+            true,
+            List.of(
+                    new MemberInfo("a", "demo-0", "voter", "", "", "", null),
+                    Answers.member("b", "demo-1", false, true, 999),
+                    Answers.member("c", "demo-2", true, true, 1000),
+                    Answers.member("d", "demo-3", true, false, 0),
+                    new MemberInfo("e", "other", "voter", "", "", "", null)),
+            List.of("f"));
 
     @Test
     void readsCaughtUpMembersFromLeader() {
-        List<Member> expected = List.of(new Member("a", 0, true, true, true), new Member("b", 1, false, true, false), new Member("c", 2, true, false, false), new Member("d", 3, true, false, false), new Member("e", -1, true, false, false));
-        assertThat(NodeViews.membership("demo", Answers.cluster("c1", "a", LEADER, MEMBERS))).isEqualTo(new Membership("c1", 7, true, expected, Set.of("f")));
+        List<Member> expected = List.of(
+                new Member("a", 0, true, true, true),
+                new Member("b", 1, false, true, false),
+                new Member("c", 2, true, false, false),
+                new Member("d", 3, true, false, false),
+                new Member("e", -1, true, false, false));
+        assertThat(NodeViews.membership("demo", Answers.cluster("c1", "a", LEADER, MEMBERS)))
+                .isEqualTo(new Membership("c1", 7, true, expected, Set.of("f")));
     }
 
     @Test
     void reportsNoCaughtUpMembersFromFollower() {
-        assertThat(NodeViews.membership("demo", Answers.cluster("c1", "b", LEADER, MEMBERS)).members()).noneMatch(Member::caughtUp).anyMatch(Member::leader);
-        assertThat(NodeViews.membership("demo", Answers.cluster("c1", "a", null, MEMBERS)).members()).noneMatch(Member::caughtUp).noneMatch(Member::leader);
+        assertThat(NodeViews.membership("demo", Answers.cluster("c1", "b", LEADER, MEMBERS))
+                        .members())
+                .noneMatch(Member::caughtUp)
+                .anyMatch(Member::leader);
+        assertThat(NodeViews.membership("demo", Answers.cluster("c1", "a", null, MEMBERS))
+                        .members())
+                .noneMatch(Member::caughtUp)
+                .noneMatch(Member::leader);
     }
 }

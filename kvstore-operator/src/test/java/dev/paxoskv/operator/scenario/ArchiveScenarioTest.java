@@ -46,8 +46,7 @@ class ArchiveScenarioTest {
     private Instant catchUp() {
         archiver.until("a pod of the archiver", () -> archiver.runs() && world.isStable(1));
         Instant latest = world.clock.instant().plus(Duration.ofHours(1));
-        world.nodes.archiver =
-                Answers.archive(clusterId(), EARLIEST, latest, 0, 99, null);
+        world.nodes.archiver = Answers.archive(clusterId(), EARLIEST, latest, 0, 99, null);
         until("True", "UpToDate");
         return latest;
     }

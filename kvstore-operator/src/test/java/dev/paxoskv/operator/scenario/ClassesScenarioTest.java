@@ -35,13 +35,17 @@ class ClassesScenarioTest {
         assertThat(classes).containsOnlyKeys("manual");
 
         patch("[{'name':'a','users':['u'],'maxBytesPerSecond':'8589934592Gi'}]");
-        world.until("the rejection of the limit", () -> world.condition("ClassesApplied").orElseThrow().getMessage().contains("8589934592Gi is too large"));
+        world.until(
+                "the rejection of the limit",
+                () -> world.condition("ClassesApplied")
+                        .orElseThrow()
+                        .getMessage()
+                        .contains("8589934592Gi is too large"));
 
         patch("[{'name':'a','roles':['r'],'prefixes':['p/'],'maxRequestsPerSecond':5,'maxBytesPerSecond':'1.5Ki'}]");
         world.until("the class", () -> world.has("ClassesApplied", "True", "ClassesInForce") && world.isStable(3));
         assertThat(classes.values())
-                .containsExactly(
-                        new ClassRule("a", List.of(), List.of("r"), List.of(Bytes.of("p/")), 10, 5, 1536));
+                .containsExactly(new ClassRule("a", List.of(), List.of("r"), List.of(Bytes.of("p/")), 10, 5, 1536));
 
         patch("null");
         world.until("no condition", () -> world.condition("ClassesApplied").isEmpty());

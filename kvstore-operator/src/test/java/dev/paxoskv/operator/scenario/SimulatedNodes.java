@@ -293,10 +293,14 @@ final class SimulatedNodes implements NodeAdmin, NodeRuntime {
         List<MemberInfo> members = new ArrayList<>();
         now.members
                 .values()
-                .forEach(member -> members.add(Answers.member(
-                        member.id, "demo-" + member.ordinal, member.voter, now.caughtUp(member), 0)));
+                .forEach(member -> members.add(
+                        Answers.member(member.id, "demo-" + member.ordinal, member.voter, now.caughtUp(member), 0)));
         SimPaxos.Member leader = Objects.requireNonNull(now.members.get(now.leader));
-        return Optional.of(Answers.cluster(now.id, leader.id, new Cluster.Leader(leader.id, "demo-" + leader.ordinal), new MemberList(now.epoch, now.isSettled(), members, List.copyOf(now.removed))));
+        return Optional.of(Answers.cluster(
+                now.id,
+                leader.id,
+                new Cluster.Leader(leader.id, "demo-" + leader.ordinal),
+                new MemberList(now.epoch, now.isSettled(), members, List.copyOf(now.removed))));
     }
 
     @Override

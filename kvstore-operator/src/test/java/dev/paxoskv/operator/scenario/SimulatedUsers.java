@@ -43,7 +43,8 @@ final class SimulatedUsers implements NodeUsers {
     @Override
     public synchronized Optional<UserTable> read(NodeAddress node) {
         Map<String, UserInfo> all = new HashMap<>();
-        users.forEach((name, held) -> all.put(name, new UserInfo(name, passwords.containsKey(name), List.copyOf(held))));
+        users.forEach(
+                (name, held) -> all.put(name, new UserInfo(name, passwords.containsKey(name), List.copyOf(held))));
         return Optional.of(new UserTable(enabled, all, roles));
     }
 
