@@ -45,9 +45,14 @@ class CertificateChecksTest {
 
     @Test
     void anAddressMatchesInEachOfItsForms() throws IOException {
-        X509Certificate certificate = Pem.certificates(authority.issue("node", Extension.BOTH_LOOPBACKS).certificate()).getFirst();
-        assertThat(List.of("127.0.0.1", "127.000.0.01", "::1", "[::1]", "0:0:0:0:0:0:0:0001", "[::1%eth9]", "::1%2")).allMatch(host -> CertificateHosts.include(certificate, host));
-        assertThat(List.of("localhost", "127.1", "127.0.0.257", "[127.0.0.1]", "::2", ":::1", "[::1", "::ffff:127.0.0.1")).noneMatch(host -> CertificateHosts.include(certificate, host));
+        X509Certificate certificate = Pem.certificates(
+                        authority.issue("node", Extension.BOTH_LOOPBACKS).certificate())
+                .getFirst();
+        assertThat(List.of("127.0.0.1", "127.000.0.01", "::1", "[::1]", "0:0:0:0:0:0:0:0001", "[::1%eth9]", "::1%2"))
+                .allMatch(host -> CertificateHosts.include(certificate, host));
+        assertThat(List.of(
+                        "localhost", "127.1", "127.0.0.257", "[127.0.0.1]", "::2", ":::1", "[::1", "::ffff:127.0.0.1"))
+                .noneMatch(host -> CertificateHosts.include(certificate, host));
     }
 
     @Test

@@ -89,7 +89,8 @@ final class ArchiverEndpoint implements AutoCloseable {
         try (exchange) {
             switch (exchange.getRequestURI().getPath()) {
                 case "/metrics" -> answer(exchange, 200, "text/plain; version=0.0.4; charset=utf-8", metrics.scrape());
-                case "/status" -> answer(exchange, 200, "application/json", new String(Wire.write(status()), UTF_8) + "\n");
+                case "/status" ->
+                    answer(exchange, 200, "application/json", new String(Wire.write(status()), UTF_8) + "\n");
                 case "/healthz" -> answer(exchange, 200, TEXT, "ok\n");
                 case "/readyz" -> {
                     boolean ready =

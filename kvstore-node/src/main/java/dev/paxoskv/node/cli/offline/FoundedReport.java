@@ -28,13 +28,22 @@ final class FoundedReport {
             case Created founded -> Optional.of(founded.origin());
             case AlreadyCreated _ -> Optional.empty();
         };
-        ObjectNode json = CommandWire.tree(new CommandWire.Founded(cluster(founding), founding.member().toString(), founding.genesis().configuration().epoch(), origin.isEmpty(), origin.map(FoundedReport::source).orElse(null)));
+        ObjectNode json = CommandWire.tree(new CommandWire.Founded(
+                cluster(founding),
+                founding.member().toString(),
+                founding.genesis().configuration().epoch(),
+                origin.isEmpty(),
+                origin.map(FoundedReport::source).orElse(null)));
         origin.flatMap(Origin::etcd).ifPresent(etcd -> json.set("from_etcd", EtcdReport.json(etcd)));
         return json;
     }
 
     private static CommandWire.Source source(Origin origin) {
-        return new CommandWire.Source(origin.slot(), origin.revision(), origin.keys(), origin.cluster().map(Object::toString).orElse(null));
+        return new CommandWire.Source(
+                origin.slot(),
+                origin.revision(),
+                origin.keys(),
+                origin.cluster().map(Object::toString).orElse(null));
     }
 
     /** Returns the lines of the text output. */

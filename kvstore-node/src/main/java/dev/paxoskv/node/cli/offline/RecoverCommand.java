@@ -114,8 +114,10 @@ public final class RecoverCommand implements Callable<Integer> {
     private void describe(StorageEngine storage) {
         Optional<Survivor> survivor = QuorumLoss.inspect(directory, storage);
         String text = survivor.map(RecoverCommand::describe).orElse("The directory never belonged to a cluster.");
-        String lastIndex = survivor.map(found -> Long.toString(found.goesOnTo())).orElse("");
-        ObjectNode json = CommandWire.tree(new CommandWire.Directory(survivor.isEmpty(), survivor.map(RecoverCommand::content).orElse(null)));
+        String lastIndex =
+                survivor.map(found -> Long.toString(found.goesOnTo())).orElse("");
+        ObjectNode json = CommandWire.tree(new CommandWire.Directory(
+                survivor.isEmpty(), survivor.map(RecoverCommand::content).orElse(null)));
         if (resultFile != null) {
             try {
                 Files.writeString(resultFile, Json.print(json) + "\n");
@@ -127,7 +129,14 @@ public final class RecoverCommand implements Callable<Integer> {
     }
 
     private static CommandWire.Content content(Survivor survivor) {
-        return new CommandWire.Content(survivor.genesis().cluster().toString(), survivor.member().toString(), survivor.configuration().epoch(), survivor.wasRemoved(), survivor.chosenUpTo(), survivor.goesOnTo(), survivor.configuration().voters().stream().map(Object::toString).toList());
+        return new CommandWire.Content(
+                survivor.genesis().cluster().toString(),
+                survivor.member().toString(),
+                survivor.configuration().epoch(),
+                survivor.wasRemoved(),
+                survivor.chosenUpTo(),
+                survivor.goesOnTo(),
+                survivor.configuration().voters().stream().map(Object::toString).toList());
     }
 
     private void requireAcknowledgement(Survivor survivor) {

@@ -47,9 +47,24 @@ public record SnapshotReport(SnapshotFile.Verified snapshot) {
     ObjectNode json() {
         SnapshotHeader header = snapshot.header();
         List<CommandWire.SnapshotMember> members = header.latestConfiguration().members().stream()
-                .map(member -> new CommandWire.SnapshotMember(member.id().toString(), member.name(), member.role().name().toLowerCase(Locale.ROOT)))
+                .map(member -> new CommandWire.SnapshotMember(
+                        member.id().toString(),
+                        member.name(),
+                        member.role().name().toLowerCase(Locale.ROOT)))
                 .toList();
-        return CommandWire.tree(new CommandWire.Snapshot(header.genesis().cluster().toString(), header.slot(), header.revision(), header.compactRevision(), header.liveEntries(), header.historyEntries(), snapshot.bytes(), Instant.ofEpochMilli(header.takenMillis()), header.latestConfiguration().epoch(), header.featureLevel(), snapshot.sha256(), members));
+        return CommandWire.tree(new CommandWire.Snapshot(
+                header.genesis().cluster().toString(),
+                header.slot(),
+                header.revision(),
+                header.compactRevision(),
+                header.liveEntries(),
+                header.historyEntries(),
+                snapshot.bytes(),
+                Instant.ofEpochMilli(header.takenMillis()),
+                header.latestConfiguration().epoch(),
+                header.featureLevel(),
+                snapshot.sha256(),
+                members));
     }
 
     /** Returns a readable size in bytes. */

@@ -28,7 +28,19 @@ public final class CommandWire {
     }
 
     /** A file that {@code snapshot save} wrote. */
-    public record Snapshot(String clusterId, @JsonAlias("slot") long logIndex, long revision, long compactRevision, long keys, long oldVersions, long sizeBytes, Instant taken, long configEpoch, int featureLevel, String sha256, List<SnapshotMember> members) {}
+    public record Snapshot(
+            String clusterId,
+            @JsonAlias("slot") long logIndex,
+            long revision,
+            long compactRevision,
+            long keys,
+            long oldVersions,
+            long sizeBytes,
+            Instant taken,
+            long configEpoch,
+            int featureLevel,
+            String sha256,
+            List<SnapshotMember> members) {}
 
     public record SnapshotMember(String memberId, String name, String role) {}
 
@@ -37,18 +49,35 @@ public final class CommandWire {
      *
      * @param source null if an earlier run has created the cluster
      */
-    public record Founded(String clusterId, String memberId, long configEpoch, boolean doneBefore, @JsonUnwrapped @Nullable Source source) {}
+    public record Founded(
+            String clusterId,
+            String memberId,
+            long configEpoch,
+            boolean doneBefore,
+            @JsonUnwrapped @Nullable Source source) {}
 
     /**
      * The data of a new cluster.
      *
      * @param fromClusterId null if it is from etcd
      */
-    public record Source(@JsonAlias("slot") long logIndex, long revision, long keys, @Nullable String fromClusterId) {}
+    public record Source(
+            @JsonAlias("slot") long logIndex,
+            long revision,
+            long keys,
+            @Nullable String fromClusterId) {}
 
     /** What {@code recover --dry-run} finds in a data directory. */
-    public record Directory(boolean empty, @JsonUnwrapped @Nullable Content content) {}
+    public record Directory(
+            boolean empty, @JsonUnwrapped @Nullable Content content) {}
 
     /** The epoch and the last index select the survivor, so a reader must notice if they are missing. */
-    public record Content(String clusterId, String memberId, @Nullable Long configEpoch, boolean removed, long commitIndex, @Nullable Long lastIndex, List<String> voters) {}
+    public record Content(
+            String clusterId,
+            String memberId,
+            @Nullable Long configEpoch,
+            boolean removed,
+            long commitIndex,
+            @Nullable Long lastIndex,
+            List<String> voters) {}
 }
