@@ -2,6 +2,7 @@ package dev.paxoskv.node.cli;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.paxoskv.client.error.PaxosKvException;
 import dev.paxoskv.node.cli.console.CommandFailure;
 import dev.paxoskv.node.cli.console.Console;
 import dev.paxoskv.node.cli.console.ExitCode;
@@ -139,7 +140,8 @@ public final class PaxosKv {
 
     private static IExecutionExceptionHandler failures(Console console) {
         return (problem, command, parsed) -> {
-            if (problem instanceof CommandFailure failure) {
+            Exception reason = problem instanceof PaxosKvException error ? CommandFailure.of(error) : problem;
+            if (reason instanceof CommandFailure failure) {
                 console.err().println("paxoskv: " + failure.getMessage());
                 return failure.exitCode();
             }

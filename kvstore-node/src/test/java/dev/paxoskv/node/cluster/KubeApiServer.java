@@ -1,9 +1,10 @@
 package dev.paxoskv.node.cluster;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.paxoskv.node.cli.client.Json;
+import dev.paxoskv.client.internal.wire.Wire;
 import dev.paxoskv.node.tls.ClientTls;
 import dev.paxoskv.node.tls.LocalAuthority;
 import dev.paxoskv.node.tls.LocalAuthority.Subject;
@@ -85,7 +86,7 @@ public final class KubeApiServer implements AutoCloseable {
     public JsonNode send(String method, String path, String body) throws IOException, InterruptedException {
         HttpResponse<String> response = http.send(request(method, path, body), BodyHandlers.ofString());
         assertThat(response.statusCode()).as(response.body()).isBetween(200, 299);
-        return Json.parse(response.body());
+        return Wire.tree(response.body().getBytes(UTF_8));
     }
 
     /** Returns the types of the first events of a collection after a resource version. */
@@ -93,7 +94,7 @@ public final class KubeApiServer implements AutoCloseable {
         HttpRequest request = request("GET", path + "?watch=true&timeoutSeconds=60&resourceVersion=" + version, "");
         try (Stream<String> events = http.send(request, BodyHandlers.ofLines()).body()) {
             return events.limit(count)
-                    .map(event -> Json.parse(event).path("type").asText())
+                    .map(event -> Wire.tree(event.getBytes(UTF_8)).path("type").asText())
                     .toList();
         }
     }

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.google.protobuf.ByteString;
+import dev.paxoskv.client.internal.wire.Wire;
 import dev.paxoskv.node.cli.CommandLineRun;
-import dev.paxoskv.node.cli.client.Json;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
@@ -26,7 +26,7 @@ class OverviewIT {
                                 "--endpoints",
                                 at.http().request("/").build().uri().getAuthority()))
                 .toArray(String[]::new);
-        return Json.parse(CommandLineRun.of(words).text());
+        return Wire.tree(CommandLineRun.of(words).output());
     }
 
     @Test

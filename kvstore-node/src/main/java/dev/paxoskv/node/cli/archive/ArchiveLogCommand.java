@@ -128,16 +128,20 @@ final class ArchiveLogCommand implements Callable<Integer> {
                     .put("request", request)
                     .put("type", "admin")
                     .put("change", OperationText.of(change.operation()));
-            String line = line(change.millis(), json, "change");
+            String line = line(change.millis(), json, OneLine.of(OperationText.of(change.operation())));
             output.print(console, line, line, () -> json);
         }
 
         @Override
         public boolean changed(ChangeLog.Change change) {
             ObjectNode json = json(change);
-            String line = line(change.millis(), json, "key");
+            String line = line(change.millis(), json, OneLine.of(change.key()));
             boolean withValue = output.isWide() && !change.version().isTombstone();
-            output.print(console, withValue ? line + "\t" + OneLine.of(json, "value") : line, line, () -> json);
+            output.print(
+                    console,
+                    withValue ? line + "\t" + OneLine.of(change.version().value()) : line,
+                    line,
+                    () -> json);
             return !console.out().checkError();
         }
 
@@ -153,10 +157,10 @@ final class ArchiveLogCommand implements Callable<Integer> {
                 "\t",
                 output.isRaw() ? json.path("time").asText() : Times.local(millis),
                 json.path("revision").asText(),
-                json.has("user") ? OneLine.of(json, "user") : "-",
+                json.has("user") ? OneLine.of(json.path("user").asText()) : "-",
                 json.path("request").asText(),
                 json.path("type").asText(),
-                OneLine.of(json, subject));
+                subject);
     }
 
     private static ObjectNode json(long millis, long revision, String user) {

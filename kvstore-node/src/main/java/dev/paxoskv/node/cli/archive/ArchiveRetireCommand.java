@@ -1,22 +1,17 @@
 package dev.paxoskv.node.cli.archive;
 
-import dev.paxoskv.node.cli.client.Answer;
+import dev.paxoskv.client.internal.http.Answer;
+import dev.paxoskv.client.internal.http.Call;
+import dev.paxoskv.client.internal.http.Problem;
 import dev.paxoskv.node.cli.client.ClientCommand;
-import dev.paxoskv.node.cli.client.ClusterInfo;
-import dev.paxoskv.node.cli.client.Problem;
-import dev.paxoskv.node.cli.client.RestClient;
-import dev.paxoskv.node.cli.client.RestPaths;
 import dev.paxoskv.node.cli.console.Causes;
 import dev.paxoskv.node.cli.console.CommandFailure;
 import dev.paxoskv.node.cli.console.Console;
 import dev.paxoskv.node.cli.console.ExitCode;
-import dev.paxoskv.node.cli.http.Http;
-import dev.paxoskv.node.cli.http.HttpReply;
 import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.net.URI;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import picocli.CommandLine.Command;
 
@@ -32,7 +27,6 @@ import picocli.CommandLine.Command;
             "  paxoskv archive retire"
         })
 final class ArchiveRetireCommand extends ClientCommand {
-    private static final int MOST_ANSWER_BYTES = 64 << 10;
 
     ArchiveRetireCommand(Console console) {
         super(console);
@@ -40,13 +34,7 @@ final class ArchiveRetireCommand extends ClientCommand {
 
     @Override
     public Integer call() {
-        List<URI> members;
-        try (RestClient client = endpoints.connect()) {
-            members = ClusterInfo.of(client.read(RestPaths.CLUSTER)).members().stream()
-                    .map(member -> endpoints.member(member.httpAddress()))
-                    .toList();
-        }
-        List<String> failures = endpoints.askEach(members, this::tell).stream()
+        List<String> failures = endpoints.askEach(endpoints.members(), this::tell).stream()
                 .flatMap(Optional::stream)
                 .toList();
         if (!failures.isEmpty()) {
@@ -61,11 +49,9 @@ final class ArchiveRetireCommand extends ClientCommand {
 
     /** Returns the failure. */
     private Optional<String> tell(URI member) {
-        try (Http http = endpoints.http()) {
-            HttpReply reply = http.send(member, "DELETE", RestSource.ARCHIVER, new byte[0], Map.of());
-            Answer answer = new Answer(
-                    member, reply.status(), reply.headers(), reply.body().readNBytes(MOST_ANSWER_BYTES));
-            return reply.status() == HttpURLConnection.HTTP_NO_CONTENT
+        try {
+            Answer answer = endpoints.ask(member, Call.write("DELETE", RestSource.ARCHIVER));
+            return answer.status() == HttpURLConnection.HTTP_NO_CONTENT
                     ? Optional.empty()
                     : Optional.of(member + ": " + Problem.of(answer).summary());
         } catch (IOException e) {

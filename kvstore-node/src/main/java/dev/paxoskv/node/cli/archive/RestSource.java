@@ -1,19 +1,20 @@
 package dev.paxoskv.node.cli.archive;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
+import dev.paxoskv.client.error.PaxosKvException;
+import dev.paxoskv.client.internal.http.Answer;
+import dev.paxoskv.client.internal.http.Call;
+import dev.paxoskv.client.internal.http.Http;
+import dev.paxoskv.client.internal.http.HttpReply;
+import dev.paxoskv.client.internal.http.Problem;
+import dev.paxoskv.client.model.Cluster;
+import dev.paxoskv.client.model.MemberList;
 import dev.paxoskv.node.archive.ArchiveException;
 import dev.paxoskv.node.archive.ArchiveSource;
-import dev.paxoskv.node.cli.client.Answer;
-import dev.paxoskv.node.cli.client.ClusterInfo;
 import dev.paxoskv.node.cli.client.EndpointOptions;
-import dev.paxoskv.node.cli.client.Problem;
 import dev.paxoskv.node.cli.client.RestPaths;
 import dev.paxoskv.node.cli.console.Causes;
 import dev.paxoskv.node.cli.console.CommandFailure;
 import dev.paxoskv.node.cli.console.ExitCode;
-import dev.paxoskv.node.cli.http.Http;
-import dev.paxoskv.node.cli.http.HttpReply;
 import dev.paxoskv.node.codec.LogPage;
 import dev.paxoskv.node.codec.MalformedException;
 import dev.paxoskv.node.paxos.model.ClusterId;
@@ -23,7 +24,6 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.net.HttpURLConnection;
 import java.net.URI;
-import java.net.URLEncoder;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -70,7 +70,7 @@ final class RestSource implements ArchiveSource, AutoCloseable {
     private int snapshots;
     private @Nullable Long lackingSince;
 
-    RestSource(EndpointOptions options, LongSupplier nanoTime) throws IOException {
+    RestSource(EndpointOptions options, LongSupplier nanoTime) {
         this.nanoTime = nanoTime;
         this.options = options;
         given = options.addresses();
@@ -80,7 +80,7 @@ final class RestSource implements ArchiveSource, AutoCloseable {
         reminding = impatient(options);
     }
 
-    private static Http impatient(EndpointOptions options) throws IOException {
+    private static Http impatient(EndpointOptions options) {
         Http http = options.http();
         http.setTimeout(Collections.min(List.of(LONGEST_SILENCE, options.timeout())));
         return http;
@@ -188,7 +188,7 @@ final class RestSource implements ArchiveSource, AutoCloseable {
                 }
                 Answer answer =
                         new Answer(endpoint, reply.status(), reply.headers(), body.readNBytes(MOST_ANSWER_BYTES));
-                throw Problem.of(answer).asFailure();
+                throw CommandFailure.of(Problem.of(answer).asException(false));
             }
         } catch (CommandFailure rejected) {
             if (cluster == 0 && rejected.exitCode() != ExitCode.UNAVAILABLE) {
@@ -241,15 +241,17 @@ final class RestSource implements ArchiveSource, AutoCloseable {
             try {
                 byte[] status = get(reminding, endpoint, LOG + "?consistency=stale&keep=" + wanted)
                         .body();
-                ClusterInfo info = ClusterInfo.of(get(reminding, endpoint, RestPaths.CLUSTER));
-                if (LogPage.decode(status).cluster() == cluster && Long.parseLong(info.epoch()) > newestEpoch) {
+                MemberList info = get(reminding, endpoint, RestPaths.CLUSTER)
+                        .as(Cluster.class)
+                        .configuration();
+                if (LogPage.decode(status).cluster() == cluster && info.configEpoch() > newestEpoch) {
                     newest = info.members().stream()
                             .map(member -> options.member(member.httpAddress()))
                             .toList();
-                    newestEpoch = Long.parseLong(info.epoch());
+                    newestEpoch = info.configEpoch();
                 }
                 failedReminders.remove(endpoint);
-            } catch (IOException | MalformedException | CommandFailure e) {
+            } catch (IOException | MalformedException | CommandFailure | PaxosKvException e) {
                 if (failedReminders.merge(endpoint, 1, Integer::sum) == NOTABLE_FAILURES) {
                     failures.accept("cannot ask " + endpoint + " to keep its log: " + e.getMessage());
                 }
@@ -264,7 +266,7 @@ final class RestSource implements ArchiveSource, AutoCloseable {
     /** Tells all members what fails, for their alarms. For the thread of {@link #remindMembers}. */
     void report(String error) {
         String text = error.length() > LONGEST_ERROR ? error.substring(0, LONGEST_ERROR) + "..." : error;
-        String path = ARCHIVER + "?error=" + URLEncoder.encode(text, UTF_8).replace("+", "%20");
+        String path = ARCHIVER + "?error=" + Call.escape(text);
         for (URI endpoint : endpoints()) {
             try {
                 send(reminding, endpoint, "PUT", path).body().close();

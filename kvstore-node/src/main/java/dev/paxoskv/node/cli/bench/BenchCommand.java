@@ -1,13 +1,13 @@
 package dev.paxoskv.node.cli.bench;
 
+import dev.paxoskv.client.internal.http.Endpoints;
+import dev.paxoskv.node.cli.client.DefaultScheme;
 import dev.paxoskv.node.cli.console.CommandFailure;
 import dev.paxoskv.node.cli.console.Console;
 import dev.paxoskv.node.cli.console.ExitCode;
 import dev.paxoskv.node.cli.console.Output;
 import dev.paxoskv.node.cli.console.Settings;
 import dev.paxoskv.node.cli.console.TlsClientOptions;
-import dev.paxoskv.node.cli.http.DefaultScheme;
-import dev.paxoskv.node.cli.http.Endpoints;
 import dev.paxoskv.node.cli.usage.Quantities;
 import dev.paxoskv.node.tls.ClientTls;
 import java.io.IOException;

@@ -1,9 +1,13 @@
 package dev.paxoskv.node.cli.client;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import dev.paxoskv.node.cli.client.ClusterInfo.MemberInfo;
+import dev.paxoskv.client.Keys;
+import dev.paxoskv.client.PaxosKvClient;
+import dev.paxoskv.client.ReadOptions;
+import dev.paxoskv.client.error.PaxosKvException;
+import dev.paxoskv.client.model.Bytes;
+import dev.paxoskv.client.model.Entry;
+import dev.paxoskv.client.model.MemberInfo;
 import dev.paxoskv.node.cli.console.CommandFailure;
-import java.util.ArrayList;
 import java.util.List;
 
 /** Names in the cluster, for completion. Without a cluster there are none. */
@@ -14,32 +18,29 @@ public final class ClusterNames {
 
     /** Returns the first keys with this prefix that one node knows, except those that a terminal cannot show. */
     public static List<String> keys(EndpointOptions endpoints, String prefix) {
-        List<String> keys = new ArrayList<>();
-        try (RestClient client = endpoints.connect()) {
-            RestPaths.Query query = new RestPaths.Query()
-                    .with("prefix", prefix)
-                    .with("keys_only", true)
-                    .with("limit", MAX_KEYS)
-                    .with("consistency", "stale");
-            for (JsonNode item :
-                    Json.objectOf(client.read(RestPaths.ofRange() + query)).path("items")) {
-                String key = item.path("key").asText();
-                if (!key.isEmpty() && key.chars().noneMatch(Character::isISOControl)) {
-                    keys.add(key);
-                }
-            }
-        } catch (CommandFailure unavailable) {
+        try (PaxosKvClient client = endpoints.client()) {
+            return client
+                    .list(
+                            Keys.prefix(prefix),
+                            new ReadOptions().stale().keysOnly().pageSize(MAX_KEYS))
+                    .stream()
+                    .limit(MAX_KEYS)
+                    .map(Entry::key)
+                    .filter(Bytes::isText)
+                    .map(Bytes::text)
+                    .filter(key -> key.chars().noneMatch(Character::isISOControl))
+                    .toList();
+        } catch (CommandFailure | PaxosKvException unavailable) {
             return List.of();
         }
-        return keys;
     }
 
     public static List<String> members(EndpointOptions endpoints) {
-        try (RestClient client = endpoints.connect()) {
-            return ClusterInfo.of(client.read(RestPaths.CLUSTER)).members().stream()
+        try (PaxosKvClient client = endpoints.client()) {
+            return client.admin().cluster().configuration().members().stream()
                     .map(MemberInfo::name)
                     .toList();
-        } catch (CommandFailure unavailable) {
+        } catch (CommandFailure | PaxosKvException unavailable) {
             return List.of();
         }
     }

@@ -1,15 +1,18 @@
 package dev.paxoskv.node.cli.client;
 
+import dev.paxoskv.client.PaxosKvClient;
+import dev.paxoskv.client.internal.http.Answer;
+import dev.paxoskv.client.internal.http.Call;
+import dev.paxoskv.client.internal.http.Endpoints;
+import dev.paxoskv.client.internal.http.Http;
+import dev.paxoskv.client.internal.http.RestClient;
+import dev.paxoskv.client.internal.http.UserPassword;
 import dev.paxoskv.client.internal.input.Durations;
 import dev.paxoskv.node.cli.console.CommandFailure;
 import dev.paxoskv.node.cli.console.Console;
 import dev.paxoskv.node.cli.console.ExitCode;
 import dev.paxoskv.node.cli.console.Settings;
 import dev.paxoskv.node.cli.console.TlsClientOptions;
-import dev.paxoskv.node.cli.http.DefaultScheme;
-import dev.paxoskv.node.cli.http.Endpoints;
-import dev.paxoskv.node.cli.http.Http;
-import dev.paxoskv.node.cli.login.Credentials;
 import dev.paxoskv.node.cli.login.LoginOptions;
 import dev.paxoskv.node.cli.usage.Quantities;
 import java.io.IOException;
@@ -105,20 +108,17 @@ public final class EndpointOptions {
     }
 
     public RestClient connect() {
-        return new RestClient(http(), addresses());
+        return new RestClient(this::http, addresses(), Addresses.OPTIONS);
     }
 
-    /** Creates a client that waits for a response at most this long, even if {@code --timeout} is longer. */
-    public RestClient connect(Duration longest) {
-        return new RestClient(http(longest.compareTo(timeout()) < 0 ? longest : timeout()), addresses());
+    /** Returns the public API. Commands that print more of an answer than it returns use {@link #connect}. */
+    public PaxosKvClient client() {
+        return PaxosKvClient.over(connect());
     }
 
-    /** Creates a client that verifies https endpoints with these options. The caller closes it. */
+    /** Creates a connection that verifies https endpoints with these options. The caller closes it. */
     public Http http() {
-        return http(timeout());
-    }
-
-    private Http http(Duration silence) {
+        Duration silence = timeout();
         Http http = new Http(isSecure() ? tls.read(settings()).context().getSocketFactory() : null, silence);
         http.setLogin(login.login(settings()));
         http.setTlsRenewal(this::renewed);
@@ -134,12 +134,12 @@ public final class EndpointOptions {
     }
 
     /** Returns the user and the password, or fails if there is no user. */
-    public Credentials credentials() {
+    public UserPassword credentials() {
         return login.credentials(settings());
     }
 
     /** Returns user and password, and asks for a missing password. Returns null if there is no user, or a token instead. */
-    public @Nullable Credentials askForLogin() {
+    public @Nullable UserPassword askForLogin() {
         return login.passwordLogin(settings());
     }
 
@@ -149,10 +149,19 @@ public final class EndpointOptions {
         return Parallel.map(nodes, function);
     }
 
-    /** Sends GET {@code path} to one node and returns the response, regardless of its status. */
-    public Answer ask(URI node, String path) throws IOException {
-        try (RestClient client = new RestClient(http(), List.of(node))) {
-            return client.ask(node, path);
+    /** Sends a request to one node and returns the response, regardless of its status. */
+    public Answer ask(URI node, Call call) throws IOException {
+        try (RestClient client = connect()) {
+            return client.ask(node, call);
+        }
+    }
+
+    /** Asks the cluster for the URLs of its members. */
+    public List<URI> members() {
+        try (PaxosKvClient client = client()) {
+            return client.admin().cluster().configuration().members().stream()
+                    .map(member -> member(member.httpAddress()))
+                    .toList();
         }
     }
 
@@ -163,7 +172,7 @@ public final class EndpointOptions {
 
     /** Reads the address of another node. Without a scheme, it has that of the endpoints. */
     public URI address(String text) {
-        return Endpoints.parse(text, this::isSecure);
+        return Addresses.parse(text, this::isSecure);
     }
 
     private boolean isSecure() {

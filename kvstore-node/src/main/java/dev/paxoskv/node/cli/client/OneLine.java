@@ -1,7 +1,8 @@
 package dev.paxoskv.node.cli.client;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import java.util.StringJoiner;
+import dev.paxoskv.client.model.Bytes;
+import java.util.Base64;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Prints keys and values on one line: escapes control characters and backslashes, and encodes bytes that are not UTF-8 in
@@ -10,29 +11,17 @@ import java.util.StringJoiner;
 public final class OneLine {
     private OneLine() {}
 
-    /** Returns the bytes that {@code item} has under {@code name}, or in base64 under {@code name_base64}. */
-    public static String of(JsonNode item, String name) {
-        return item.has(name)
-                ? escaped(item.path(name).asText())
-                : "\\base64:" + item.path(name + "_base64").asText();
+    public static String of(byte[] bytes) {
+        return of(Bytes.of(bytes));
     }
 
-    /** The same for arrays: each element in quotes, or a dash if there is none. */
-    public static String ofAll(JsonNode item, String name) {
-        StringJoiner all = new StringJoiner("' '", "'", "'").setEmptyValue("-");
-        item.path(name).forEach(text -> all.add(escaped(text.asText())));
-        item.path(name + "_base64").forEach(encoded -> all.add("\\base64:" + encoded.asText()));
-        return all.toString();
+    public static String of(Bytes bytes) {
+        return bytes.isText()
+                ? of(bytes.text())
+                : "\\base64:" + Base64.getEncoder().encodeToString(bytes.toByteArray());
     }
 
-    /** Returns the revision of the last write, the version and the lease of a key, each after a tab. */
-    public static String revisions(JsonNode item) {
-        return "\t" + item.path("mod_revision").asText("-") + "\t"
-                + item.path("version").asText("-") + "\t"
-                + item.path("lease").asText("-");
-    }
-
-    private static String escaped(String text) {
+    public static String of(String text) {
         if (text.chars().noneMatch(c -> Character.isISOControl(c) || c == '\\')) {
             return text;
         }
@@ -47,5 +36,15 @@ public final class OneLine {
             }
         }
         return escaped.toString();
+    }
+
+    /** Returns the revision of the last write, the version and the lease of a key, each after a tab. A deletion has no version. */
+    public static String revisions(long modRevision, long version, @Nullable String lease) {
+        return "\t" + orDash(modRevision) + "\t" + orDash(version) + "\t" + (lease == null ? "-" : lease);
+    }
+
+    /** Returns a number, or a dash for 0. */
+    public static String orDash(long number) {
+        return number == 0 ? "-" : Long.toString(number);
     }
 }

@@ -1,6 +1,8 @@
 package dev.paxoskv.node.cli.client;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import dev.paxoskv.client.internal.http.Call;
+import dev.paxoskv.client.internal.http.RestClient;
+import dev.paxoskv.client.model.RevisionTime;
 import dev.paxoskv.node.cli.console.CommandFailure;
 import dev.paxoskv.node.cli.console.ExitCode;
 import dev.paxoskv.node.input.PointInTime;
@@ -55,9 +57,8 @@ public final class Points {
         if (point instanceof PointInTime.Revision(long revision)) {
             return revision;
         }
-        RestPaths.Query query = new RestPaths.Query().with("at", point.text()).with("consistency", consistency);
-        JsonNode answer = Json.objectOf(client.read(RestPaths.REVISION + query));
-        long revision = answer.path("revision").asLong();
+        Call call = Call.get(RestPaths.REVISION).with("at", point.text()).with("consistency", consistency);
+        long revision = client.send(call, RevisionTime.class).revision();
         if (revision < 1) {
             throw new CommandFailure(ExitCode.ERROR, "the node did not name the revision of " + point.text());
         }

@@ -1,10 +1,10 @@
 package dev.paxoskv.node.cli.context;
 
+import dev.paxoskv.node.cli.client.Addresses;
 import dev.paxoskv.node.cli.console.CommandFailure;
 import dev.paxoskv.node.cli.console.Console;
 import dev.paxoskv.node.cli.console.Contexts;
 import dev.paxoskv.node.cli.console.ExitCode;
-import dev.paxoskv.node.cli.http.Endpoints;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
@@ -68,7 +68,7 @@ public final class ContextSetCommand implements Callable<Integer> {
         Map<String, String> settings = new TreeMap<>();
         if (endpoints != null) {
             if (!endpoints.isEmpty()) {
-                Endpoints.parseAll(endpoints, () -> false);
+                Addresses.parseAll(endpoints, false);
             }
             settings.put("endpoints", endpoints);
         }

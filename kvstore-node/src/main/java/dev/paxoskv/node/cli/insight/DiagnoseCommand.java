@@ -1,9 +1,16 @@
 package dev.paxoskv.node.cli.insight;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import dev.paxoskv.client.error.PaxosKvException;
+import dev.paxoskv.client.internal.http.Call;
+import dev.paxoskv.client.internal.http.RestClient;
+import dev.paxoskv.client.internal.wire.Alarm;
+import dev.paxoskv.client.internal.wire.MemberStatus;
+import dev.paxoskv.client.internal.wire.StatusReport;
+import dev.paxoskv.client.internal.wire.TimelineReport;
+import dev.paxoskv.client.internal.wire.TimelineReport.Deleted;
+import dev.paxoskv.client.internal.wire.TimelineReport.Happened;
 import dev.paxoskv.node.cli.client.ClientCommand;
-import dev.paxoskv.node.cli.client.Json;
-import dev.paxoskv.node.cli.client.RestClient;
+import dev.paxoskv.node.cli.client.Received;
 import dev.paxoskv.node.cli.client.RestPaths;
 import dev.paxoskv.node.cli.console.CommandFailure;
 import dev.paxoskv.node.cli.console.Console;
@@ -31,7 +38,7 @@ import picocli.CommandLine.Mixin;
             "  paxoskv diagnose"
         })
 public final class DiagnoseCommand extends ClientCommand {
-    static final String STATUS = RestPaths.CLUSTER + "/status";
+    static final Call STATUS = Call.get(RestPaths.CLUSTER + "/status");
 
     private static final int EVENTS = 10;
     private static final int DELETIONS = 5;
@@ -46,27 +53,27 @@ public final class DiagnoseCommand extends ClientCommand {
     @Override
     public Integer call() {
         try (RestClient client = endpoints.connect()) {
-            JsonNode status = Json.objectOf(client.read(STATUS));
-            output.print(console, table(status), () -> status);
+            Received<StatusReport> answer = Received.of(client.send(STATUS), StatusReport.class);
+            StatusReport status = answer.value();
+            output.print(console, table(status), answer::json);
             if (output.isText()) {
                 console.out().println();
                 console.out().println(summary(status));
                 space(status).ifPresent(console.out()::println);
-                Stream.of("alarms", "notices")
-                        .flatMap(list -> status.path(list).valueStream())
-                        .forEach(alarm -> console.out().println(problem(alarm) + "\n  " + Cells.text(alarm, "action")));
+                Stream.concat(status.alarms().stream(), status.notices().stream())
+                        .forEach(alarm -> console.out().println(problem(alarm) + "\n  " + Cells.text(alarm.action())));
                 printEvents(client);
             }
-            return status.path("alarms").isEmpty() ? ExitCode.OK : ExitCode.UNAVAILABLE;
+            return status.alarms().isEmpty() ? ExitCode.OK : ExitCode.UNAVAILABLE;
         }
     }
 
     private void printEvents(RestClient client) {
-        JsonNode events;
+        List<Happened> events;
         try {
-            events = Json.objectOf(client.read(RestPaths.CLUSTER + "/timeline?seconds=1"))
-                    .path("events");
-        } catch (CommandFailure olderNode) {
+            events = client.send(Call.get(RestPaths.CLUSTER + "/timeline").with("seconds", 1), TimelineReport.class)
+                    .events();
+        } catch (CommandFailure | PaxosKvException olderNode) {
             return; // the status is complete without them
         }
         if (!events.isEmpty()) {
@@ -76,15 +83,15 @@ public final class DiagnoseCommand extends ClientCommand {
     }
 
     /** Deletions have their own limit, because the events of one rolling restart would hide them. */
-    static List<String> lines(JsonNode events) {
+    static List<String> lines(List<Happened> events) {
         List<String> lines = new ArrayList<>();
         int deletions = 0;
         int others = 0;
-        for (JsonNode event : events) {
-            if (event.has("deletion") && deletions++ < DELETIONS) {
+        for (Happened event : events) {
+            if (event.deletion() != null && deletions++ < DELETIONS) {
                 lines.add(event(event));
-                lines.add("    To undo: paxoskv revert " + undo(event.path("deletion")));
-            } else if (!event.has("deletion") && others++ < EVENTS) {
+                lines.add("    To undo: paxoskv revert " + undo(event.deletion()));
+            } else if (event.deletion() == null && others++ < EVENTS) {
                 lines.add(event(event));
             }
         }
@@ -95,81 +102,84 @@ public final class DiagnoseCommand extends ClientCommand {
     }
 
     /** People paste this into a shell, so it names only a prefix that needs no quotes. */
-    private static String undo(JsonNode deletion) {
-        long first = deletion.path("first_revision").asLong();
-        String prefix = deletion.path("prefix").asText();
+    private static String undo(Deleted deletion) {
+        long first = deletion.firstRevision();
+        String prefix = deletion.prefix() == null ? "" : deletion.prefix().text();
         boolean isPlain = prefix.matches("[\\w/][\\w/.:-]*");
-        return first == deletion.path("revision").asLong()
+        return first == deletion.revision()
                 ? (isPlain ? "--prefix " + prefix + " " : "") + "--undo " + first
                 : "--prefix " + (isPlain ? prefix : "PREFIX") + " --to " + (first - 1) + " --only-deleted";
     }
 
-    private static String event(JsonNode event) {
-        JsonNode deletion = event.path("deletion");
-        String keys = Cells.place(deletion);
-        return "  " + Times.withAge(Cells.millis(event)) + "  "
-                + (event.path("kind").asText().equals("resolved") ? "Resolved: " : "") + Cells.text(event, "text")
-                + (keys.equals("-") ? "" : " Keys: " + keys)
-                + (deletion.has("user") ? ", user: " + Cells.text(deletion, "user") : "");
+    private static String event(Happened event) {
+        Deleted deletion = event.deletion();
+        return "  " + Times.withAge(event.time().toEpochMilli()) + "  "
+                + (event.kind().equals("resolved") ? "Resolved: " : "") + Cells.text(event.text())
+                + (deletion == null || deletion.prefix() == null ? "" : " Keys: " + Cells.prefix(deletion.prefix()))
+                + (deletion == null || deletion.user() == null ? "" : ", user: " + Cells.text(deletion.user()));
     }
 
     /** What takes the space of the member that uses the most. */
-    static Optional<String> space(JsonNode status) {
-        return status.path("members")
-                .valueStream()
-                .map(member -> member.at("/status/space"))
-                .filter(space -> space.has("shares"))
-                .max(Comparator.comparingLong(space -> space.path("used_bytes").asLong()))
-                .map(space -> "Space: %s current data, %s history, %s log"
+    static Optional<String> space(StatusReport status) {
+        return status.members().stream()
+                .flatMap(member -> Stream.ofNullable(member.status()))
+                .map(own -> own.report().space())
+                .filter(space -> space.shares() != null)
+                .max(Comparator.comparingLong(MemberStatus.Space::usedBytes))
+                .map(MemberStatus.Space::shares)
+                .map(shares -> "Space: %s current data, %s history, %s log"
                         .formatted(
-                                Cells.bytes(space.at("/shares/data_bytes")),
-                                Cells.bytes(space.at("/shares/history_bytes")),
-                                Cells.bytes(space.at("/shares/log_bytes"))));
+                                Cells.bytes(shares.dataBytes()),
+                                Cells.bytes(shares.historyBytes()),
+                                Cells.bytes(shares.logBytes())));
     }
 
-    static String summary(JsonNode status) {
+    static String summary(StatusReport status) {
+        String leader = status.leader() == null
+                ? "no leader"
+                : "leader " + Cells.text(status.leader().name());
         return "Cluster %s: %s, %s of %s voters reachable, revision %s"
                 .formatted(
-                        Cells.text(status, "health"),
-                        status.has("leader") ? "leader " + Cells.text(status.path("leader"), "name") : "no leader",
-                        Cells.text(status, "reachable_voters"),
-                        Cells.text(status, "voters"),
-                        Cells.text(status, "revision"));
+                        Cells.text(status.health()),
+                        leader,
+                        status.reachableVoters(),
+                        status.voters(),
+                        status.revision());
     }
 
-    static String problem(JsonNode alarm) {
-        return Cells.text(alarm, "severity") + ": " + Cells.text(alarm, "problem");
+    static String problem(Alarm alarm) {
+        return Cells.text(alarm.severity()) + ": " + Cells.text(alarm.problem());
     }
 
-    private static TextTable table(JsonNode all) {
+    private static TextTable table(StatusReport all) {
         TextTable table = new TextTable(
                         "NODE", "MEMBER", "ROLE", "BALLOT", "LAG", "ROUND TRIP", "USED", "READY", "VERSION")
                 .onlyWide("MEMBER");
-        for (JsonNode member : all.path("members")) {
-            JsonNode status = member.path("status");
-            if (status.isMissingNode()) {
-                table.add(Cells.text(member, "name"), Cells.text(member, "error"));
+        for (StatusReport.Reported member : all.members()) {
+            StatusReport.Own own = member.status();
+            if (own == null) {
+                table.add(Cells.text(member.name()), Cells.text(member.error()));
             } else {
+                MemberStatus status = own.report();
                 table.add(
-                        Cells.text(member, "name"),
-                        Cells.text(member, "member_id"),
-                        Cells.text(member, "role").equals("learner") ? "learner" : Cells.text(status, "role"),
-                        Cells.text(status.path("ballot"), "round"),
-                        Cells.text(status, "lag"),
+                        Cells.text(member.name()),
+                        Cells.text(member.memberId()),
+                        member.role().equals("learner") ? "learner" : Cells.text(status.role()),
+                        Long.toString(status.ballot().round()),
+                        Long.toString(own.lag()),
                         slowestRoundTrip(status),
-                        Cells.bytes(status.at("/space/used_bytes")),
-                        status.path("ready").asBoolean() ? "yes" : "no",
-                        Cells.text(status, "version"));
+                        Cells.bytes(status.space().usedBytes()),
+                        status.ready() ? "yes" : "no",
+                        Cells.text(status.version()));
             }
         }
         return table;
     }
 
-    private static String slowestRoundTrip(JsonNode status) {
-        return status.path("round_trips")
-                .valueStream()
-                .map(trip -> trip.path("millis"))
-                .max(Comparator.comparingDouble(JsonNode::asDouble))
+    private static String slowestRoundTrip(MemberStatus status) {
+        return status.roundTrips().stream()
+                .map(MemberStatus.RoundTrip::millis)
+                .max(Comparator.naturalOrder())
                 .map(millis -> Cells.number(millis) + " ms")
                 .orElse("-");
     }

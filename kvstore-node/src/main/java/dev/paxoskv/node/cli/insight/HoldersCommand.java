@@ -1,17 +1,18 @@
 package dev.paxoskv.node.cli.insight;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import dev.paxoskv.client.internal.http.Call;
+import dev.paxoskv.client.internal.http.RestClient;
+import dev.paxoskv.client.internal.lease.LockWait;
+import dev.paxoskv.client.internal.wire.LockWire;
+import dev.paxoskv.client.internal.wire.UsageWire;
 import dev.paxoskv.node.cli.client.ClientCommand;
-import dev.paxoskv.node.cli.client.Json;
-import dev.paxoskv.node.cli.client.RestClient;
-import dev.paxoskv.node.cli.client.RestPaths;
+import dev.paxoskv.node.cli.client.Received;
 import dev.paxoskv.node.cli.console.CommandFailure;
 import dev.paxoskv.node.cli.console.Console;
 import dev.paxoskv.node.cli.console.ExitCode;
 import dev.paxoskv.node.cli.console.Output;
 import dev.paxoskv.node.cli.console.TextTable;
-import java.util.Locale;
-import java.util.stream.Stream;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -30,7 +31,7 @@ import picocli.CommandLine.Parameters;
             "  paxoskv holders --leases"
         })
 public final class HoldersCommand extends ClientCommand {
-    private static final String MOST = "?limit=1000";
+    private static final int MOST = 1000;
 
     @Parameters(paramLabel = "NAME", arity = "0..1", description = "Show the queue of this lock or election.")
     private @Nullable String name;
@@ -51,30 +52,64 @@ public final class HoldersCommand extends ClientCommand {
             throw new CommandFailure(ExitCode.USAGE, "give either the name of a lock or --leases");
         }
         if (name != null) {
-            print(RestPaths.ofLock(name) + "/queue", "queue", "lease", "remaining", "revision", "key", "value");
+            printQueue(name);
         } else if (leases) {
-            print("/api/v1/usage/leases", "leases", "id", "ttl", "remaining", "keys", "key");
+            printLeases();
         } else {
-            print("/api/v1/locks", "locks", "name", "contenders");
+            printLocks();
         }
         return ExitCode.OK;
     }
 
-    private void print(String path, String list, String... fields) {
+    private void printQueue(String lock) {
+        Received<LockWire.Queue> answer = read(LockWait.path(lock) + "/queue", LockWire.Queue.class);
+        List<LockWire.Waiter> queue = answer.value().queue();
+        TextTable table = new TextTable("LEASE", "REMAINING", "REVISION", "KEY", "VALUE");
+        for (LockWire.Waiter waiter : queue) {
+            LockWire.Life life = waiter.life();
+            table.add(
+                    life == null ? "-" : life.lease(),
+                    life == null ? "-" : Long.toString(life.remaining()),
+                    Long.toString(waiter.revision()),
+                    Cells.text(waiter.key()),
+                    Cells.text(waiter.value()));
+        }
+        print(table, answer, answer.value().count() > queue.size());
+    }
+
+    private void printLeases() {
+        Received<UsageWire.HeldLeases> answer = read("/api/v1/usage/leases", UsageWire.HeldLeases.class);
+        TextTable table = new TextTable("ID", "TTL", "REMAINING", "KEYS", "KEY");
+        for (UsageWire.Held lease : answer.value().leases()) {
+            table.add(
+                    lease.id(),
+                    Long.toString(lease.ttl()),
+                    Long.toString(lease.remaining()),
+                    Integer.toString(lease.keys()),
+                    Cells.text(lease.key()));
+        }
+        print(table, answer, answer.value().more());
+    }
+
+    private void printLocks() {
+        Received<LockWire.All> answer = read("/api/v1/locks", LockWire.All.class);
+        TextTable table = new TextTable("NAME", "CONTENDERS");
+        for (LockWire.Listed lock : answer.value().locks()) {
+            table.add(Cells.text(lock.name()), Integer.toString(lock.contenders()));
+        }
+        print(table, answer, answer.value().more());
+    }
+
+    private <T> Received<T> read(String path, Class<T> type) {
         try (RestClient client = endpoints.connect()) {
-            JsonNode answer = Json.objectOf(client.read(path + MOST));
-            TextTable table = new TextTable(Stream.of(fields)
-                    .map(field -> field.toUpperCase(Locale.ROOT))
-                    .toArray(String[]::new));
-            answer.path(list)
-                    .forEach(row -> table.add(Stream.of(fields)
-                            .map(field -> Cells.text(row, field))
-                            .toArray(String[]::new)));
-            output.print(console, table, () -> answer);
-            if (answer.path("more").asBoolean()
-                    || answer.path("count").asInt() > answer.path(list).size()) {
-                console.err().println("warning: there are too many to show all");
-            }
+            return Received.of(client.send(Call.get(path).with("limit", MOST)), type);
+        }
+    }
+
+    private void print(TextTable table, Received<?> answer, boolean more) {
+        output.print(console, table, answer::json);
+        if (more) {
+            console.err().println("warning: there are too many to show all");
         }
     }
 }

@@ -1,11 +1,15 @@
 package dev.paxoskv.node.cli.insight;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.paxoskv.client.error.PaxosKvException;
+import dev.paxoskv.client.internal.http.Call;
+import dev.paxoskv.client.internal.http.RestClient;
+import dev.paxoskv.client.internal.wire.Rates;
+import dev.paxoskv.client.internal.wire.StatusReport;
+import dev.paxoskv.client.internal.wire.UsageWire;
 import dev.paxoskv.node.cli.client.ClientCommand;
 import dev.paxoskv.node.cli.client.Json;
-import dev.paxoskv.node.cli.client.RestClient;
-import dev.paxoskv.node.cli.client.RestPaths;
+import dev.paxoskv.node.cli.client.Received;
 import dev.paxoskv.node.cli.console.CommandFailure;
 import dev.paxoskv.node.cli.console.Console;
 import dev.paxoskv.node.cli.console.ExitCode;
@@ -40,25 +44,20 @@ public final class TopCommand extends ClientCommand {
     private static final String CSI = "\u001b[";
 
     enum Order {
-        WRITES("writes"),
-        READS("reads"),
-        BYTES("read_bytes", "written_bytes");
+        WRITES,
+        READS,
+        BYTES;
 
-        @SuppressWarnings("ImmutableEnumChecker") // List.of
-        private final List<String> fields;
-
-        Order(String... fields) {
-            this.fields = List.of(fields);
-        }
-
-        double of(JsonNode row) {
-            return fields.stream()
-                    .mapToDouble(field -> row.path(field).asDouble())
-                    .sum();
+        double of(Rates rates) {
+            return switch (this) {
+                case WRITES -> rates.writes();
+                case READS -> rates.reads();
+                case BYTES -> rates.readBytes() + rates.writtenBytes();
+            };
         }
     }
 
-    private JsonNode sizes = Json.object();
+    private @Nullable Received<UsageWire.Sizes> sizes;
     private long sizesDue = System.nanoTime();
 
     @Option(names = "--prefix", paramLabel = "TEXT", description = "Show only the keys that start with this text.")
@@ -102,9 +101,9 @@ public final class TopCommand extends ClientCommand {
             throw new CommandFailure(ExitCode.USAGE, "--interval must be at least 500ms");
         }
         try (RestClient client = endpoints.connect()) {
-            JsonNode report = read(client);
+            Received<TopView> report = read(client);
             if (once || !output.isText() || !isTerminal()) {
-                output.print(console, new TopView(report, order, limit).lines(), () -> report);
+                output.print(console, report.value().lines(), report::json);
             } else {
                 follow(client, lines(report));
             }
@@ -125,7 +124,7 @@ public final class TopCommand extends ClientCommand {
             Thread.sleep(interval);
             try {
                 console.out().print(screen(lines(read(client))));
-            } catch (CommandFailure failure) {
+            } catch (CommandFailure | PaxosKvException failure) {
                 console.out()
                         .print(screen(
                                 (failure.getMessage() + "\nretrying").lines().toList()));
@@ -147,8 +146,8 @@ public final class TopCommand extends ClientCommand {
         return screen + CSI + (lines.size() + 1) + ";1H" + CSI + "J" + CSI + "?7h";
     }
 
-    private List<String> lines(JsonNode report) throws InterruptedException {
-        return new TopView(report, order, limit).fitting(height() - 1);
+    private List<String> lines(Received<TopView> report) throws InterruptedException {
+        return report.value().fitting(height() - 1);
     }
 
     /** The rows of the terminal, which Java does not tell. */
@@ -171,20 +170,26 @@ public final class TopCommand extends ClientCommand {
         }
     }
 
-    private JsonNode read(RestClient client) {
-        RestPaths.Query query = new RestPaths.Query()
+    private Received<TopView> read(RestClient client) {
+        Received<StatusReport> status = Received.of(client.send(DiagnoseCommand.STATUS), StatusReport.class);
+        Received<UsageWire.Load> usage = Received.of(client.send(query("/api/v1/usage")), UsageWire.Load.class);
+        long start = System.nanoTime();
+        if (sizes == null || start - sizesDue >= 0) {
+            sizes = Received.of(client.send(query("/api/v1/usage/sizes")), UsageWire.Sizes.class);
+            sizesDue = System.nanoTime() + pauseAfterSizes(System.nanoTime() - start);
+        }
+        ObjectNode report = Json.object();
+        report.set("status", status.json());
+        report.set("usage", usage.json());
+        report.set("sizes", sizes.json());
+        return new Received<>(new TopView(status.value(), usage.value(), sizes.value(), order, limit), report);
+    }
+
+    private Call query(String path) {
+        return Call.get(path)
                 .with("prefix", prefix)
                 .with("delimiter", delimiter)
                 .with("limit", limit);
-        ObjectNode report = Json.object();
-        report.set("status", Json.objectOf(client.read(DiagnoseCommand.STATUS)));
-        report.set("usage", Json.objectOf(client.read("/api/v1/usage" + query)));
-        long start = System.nanoTime();
-        if (start - sizesDue >= 0) {
-            sizes = Json.objectOf(client.read("/api/v1/usage/sizes" + query));
-            sizesDue = System.nanoTime() + pauseAfterSizes(System.nanoTime() - start);
-        }
-        return report.set("sizes", sizes);
     }
 
     /** A node visits each key for the sizes, and should spend at most 2 % of a core on that. */

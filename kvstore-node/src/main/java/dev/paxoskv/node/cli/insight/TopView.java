@@ -1,21 +1,23 @@
 package dev.paxoskv.node.cli.insight;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import dev.paxoskv.client.internal.wire.Rates;
+import dev.paxoskv.client.internal.wire.StatusReport;
+import dev.paxoskv.client.internal.wire.UsageWire;
 import dev.paxoskv.node.cli.console.TextTable;
 import dev.paxoskv.node.input.Times;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.function.Function;
+import java.util.function.LongFunction;
 import java.util.stream.Stream;
 
 /**
  * The lines of {@code paxoskv top}.
  *
- * @param report the answers of the routes, as {@code status}, {@code usage} and {@code sizes}
  * @param order the rate by which the load is sorted
  */
-record TopView(JsonNode report, TopCommand.Order order, int limit) {
+record TopView(StatusReport status, UsageWire.Load usage, UsageWire.Sizes sizes, TopCommand.Order order, int limit) {
 
     /** Shortens all tables until they fit, and says so. */
     List<String> fitting(int height) {
@@ -24,7 +26,7 @@ record TopView(JsonNode report, TopCommand.Order order, int limit) {
             return lines;
         }
         for (int rows = limit; rows >= 1 && lines.size() >= height; rows--) {
-            lines = new TopView(report, order, rows)
+            lines = new TopView(status, usage, sizes, order, rows)
                     .lines().stream().filter(line -> !line.isEmpty()).toList();
         }
         return Stream.concat(
@@ -34,98 +36,103 @@ record TopView(JsonNode report, TopCommand.Order order, int limit) {
     }
 
     List<String> lines() {
-        JsonNode status = report.path("status");
-        JsonNode usage = report.path("usage");
-        List<String> lines =
-                new ArrayList<>(List.of(DiagnoseCommand.summary(status), totals(usage, report.path("sizes"))));
+        List<String> lines = new ArrayList<>(List.of(DiagnoseCommand.summary(status), totals()));
         DiagnoseCommand.space(status).ifPresent(lines::add);
-        status.path("alarms").forEach(alarm -> lines.add(DiagnoseCommand.problem(alarm)));
+        status.alarms().forEach(alarm -> lines.add(DiagnoseCommand.problem(alarm)));
         section(
                 lines,
-                usage.path("flows").valueStream(),
+                usage.flows().stream(),
                 new TextTable("WAITING", "DELAYED", "MEAN-MILLIS", "REJECTED", "WORK", "WHO WAITS"),
                 row -> List.of(
-                        row.path("waiting").asText(),
-                        row.path("delayed").asText(),
-                        Cells.number(row.path("mean_wait_millis")),
-                        row.path("rejected").asText(),
-                        Cells.text(row, "work"),
+                        String.valueOf(row.waiting()),
+                        String.valueOf(row.delayed()),
+                        Cells.number(row.meanWaitMillis()),
+                        String.valueOf(row.rejected()),
+                        Cells.text(row.work()),
                         Cells.flow(row)));
-        load(lines, usage.path("prefixes"), "PREFIX", Cells::place);
+        load(lines, usage.prefixes().stream().map(Source::ofKeys), "PREFIX");
         section(
                 lines,
-                report.at("/sizes/prefixes").valueStream(),
+                sizes.prefixes().stream(),
                 new TextTable("SIZE", "KEYS", "LARGEST"),
-                row -> List.of(size(row), row.path("keys").asText(), Cells.place(row)));
-        load(lines, usage.path("keys"), "HOT KEY", Cells::place);
-        load(lines, usage.path("clients"), "CLIENT", row -> Cells.client(row) + " (" + Cells.text(row, "api") + ")");
+                row -> List.of(
+                        size(row.bytes(), row.estimated()), String.valueOf(row.keys()), Cells.place(row.place())));
+        load(lines, usage.keys().stream().map(Source::ofKeys), "HOT KEY");
+        load(lines, usage.clients().stream().map(Source::ofClient), "CLIENT");
         section(
                 lines,
-                usage.path("slow_requests").valueStream(),
+                usage.slowRequests().stream(),
                 new TextTable("MILLIS", "TIME", "MEMBER", "CLIENT", "SLOW REQUEST"),
                 row -> List.of(
-                        Cells.number(row.path("millis")),
-                        row.has("time") ? Times.local(Cells.millis(row)) : "-",
-                        Cells.text(row, "member"),
-                        Cells.client(row),
-                        Cells.text(row, "operation") + " " + Cells.place(row)));
+                        Cells.number(row.millis()),
+                        Times.local(row.time().toEpochMilli()),
+                        Cells.text(row.member()),
+                        Cells.client(row.who()),
+                        Cells.text(row.operation()) + " " + Cells.place(row.place())));
         section(
                 lines,
-                usage.path("watchers").valueStream(),
+                usage.watchers().stream(),
                 new TextTable("WATCHERS", "CLIENT", "WATCHED"),
-                row -> List.of(row.path("count").asText(), Cells.client(row), Cells.place(row)));
+                row -> List.of(String.valueOf(row.count()), Cells.client(row.who()), Cells.place(row.place())));
         section(
                 lines,
-                report.at("/sizes/quotas").valueStream(),
+                sizes.quotas().stream(),
                 new TextTable("SIZE", "KEYS", "QUOTA"),
                 row -> List.of(
-                        share(row, "bytes", Cells::bytes), share(row, "keys", JsonNode::asText), Cells.place(row)));
+                        share(row.bytes(), row.maxBytes(), Cells::bytes),
+                        share(row.keys(), row.maxKeys(), Long::toString),
+                        Cells.prefix(row.prefix())));
         return lines;
     }
 
-    private static String totals(JsonNode usage, JsonNode sizes) {
-        List<String> missing = usage.path("missing_members")
-                .valueStream()
-                .map(JsonNode::asText)
-                .toList();
+    private String totals() {
+        List<String> missing = usage.missingMembers();
         return "%s keys, %s. Last minute: %s writes/s, %s reads/s%s%s"
                 .formatted(
-                        sizes.path("keys").asText("?"),
-                        sizes.has("bytes") ? size(sizes) : "size unknown",
-                        Cells.number(usage.at("/total/writes")),
-                        Cells.number(usage.at("/total/reads")),
-                        usage.path("sampled").asBoolean() ? " (sampled)" : "",
+                        sizes.keys(),
+                        size(sizes.bytes(), sizes.estimated()),
+                        Cells.number(usage.total().writes()),
+                        Cells.number(usage.total().reads()),
+                        usage.sampled() ? " (sampled)" : "",
                         missing.isEmpty() ? "" : ", without " + String.join(", ", missing));
     }
 
-    private static String size(JsonNode row) {
-        return (row.path("estimated").asBoolean() ? "~" : "") + Cells.bytes(row.path("bytes"));
+    private static String size(long bytes, boolean estimated) {
+        return (estimated ? "~" : "") + Cells.bytes(bytes);
     }
 
-    private static String share(JsonNode quota, String name, Function<JsonNode, String> format) {
-        JsonNode most = quota.path("max_" + name);
-        return format.apply(quota.path(name)) + (most.asLong() == 0 ? "" : " of " + format.apply(most));
+    private static String share(long used, long most, LongFunction<String> format) {
+        return format.apply(used) + (most == 0 ? "" : " of " + format.apply(most));
     }
 
-    private void load(List<String> lines, JsonNode rows, String title, Function<JsonNode, String> name) {
+    /** The load of keys or of a client. */
+    private record Source(String name, Rates rates) {
+        static Source ofKeys(UsageWire.OfKeys row) {
+            return new Source(Cells.place(row.place()), row.rates());
+        }
+
+        static Source ofClient(UsageWire.OfClient row) {
+            return new Source(Cells.client(row.who()) + " (" + Cells.text(row.api()) + ")", row.rates());
+        }
+    }
+
+    private void load(List<String> lines, Stream<Source> rows, String title) {
+        Comparator<Rates> rising =
+                Comparator.comparingDouble(order::of).thenComparingDouble(TopCommand.Order.BYTES::of);
         section(
                 lines,
-                rows.valueStream()
-                        .sorted(Comparator.comparingDouble(order::of)
-                                .thenComparingDouble(TopCommand.Order.BYTES::of)
-                                .reversed()),
+                rows.sorted(Comparator.comparing(Source::rates, rising.reversed())),
                 new TextTable("WRITES/S", "WRITTEN/S", "READS/S", "READ/S", title),
                 row -> List.of(
-                        Cells.number(row.path("writes")),
-                        Cells.bytes(row.path("written_bytes")),
-                        Cells.number(row.path("reads")),
-                        row.has("read_bytes") ? Cells.bytes(row.path("read_bytes")) : "-",
-                        name.apply(row)));
+                        Cells.number(row.rates().writes()),
+                        Cells.bytes(row.rates().writtenBytes()),
+                        Cells.number(row.rates().reads()),
+                        Cells.bytes(row.rates().readBytes()),
+                        row.name()));
     }
 
-    private void section(
-            List<String> lines, Stream<JsonNode> rows, TextTable table, Function<JsonNode, List<String>> cells) {
-        List<JsonNode> shown = rows.limit(limit).toList();
+    private <T> void section(List<String> lines, Stream<T> rows, TextTable table, Function<T, List<String>> cells) {
+        List<T> shown = rows.limit(limit).toList();
         if (!shown.isEmpty()) {
             shown.forEach(row -> table.add(cells.apply(row).toArray(String[]::new)));
             lines.add("");

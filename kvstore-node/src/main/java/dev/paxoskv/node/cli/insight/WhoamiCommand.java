@@ -1,14 +1,19 @@
 package dev.paxoskv.node.cli.insight;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import dev.paxoskv.client.internal.http.Call;
+import dev.paxoskv.client.internal.http.RestClient;
+import dev.paxoskv.client.internal.wire.AuthWire;
+import dev.paxoskv.client.model.RoleInfo;
 import dev.paxoskv.node.cli.client.ClientCommand;
 import dev.paxoskv.node.cli.client.Json;
-import dev.paxoskv.node.cli.client.RestClient;
+import dev.paxoskv.node.cli.client.Received;
 import dev.paxoskv.node.cli.console.Console;
 import dev.paxoskv.node.cli.console.ExitCode;
 import dev.paxoskv.node.cli.console.Output;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
@@ -29,35 +34,36 @@ public final class WhoamiCommand extends ClientCommand {
     @Override
     public Integer call() {
         try (RestClient client = endpoints.connect()) {
-            JsonNode me = Json.objectOf(client.read("/api/v1/auth/me"));
-            output.print(console, describe(me), me.path("user").asText(), () -> me);
+            Received<AuthWire.Me> answer = Received.of(client.send(Call.get("/api/v1/auth/me")), AuthWire.Me.class);
+            AuthWire.Me me = answer.value();
+            output.print(console, describe(me), Objects.requireNonNullElse(me.user(), ""), answer::json);
         }
         return ExitCode.OK;
     }
 
-    private static String describe(JsonNode me) {
+    private static String describe(AuthWire.Me me) {
+        ArrayNode roles = Json.object().arrayNode();
+        me.roles().forEach(roles::add);
         List<String> lines = new ArrayList<>();
         lines.add(
-                me.path("auth_enabled").asBoolean()
-                        ? Cells.text(me, "user") + ", with the roles " + me.path("roles")
-                        : "authentication is disabled");
-        if (me.path("administrator").asBoolean()) {
+                me.authEnabled() ? Cells.text(me.user()) + ", with the roles " + roles : "authentication is disabled");
+        if (me.administrator()) {
             lines.add(
-                    me.path("cluster_administrator").asBoolean()
+                    me.clusterAdministrator()
                             ? "may do everything"
                             : "may do everything, but needs the certificate of root to change members, users and quotas");
         } else {
-            me.path("permissions")
-                    .forEach(permission -> lines.add(Cells.text(permission, "access") + "\t" + keys(permission)));
+            me.permissions()
+                    .forEach(permission -> lines.add(Cells.text(permission.access()) + "\t" + keys(permission)));
         }
         return String.join("\n", lines);
     }
 
-    private static String keys(JsonNode permission) {
-        if (permission.has("key") || permission.has("key_base64")) {
-            return Cells.text(permission, "key");
+    private static String keys(RoleInfo.Permission permission) {
+        if (permission.key() != null) {
+            return Cells.text(permission.key());
         }
-        boolean ends = permission.has("end") || permission.has("end_base64");
-        return "from " + Cells.text(permission, "start") + (ends ? " before " + Cells.text(permission, "end") : " on");
+        boolean ends = permission.end() != null;
+        return "from " + Cells.text(permission.start()) + (ends ? " before " + Cells.text(permission.end()) : " on");
     }
 }

@@ -1,10 +1,7 @@
 package dev.paxoskv.node.cli.keys;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.paxoskv.client.PaxosKvClient;
 import dev.paxoskv.node.cli.client.ClientCommand;
-import dev.paxoskv.node.cli.client.Json;
-import dev.paxoskv.node.cli.client.RestClient;
-import dev.paxoskv.node.cli.client.RestPaths;
 import dev.paxoskv.node.cli.console.CommandFailure;
 import dev.paxoskv.node.cli.console.Console;
 import dev.paxoskv.node.cli.console.ExitCode;
@@ -37,9 +34,8 @@ public final class CompactCommand extends ClientCommand {
         if (revision < 1) {
             throw new CommandFailure(ExitCode.USAGE, "invalid REVISION " + revision + ": expected 1 or more");
         }
-        ObjectNode body = Json.object().put("revision", Long.toString(revision));
-        try (RestClient client = endpoints.connect()) {
-            client.write("POST", RestPaths.COMPACTIONS, Json.bytes(body), RestClient.JSON);
+        try (PaxosKvClient client = endpoints.client()) {
+            client.admin().compact(revision);
             console.out().println("compacted at revision " + revision);
         }
         return ExitCode.OK;

@@ -1,15 +1,18 @@
 package dev.paxoskv.node.cli.keys;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import dev.paxoskv.client.Keys;
+import dev.paxoskv.client.internal.http.Answer;
+import dev.paxoskv.client.internal.http.Call;
+import dev.paxoskv.client.internal.http.RestClient;
+import dev.paxoskv.client.model.DeleteResult;
 import dev.paxoskv.node.cli.client.ClientCommand;
 import dev.paxoskv.node.cli.client.Json;
-import dev.paxoskv.node.cli.client.RestClient;
+import dev.paxoskv.node.cli.client.Received;
 import dev.paxoskv.node.cli.client.RestPaths;
 import dev.paxoskv.node.cli.console.CommandFailure;
 import dev.paxoskv.node.cli.console.Console;
 import dev.paxoskv.node.cli.console.ExitCode;
 import dev.paxoskv.node.cli.console.Output;
-import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -28,7 +31,6 @@ import picocli.CommandLine.Parameters;
             "  paxoskv del --prefix app/              # every key that starts with app/"
         })
 public final class DelCommand extends ClientCommand {
-    private static final byte[] NO_BODY = {};
 
     @Parameters(paramLabel = "KEY")
     private String key = "";
@@ -54,9 +56,10 @@ public final class DelCommand extends ClientCommand {
         if (prefix) {
             return deletePrefix();
         }
-        Map<String, String> headers = revision == null ? Map.of() : Map.of("If-Match", "\"" + revision + "\"");
         try (RestClient client = endpoints.connect()) {
-            print(client.write("DELETE", RestPaths.ofKey(key), NO_BODY, headers).header("X-KV-Revision"));
+            Call call = Call.write("DELETE", RestPaths.ofKey(key));
+            Answer answer = client.send(revision == null ? call : call.header("If-Match", "\"" + revision + "\""));
+            print(answer.header("X-KV-Revision"));
         }
         return ExitCode.OK;
     }
@@ -69,13 +72,10 @@ public final class DelCommand extends ClientCommand {
         if (key.isEmpty()) {
             throw new CommandFailure(ExitCode.USAGE, "the prefix must not be empty");
         }
-        try (RestClient client = endpoints.connect()) {
-            RestPaths.Query query = new RestPaths.Query().with("prefix", key);
-            JsonNode answer = Json.objectOf(client.write("DELETE", RestPaths.ofRange() + query, NO_BODY, Map.of()));
-            String revision = answer.path("revision").asText();
-            String text = "deleted " + answer.path("deleted").asLong() + " keys at revision " + revision;
-            output.print(console, text, revision, () -> answer);
-        }
+        Received<DeleteResult> result = Received.from(endpoints, client -> client.deleteAll(Keys.prefix(key)));
+        String deletedAt = Long.toString(result.value().revision());
+        String text = "deleted " + result.value().deleted() + " keys at revision " + deletedAt;
+        output.print(console, text, deletedAt, result::json);
         return ExitCode.OK;
     }
 

@@ -1,10 +1,12 @@
 package dev.paxoskv.node.cli.keys;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.paxoskv.client.internal.http.Call;
+import dev.paxoskv.client.internal.http.RestClient;
+import dev.paxoskv.client.internal.wire.KeyCount;
+import dev.paxoskv.client.model.Entry;
 import dev.paxoskv.node.cli.client.ClientCommand;
 import dev.paxoskv.node.cli.client.Json;
-import dev.paxoskv.node.cli.client.RestClient;
 import dev.paxoskv.node.cli.client.RestPaths;
 import dev.paxoskv.node.cli.console.Causes;
 import dev.paxoskv.node.cli.console.CommandFailure;
@@ -88,13 +90,11 @@ public final class ExportCommand extends ClientCommand {
 
     private void export(OutputStream out) {
         try (RestClient client = endpoints.connect()) {
-            RestPaths.Query counted =
-                    read.query(client, console).with("prefix", prefix).with("count_only", true);
-            JsonNode count = Json.objectOf(client.read(RestPaths.ofRange() + counted));
-            try (ProgressBar bar =
-                    new ProgressBar(console, "keys", count.path("count").asLong())) {
-                KeyPages.read(client, read.query(client, console), prefix, false, Long.MAX_VALUE, item -> {
-                    write(out, entry(item));
+            Call first = read.call(RestPaths.KV, client, console);
+long count = client.send(first.with("prefix", prefix).flag("count_only", true), KeyCount.class).count();
+try (ProgressBar bar = new ProgressBar(console, "keys", count)) {
+                KeyPages.read(client, first, prefix, false, Long.MAX_VALUE, item -> {
+                    write(out, entry(item.value()));
                     bar.show(++exported);
                     return !hasFailed(out);
                 });
@@ -111,14 +111,11 @@ public final class ExportCommand extends ClientCommand {
         return out instanceof PrintStream printed && printed.checkError();
     }
 
-    private static ObjectNode entry(JsonNode item) {
+    private static ObjectNode entry(Entry item) {
         ObjectNode entry = Json.object();
-        for (String field : new String[] {"key", "key_base64", "value", "value_base64"}) {
-            if (item.has(field)) {
-                entry.set(field, item.get(field));
-            }
-        }
-        return entry;
+        Json.putBytes(entry, "key", item.key().toByteArray());
+Json.putBytes(entry, "value", item.value().toByteArray());
+return entry;
     }
 
     private static void write(OutputStream out, ObjectNode line) {

@@ -1,12 +1,13 @@
 package dev.paxoskv.node.cli.keys;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.paxoskv.node.cli.client.Answer;
+import dev.paxoskv.client.internal.http.Answer;
+import dev.paxoskv.client.internal.http.RestClient;
+import dev.paxoskv.client.model.Bytes;
+import dev.paxoskv.client.model.Entry;
 import dev.paxoskv.node.cli.client.ClientCommand;
 import dev.paxoskv.node.cli.client.Json;
 import dev.paxoskv.node.cli.client.OneLine;
-import dev.paxoskv.node.cli.client.RestClient;
+import dev.paxoskv.node.cli.client.Received;
 import dev.paxoskv.node.cli.client.RestPaths;
 import dev.paxoskv.node.cli.console.Console;
 import dev.paxoskv.node.cli.console.ExitCode;
@@ -53,10 +54,11 @@ public final class GetCommand extends ClientCommand {
     public Integer call() {
         try (RestClient client = endpoints.connect()) {
             if (prefix) {
-                KeyPages.read(client, read.query(client, console), key, false, Long.MAX_VALUE, this::print);
+                KeyPages.read(
+                        client, read.call(RestPaths.KV, client, console), key, false, Long.MAX_VALUE, this::print);
                 return ExitCode.OK;
             }
-            Answer answer = client.read(RestPaths.ofKey(key) + read.query(client, console));
+            Answer answer = client.send(read.call(RestPaths.ofKey(key), client, console));
             if (output.isRaw() || (output.isText() && !output.isWide())) {
                 console.out().writeBytes(answer.body());
             } else {
@@ -66,31 +68,23 @@ public final class GetCommand extends ClientCommand {
         return ExitCode.OK;
     }
 
-    private boolean print(JsonNode item) {
+    private boolean print(Received<Entry> item) {
         if (output.isRaw()) {
-            Output.printBytes(console, Json.bytesOf(item, "value"));
+            Output.printBytes(console, item.value().value().toByteArray());
         } else {
-            output.print(console, line(item), "", () -> item);
+            output.print(console, line(item.value()), "", item::json);
         }
         return !console.out().checkError();
     }
 
-    private String line(JsonNode item) {
-        String revisions = output.isWide() ? OneLine.revisions(item) : "";
-        return OneLine.of(item, "key") + revisions + "\t" + OneLine.of(item, "value");
+    private String line(Entry entry) {
+        String revisions =
+                output.isWide() ? OneLine.revisions(entry.modRevision(), entry.version(), entry.lease()) : "";
+        return OneLine.of(entry.key()) + revisions + "\t" + OneLine.of(entry.value());
     }
 
-    private ObjectNode described(Answer answer) {
-        ObjectNode json = Json.object();
-        json.put("key", key);
-        Json.putBytes(json, "value", answer.body());
-        json.put("create_revision", answer.header("X-KV-Create-Revision"));
-        json.put("mod_revision", answer.modRevision());
-        json.put("version", answer.header("X-KV-Version"));
-        if (!answer.header("X-KV-Lease").isEmpty()) {
-            json.put("lease", answer.header("X-KV-Lease"));
-        }
-        json.put("revision", answer.header("X-KV-Revision"));
-        return json;
+    private Received<Entry> described(Answer answer) {
+        Entry entry = answer.entry(Bytes.of(key));
+        return new Received<>(entry, Json.of(entry).put("revision", answer.header("X-KV-Revision")));
     }
 }

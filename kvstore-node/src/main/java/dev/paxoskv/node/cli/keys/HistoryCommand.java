@@ -1,15 +1,18 @@
 package dev.paxoskv.node.cli.keys;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.paxoskv.client.internal.http.Call;
+import dev.paxoskv.client.internal.http.RestClient;
+import dev.paxoskv.client.model.HistoryPage;
 import dev.paxoskv.node.cli.client.ClientCommand;
-import dev.paxoskv.node.cli.client.Json;
 import dev.paxoskv.node.cli.client.OneLine;
-import dev.paxoskv.node.cli.client.RestClient;
+import dev.paxoskv.node.cli.client.Received;
 import dev.paxoskv.node.cli.client.RestPaths;
 import dev.paxoskv.node.cli.console.CommandFailure;
 import dev.paxoskv.node.cli.console.Console;
 import dev.paxoskv.node.cli.console.ExitCode;
 import dev.paxoskv.node.cli.console.Output;
+import java.util.Objects;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -63,29 +66,30 @@ public final class HistoryCommand extends ClientCommand {
         long left = limit;
         String cursor = null;
         do {
-            RestPaths.Query query = new RestPaths.Query()
+            Call call = Call.get(RestPaths.HISTORY)
                     .with("key", key)
                     .with("limit", Math.min(left, PAGE))
                     .with("cursor", cursor);
-            JsonNode page = Json.objectOf(client.read(RestPaths.HISTORY + query));
-            for (JsonNode version : page.path("items")) {
-                print(version);
+            Received<HistoryPage> page = Received.of(client.send(call), HistoryPage.class);
+            for (Received<HistoryPage.Version> version : page.each(HistoryPage::items)) {
+                print(version.value(), version.json());
                 left--;
             }
-            cursor = page.path("cursor").asText("");
+            cursor = Objects.requireNonNullElse(page.value().cursor(), "");
         } while (!cursor.isEmpty() && left > 0 && !console.out().checkError());
     }
 
-    private void print(JsonNode version) {
-        boolean deleted = version.path("deleted").asBoolean();
+    private void print(HistoryPage.Version version, JsonNode json) {
+        boolean deleted = version.deleted();
         if (!output.isRaw()) {
-            String value = deleted ? "\\deleted" : OneLine.of(version, "value");
+            String value = deleted ? "\\deleted" : OneLine.of(version.value());
             String before = output.isWide()
-                    ? OneLine.revisions(version).substring(1)
-                    : version.path("mod_revision").asText();
-            output.print(console, time.of(version) + before + "\t" + value, "", () -> version);
+                    ? OneLine.revisions(version.modRevision(), version.version(), version.lease())
+                            .substring(1)
+                    : Long.toString(version.modRevision());
+            output.print(console, time.of(version.time()) + before + "\t" + value, "", () -> json);
         } else if (!deleted) {
-            Output.printBytes(console, Json.bytesOf(version, "value"));
+            Output.printBytes(console, version.value().toByteArray());
         }
     }
 }

@@ -1,23 +1,16 @@
 package dev.paxoskv.node.cli.keys;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.paxoskv.node.cli.client.Answer;
+import dev.paxoskv.client.internal.http.RestClient;
+import dev.paxoskv.client.internal.wire.TxnBody;
+import dev.paxoskv.client.model.Bytes;
+import dev.paxoskv.client.model.TxnResult;
+import dev.paxoskv.node.cli.client.BulkWrites;
 import dev.paxoskv.node.cli.client.EndpointOptions;
-import dev.paxoskv.node.cli.client.Json;
-import dev.paxoskv.node.cli.client.Problem;
-import dev.paxoskv.node.cli.client.RestClient;
-import dev.paxoskv.node.cli.client.RestClient.Attempt;
-import dev.paxoskv.node.cli.client.RestPaths;
-import dev.paxoskv.node.cli.client.Waiting;
 import dev.paxoskv.node.cli.console.CommandFailure;
 import dev.paxoskv.node.cli.console.Console;
 import dev.paxoskv.node.cli.imports.ImportEntry;
 import java.nio.ByteBuffer;
-import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Base64;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -30,10 +23,6 @@ final class ImportBatches implements AutoCloseable {
     private static final int MAX_KEYS = 128;
     /** Of keys and values; a node accepts 1.5 MiB. A larger value gets a transaction of its own. */
     private static final int MAX_BYTES = 1 << 20;
-    /** JSON needs up to six bytes for a control character, and base64 only a third more than the bytes. */
-    private static final int MOST_CONTROL_CHARACTERS = 8;
-
-    private static final Duration PATIENCE = Duration.ofMinutes(2);
 
     private final RestClient client;
     private final Console console;
@@ -88,9 +77,7 @@ final class ImportBatches implements AutoCloseable {
     }
 
     private void write(List<ImportEntry> entries) {
-        boolean succeeded =
-                send(Json.bytes(transaction(entries))).path("succeeded").asBoolean();
-        if (succeeded) {
+        if (send(transaction(entries)).succeeded()) {
             written += entries.size();
         } else if (entries.size() == 1) {
             kept++;
@@ -99,62 +86,26 @@ final class ImportBatches implements AutoCloseable {
         }
     }
 
-    private ObjectNode transaction(List<ImportEntry> entries) {
-        ObjectNode transaction = Json.object();
-        ArrayNode conditions = transaction.putArray("compare");
-        ArrayNode operations = transaction.putArray("success");
+    private TxnBody transaction(List<ImportEntry> entries) {
+        List<TxnBody.Condition> conditions = new ArrayList<>();
+        List<TxnBody.Step> puts = new ArrayList<>();
         for (ImportEntry entry : entries) {
-            ObjectNode operation = operations.addObject().putObject("put");
-            put(put(operation, "key", entry.keyBytes()), "value", entry.valueBytes());
+            Bytes key = Bytes.of(entry.keyBytes());
+            puts.add(new TxnBody.Step(new TxnBody.Put(key, Bytes.of(entry.valueBytes()), null), null, null));
             if (ifAbsent) {
-                put(conditions.addObject(), "key", entry.keyBytes()).put("version", "0");
+                conditions.add(new TxnBody.Condition(key, "=", /* version= */ 0L, null, null, null, null));
             }
         }
-        return transaction;
+        return new TxnBody(conditions, puts, List.of());
     }
 
-    private static ObjectNode put(ObjectNode target, String name, byte[] bytes) {
-        int controls = 0;
-        for (byte each : bytes) {
-            controls += each >= 0 && each < ' ' ? 1 : 0;
-        }
-        if (controls > bytes.length / MOST_CONTROL_CHARACTERS) {
-            target.put(name + "_base64", Base64.getEncoder().encodeToString(bytes));
-        } else {
-            Json.putBytes(target, name, bytes);
-        }
-        return target;
-    }
-
-    private JsonNode send(byte[] body) {
+    private TxnResult send(TxnBody transaction) {
         sent = true;
-        Waiting waiting = new Waiting(console, PATIENCE);
-        while (true) {
-            Attempt attempt = client.repeat("POST", RestPaths.TXN, body, RestClient.JSON);
-            if (attempt instanceof Attempt.Answered(Answer answer) && answer.isSuccess()) {
-                return Json.objectOf(answer);
-            }
-            CommandFailure failure = passingFailure(attempt);
-            if (waiting.isOver()) {
-                throw resumable(failure);
-            }
-            waiting.pause("waiting for the cluster: " + failure.getMessage());
+        try {
+            return BulkWrites.commit(client, console, transaction);
+        } catch (CommandFailure failure) {
+            throw resumable(failure);
         }
-    }
-
-    /** Returns a failure after which a retry may succeed. Throws any other. */
-    private CommandFailure passingFailure(Attempt attempt) {
-        return switch (attempt) {
-            case Attempt.Unreached(CommandFailure failure) -> failure;
-            case Attempt.Unknown(CommandFailure failure) -> failure;
-            case Attempt.Answered(Answer answer) -> {
-                Problem problem = Problem.of(answer);
-                if (!problem.isPassing()) {
-                    throw resumable(problem.asFailure());
-                }
-                yield problem.asFailure();
-            }
-        };
     }
 
     /** Adds to a failure what was imported before it. */

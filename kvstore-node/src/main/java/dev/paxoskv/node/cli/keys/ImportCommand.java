@@ -1,9 +1,7 @@
 package dev.paxoskv.node.cli.keys;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.paxoskv.client.internal.input.TextReader;
 import dev.paxoskv.node.cli.client.ClientCommand;
-import dev.paxoskv.node.cli.client.Json;
 import dev.paxoskv.node.cli.client.OneLine;
 import dev.paxoskv.node.cli.console.CommandFailure;
 import dev.paxoskv.node.cli.console.Console;
@@ -99,10 +97,7 @@ public final class ImportCommand extends ClientCommand {
     }
 
     private void print(ImportEntry entry) {
-        ObjectNode item = Json.object();
-        Json.putBytes(item, "key", entry.keyBytes());
-        Json.putBytes(item, "value", entry.valueBytes());
-        console.out().println(OneLine.of(item, "key") + "\t" + OneLine.of(item, "value"));
+        console.out().println(OneLine.of(entry.keyBytes()) + "\t" + OneLine.of(entry.valueBytes()));
         listed++;
     }
 

@@ -1,14 +1,21 @@
 package dev.paxoskv.node.cli.keys;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.paxoskv.node.cli.client.Json;
-import dev.paxoskv.node.cli.client.RestClient;
+import dev.paxoskv.client.internal.http.Answer;
+import dev.paxoskv.client.internal.http.Call;
+import dev.paxoskv.client.internal.http.RestClient;
+import dev.paxoskv.client.model.Bytes;
+import dev.paxoskv.client.model.Entry;
+import dev.paxoskv.client.model.KeyPage;
+import dev.paxoskv.node.cli.client.OneLine;
+import dev.paxoskv.node.cli.client.Received;
 import dev.paxoskv.node.cli.client.RestPaths;
-import java.util.Arrays;
-import java.util.Comparator;
+import dev.paxoskv.node.cli.console.Console;
+import dev.paxoskv.node.cli.console.Output;
 import java.util.List;
+import java.util.Objects;
+import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Lists keys page by page at one revision, so that memory use does not grow with the store. */
@@ -26,56 +33,58 @@ final class KeyPages {
      */
     static void read(
             RestClient client,
-            RestPaths.Query query,
+            Call query,
             @Nullable String prefix,
             boolean keysOnly,
             long limit,
-            Predicate<JsonNode> item) {
+            Predicate<Received<Entry>> item) {
         long left = limit;
-        RestPaths.Query next = query;
+        Call next = query;
         while (true) {
-            next.with("prefix", prefix)
-                    .with("keys_only", keysOnly ? true : null)
-                    .with("limit", Math.min(left, PAGE));
-            JsonNode page = Json.objectOf(client.read(RestPaths.ofRange() + next));
+            Call call = next.with("prefix", prefix).flag("keys_only", keysOnly).with("limit", Math.min(left, PAGE));
+            Received<KeyPage> page = Received.of(client.send(call), KeyPage.class);
             boolean wanted = true;
-            for (JsonNode each : page.path("items")) {
+            for (Received<Entry> each : page.each(KeyPage::items)) {
                 wanted = item.test(each);
                 left--;
             }
-            String cursor = page.path("cursor").asText("");
+            String cursor = Objects.requireNonNullElse(page.value().cursor(), "");
             if (cursor.isEmpty() || left <= 0 || !wanted) {
                 return;
             }
-            next = new RestPaths.Query().with("cursor", cursor);
+            next = Call.get(RestPaths.KV).with("cursor", cursor);
         }
     }
 
+    /** A key or a folder to print. {@code details} are the columns after its name. */
+    record Row(Bytes name, String details, JsonNode json) {
+        /** Returns whether to continue. */
+        boolean print(Console console, Output output) {
+            if (output.isRaw()) {
+                Output.printBytes(console, name.toByteArray());
+            } else {
+                output.print(console, OneLine.of(name) + details, "", () -> json);
+            }
+            return !console.out().checkError();
+        }
+    }
+
+    record Rows(List<Row> rows, @Nullable String cursor) {}
+
     /**
-     * Reads the pages of a folder or a search, which repeat their parameters. Passes on folders and keys in one order.
+     * Reads the pages of a folder or a search, which repeat their parameters.
      *
-     * @param target the path with its query
-     * @return the number of items that were passed on
+     * @return the number of rows that were passed on
      */
-    static long browse(RestClient client, String target, long limit, Predicate<JsonNode> item) {
+    static long browse(RestClient client, Call call, long limit, Function<Answer, Rows> reader, Predicate<Row> row) {
         long count = 0;
         String cursor = "";
         do {
-            JsonNode page = Json.objectOf(client.read(
-                    target + "&limit=" + Math.min(limit - count, PAGE) + "&cursor=" + RestPaths.escape(cursor)));
-            List<JsonNode> items = Stream.concat(
-                            page.path("folders").valueStream(),
-                            page.path("items").valueStream())
-                    .sorted(Comparator.comparing(each -> Json.bytesOf(each, nameField(each)), Arrays::compareUnsigned))
-                    .toList();
-            count += items.size();
-            cursor = items.stream().allMatch(item) ? page.path("cursor").asText("") : "";
+            Rows page = reader.apply(client.send(
+                    call.with("limit", Math.min(limit - count, PAGE)).with("cursor", cursor)));
+            count += page.rows().size();
+            cursor = page.rows().stream().allMatch(row) ? Objects.requireNonNullElse(page.cursor(), "") : "";
         } while (!cursor.isEmpty() && count < limit);
         return count;
-    }
-
-    /** The field with the name of a folder or a key. */
-    static String nameField(JsonNode item) {
-        return item.has("count") ? "prefix" : "key";
     }
 }

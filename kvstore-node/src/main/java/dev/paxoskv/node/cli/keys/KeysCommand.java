@@ -1,16 +1,24 @@
 package dev.paxoskv.node.cli.keys;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import dev.paxoskv.client.internal.http.Answer;
+import dev.paxoskv.client.internal.http.Call;
+import dev.paxoskv.client.internal.http.RestClient;
+import dev.paxoskv.client.internal.wire.FolderPage;
+import dev.paxoskv.client.model.Entry;
 import dev.paxoskv.node.cli.client.ClientCommand;
-import dev.paxoskv.node.cli.client.Json;
 import dev.paxoskv.node.cli.client.OneLine;
-import dev.paxoskv.node.cli.client.RestClient;
+import dev.paxoskv.node.cli.client.Received;
 import dev.paxoskv.node.cli.client.RestPaths;
 import dev.paxoskv.node.cli.console.CommandFailure;
 import dev.paxoskv.node.cli.console.Console;
 import dev.paxoskv.node.cli.console.ExitCode;
 import dev.paxoskv.node.cli.console.Output;
+import dev.paxoskv.node.cli.keys.KeyPages.Row;
+import dev.paxoskv.node.cli.keys.KeyPages.Rows;
 import dev.paxoskv.node.cli.usage.PrefixOption;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -80,31 +88,39 @@ public final class KeysCommand extends ClientCommand {
         }
         String prefix = option == null ? argument : PrefixOption.prefix(argument, option);
         try (RestClient client = endpoints.connect()) {
+            Call call = read.call(RestPaths.KV, client, console);
             if (delimiter == null) {
-                KeyPages.read(client, read.query(client, console), prefix, true, limit, this::print);
+                KeyPages.read(client, call, prefix, true, limit, this::print);
             } else {
-                KeyPages.browse(
-                        client,
-                        RestPaths.ofRange()
-                                + read.query(client, console)
-                                        .with("prefix", prefix)
-                                        .with("delimiter", delimiter),
-                        limit,
-                        this::print);
+                Call folder = call.with("prefix", prefix).with("delimiter", delimiter);
+                KeyPages.browse(client, folder, limit, this::rows, row -> row.print(console, output));
             }
         }
         return ExitCode.OK;
     }
 
-    private boolean print(JsonNode item) {
-        String name = KeyPages.nameField(item);
-        if (output.isRaw()) {
-            Output.printBytes(console, Json.bytesOf(item, name));
-        } else {
-            String revisions = output.isWide() ? OneLine.revisions(item) : "";
-            String details = item.has("count") ? "\t" + item.path("count").asText() : revisions;
-            output.print(console, OneLine.of(item, name) + details, "", () -> item);
+    private boolean print(Received<Entry> item) {
+        Entry entry = item.value();
+        String details = revisions(entry.modRevision(), entry.version(), entry.lease());
+        return new Row(entry.key(), details, item.json()).print(console, output);
+    }
+
+    /** Returns folders and keys in one order. */
+    private Rows rows(Answer answer) {
+        Received<FolderPage> page = Received.of(answer, FolderPage.class);
+        List<Row> rows = new ArrayList<>();
+        for (Received<FolderPage.Child> each : page.each(FolderPage::folders)) {
+            rows.add(new Row(each.value().prefix(), "\t" + each.value().count(), each.json()));
         }
-        return !console.out().checkError();
+        for (Received<FolderPage.Item> each : page.each(FolderPage::items)) {
+            FolderPage.Item item = each.value();
+            rows.add(new Row(item.key(), revisions(item.modRevision(), item.version(), item.lease()), each.json()));
+        }
+        rows.sort(Comparator.comparing(Row::name));
+        return new Rows(rows, page.value().cursor());
+    }
+
+    private String revisions(long modRevision, long version, @Nullable String lease) {
+        return output.isWide() ? OneLine.revisions(modRevision, version, lease) : "";
     }
 }

@@ -2,10 +2,11 @@ package dev.paxoskv.node.cli.keys;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.paxoskv.node.cli.client.Answer;
+import dev.paxoskv.client.internal.http.Answer;
+import dev.paxoskv.client.internal.http.Call;
+import dev.paxoskv.client.internal.http.RestClient;
 import dev.paxoskv.node.cli.client.ClientCommand;
 import dev.paxoskv.node.cli.client.Json;
-import dev.paxoskv.node.cli.client.RestClient;
 import dev.paxoskv.node.cli.client.RestPaths;
 import dev.paxoskv.node.cli.console.Causes;
 import dev.paxoskv.node.cli.console.CommandFailure;
@@ -17,7 +18,6 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
@@ -69,8 +69,8 @@ public final class PutCommand extends ClientCommand {
     public Integer call() {
         byte[] bytes = valueBytes();
         try (RestClient client = endpoints.connect()) {
-            Answer answer = client.write("PUT", RestPaths.ofKey(key) + expiry.query(), bytes, condition.headers());
-            print(answer);
+            Call call = Call.write("PUT", RestPaths.ofKey(key)).bytes(bytes);
+            print(client.send(condition.addTo(expiry.addTo(call))));
         }
         return ExitCode.OK;
     }
@@ -136,11 +136,11 @@ public final class PutCommand extends ClientCommand {
         @Option(names = "--if-absent", description = "Write only if the key does not exist, else exit with code 4.")
         private boolean absent;
 
-        Map<String, String> headers() {
+        Call addTo(Call call) {
             if (absent) {
-                return Map.of("If-None-Match", "*");
+                return call.header("If-None-Match", "*");
             }
-            return revision == null ? Map.of() : Map.of("If-Match", "\"" + revision + "\"");
+            return revision == null ? call : call.header("If-Match", "\"" + revision + "\"");
         }
     }
 
@@ -156,8 +156,8 @@ public final class PutCommand extends ClientCommand {
                 description = "Delete the key after this time, such as 30s or 1h.")
         private @Nullable Long ttl;
 
-        String query() {
-            return new RestPaths.Query().with("lease", lease).with("ttl", ttl).toString();
+        Call addTo(Call call) {
+            return call.with("lease", lease).with("ttl", ttl);
         }
     }
 }

@@ -1,8 +1,8 @@
 package dev.paxoskv.node.cli.keys;
 
+import dev.paxoskv.client.internal.http.Call;
+import dev.paxoskv.client.internal.http.RestClient;
 import dev.paxoskv.node.cli.client.Points;
-import dev.paxoskv.node.cli.client.RestClient;
-import dev.paxoskv.node.cli.client.RestPaths;
 import dev.paxoskv.node.cli.console.CommandFailure;
 import dev.paxoskv.node.cli.console.Console;
 import dev.paxoskv.node.cli.console.ExitCode;
@@ -33,8 +33,8 @@ final class ReadOptions {
                     + " (default: ${DEFAULT-VALUE}).")
     private Consistency consistency = Consistency.LINEARIZABLE;
 
-    /** Returns the parameters of a read. The first call asks for the revision of a time, and later ones keep it. */
-    RestPaths.Query query(RestClient client, Console console) {
+    /** Returns a read of a path. The first call asks for the revision of a time, and later ones keep it. */
+    Call call(String path, RestClient client, Console console) {
         Consistency unusual = consistency == Consistency.LINEARIZABLE ? null : consistency;
         if (at != null) {
             if (revision != null) {
@@ -46,7 +46,7 @@ final class ReadOptions {
             }
             at = null;
         }
-        return new RestPaths.Query().with("revision", revision).with("consistency", unusual);
+        return Call.get(path).with("revision", revision).with("consistency", unusual);
     }
 
     /** Whether an older state is asked for. */

@@ -1,15 +1,19 @@
 package dev.paxoskv.node.cli.keys;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import dev.paxoskv.client.internal.http.Answer;
+import dev.paxoskv.client.internal.http.Call;
+import dev.paxoskv.client.internal.http.RestClient;
+import dev.paxoskv.client.model.SearchPage;
 import dev.paxoskv.node.cli.client.ClientCommand;
-import dev.paxoskv.node.cli.client.Json;
 import dev.paxoskv.node.cli.client.OneLine;
-import dev.paxoskv.node.cli.client.RestClient;
-import dev.paxoskv.node.cli.client.RestPaths;
+import dev.paxoskv.node.cli.client.Received;
 import dev.paxoskv.node.cli.console.CommandFailure;
 import dev.paxoskv.node.cli.console.Console;
 import dev.paxoskv.node.cli.console.ExitCode;
 import dev.paxoskv.node.cli.console.Output;
+import dev.paxoskv.node.cli.keys.KeyPages.Row;
+import dev.paxoskv.node.cli.keys.KeyPages.Rows;
+import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -68,26 +72,29 @@ public final class SearchCommand extends ClientCommand {
         if (text.isEmpty()) {
             throw new CommandFailure(ExitCode.USAGE, "the text must not be empty");
         }
-        RestPaths.Query query = new RestPaths.Query()
+        Call call = Call.get("/api/v1/search")
                 .with("q", text)
                 .with("prefix", prefix)
                 .with("in", in.name().toLowerCase(Locale.ROOT))
                 .with("ignore_case", ignoreCase);
         try (RestClient client = endpoints.connect()) {
-            return KeyPages.browse(client, "/api/v1/search" + query, limit, this::print) > 0
+            return KeyPages.browse(client, call, limit, this::rows, row -> row.print(console, output)) > 0
                     ? ExitCode.OK
                     : ExitCode.NOT_FOUND;
         }
     }
 
-    private boolean print(JsonNode item) {
-        if (output.isRaw()) {
-            Output.printBytes(console, Json.bytesOf(item, "key"));
-        } else {
-            String revisions = output.isWide() ? OneLine.revisions(item) : "";
-            String excerpt = item.has("excerpt") ? "\t" + OneLine.of(item, "excerpt") : "";
-            output.print(console, OneLine.of(item, "key") + revisions + excerpt, "", () -> item);
-        }
-        return !console.out().checkError();
+    private Rows rows(Answer answer) {
+        Received<SearchPage> page = Received.of(answer, SearchPage.class);
+        List<Row> rows = page.each(SearchPage::items).stream().map(this::row).toList();
+        return new Rows(rows, page.value().cursor());
+    }
+
+    private Row row(Received<SearchPage.Match> item) {
+        SearchPage.Match match = item.value();
+        String revisions =
+                output.isWide() ? OneLine.revisions(match.modRevision(), match.version(), match.lease()) : "";
+        String excerpt = match.excerpt() == null ? "" : "\t" + OneLine.of(match.excerpt());
+        return new Row(match.key(), revisions + excerpt, item.json());
     }
 }

@@ -1,6 +1,5 @@
 package dev.paxoskv.node.cli.keys;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.paxoskv.node.input.Times;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
@@ -15,13 +14,12 @@ final class TimeColumn {
             description = "Start each line of the table with the time of its revision (default: on a terminal).")
     private @Nullable Boolean wanted;
 
-    /** Returns the start of a line for an object with the field {@code time}. {@code --at} accepts the text. */
-    String of(JsonNode dated) {
+    /** Returns the start of a line. {@code --at} accepts the text. */
+    String of(@Nullable Instant time) {
         if (!(wanted == null ? isOnTerminal() : wanted)) {
             return "";
         }
-        String time = dated.path("time").asText("");
-        return time.isEmpty() ? "-\t" : Times.local(Instant.parse(time).toEpochMilli()) + "\t";
+        return time == null ? "-\t" : Times.local(time.toEpochMilli()) + "\t";
     }
 
     @SuppressWarnings("SystemConsoleNull") // it is null without a terminal since Java 25

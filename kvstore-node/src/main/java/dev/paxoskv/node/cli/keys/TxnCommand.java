@@ -5,10 +5,12 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
-import com.fasterxml.jackson.databind.JsonNode;
+import dev.paxoskv.client.internal.http.Answer;
+import dev.paxoskv.client.internal.http.Call;
+import dev.paxoskv.client.internal.http.RestClient;
+import dev.paxoskv.client.model.TxnResult;
 import dev.paxoskv.node.cli.client.ClientCommand;
-import dev.paxoskv.node.cli.client.Json;
-import dev.paxoskv.node.cli.client.RestClient;
+import dev.paxoskv.node.cli.client.Received;
 import dev.paxoskv.node.cli.client.RestPaths;
 import dev.paxoskv.node.cli.console.CommandFailure;
 import dev.paxoskv.node.cli.console.Console;
@@ -53,9 +55,10 @@ public final class TxnCommand extends ClientCommand {
     public Integer call() {
         byte[] body = read();
         try (RestClient client = endpoints.connect()) {
-            JsonNode answer = Json.objectOf(client.write("POST", RestPaths.TXN, body, RestClient.JSON));
-            console.out().println(Json.print(answer));
-            return answer.path("succeeded").asBoolean() ? ExitCode.OK : ExitCode.CONFLICT;
+            Answer answer = client.send(Call.write("POST", RestPaths.TXN).json(body));
+            Received<TxnResult> result = Received.of(answer, TxnResult.class);
+            console.out().println(result.json());
+            return result.value().succeeded() ? ExitCode.OK : ExitCode.CONFLICT;
         }
     }
 

@@ -1,11 +1,16 @@
 package dev.paxoskv.node.cli.keys;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.paxoskv.client.internal.http.Answer;
+import dev.paxoskv.client.internal.http.Call;
+import dev.paxoskv.client.internal.http.EventStream;
+import dev.paxoskv.client.internal.http.RestClient;
+import dev.paxoskv.client.model.RevisionTime;
+import dev.paxoskv.client.model.WatchEvent;
 import dev.paxoskv.node.cli.client.ClientCommand;
-import dev.paxoskv.node.cli.client.EventStream;
 import dev.paxoskv.node.cli.client.Json;
 import dev.paxoskv.node.cli.client.OneLine;
+import dev.paxoskv.node.cli.client.Received;
 import dev.paxoskv.node.cli.client.RestPaths;
 import dev.paxoskv.node.cli.client.Waiting;
 import dev.paxoskv.node.cli.console.CommandFailure;
@@ -76,22 +81,21 @@ public final class WatchCommand extends ClientCommand {
         if (limit < 1) {
             throw new CommandFailure(ExitCode.USAGE, "--limit must be 1 or more (got " + limit + ")");
         }
-        String path = RestPaths.WATCH
-                + new RestPaths.Query()
-                        .with("key", single)
-                        .with("prefix", start)
-                        .with("from_revision", fromRevision);
-        try (EventStream events = new EventStream(endpoints, new Waiting(console, FOR_EVER))) {
-            events.read(path, this::print);
+        Call call = Call.get(RestPaths.WATCH)
+                .with("key", single)
+                .with("prefix", start)
+                .with("from_revision", fromRevision);
+        try (RestClient client = endpoints.connect()) {
+            new EventStream(client, call, new Waiting(console, FOR_EVER)::say).read(this::print);
         }
         return ExitCode.OK;
     }
 
     /** Prints the changes of a revision. Returns whether to continue. */
-    private boolean print(String data) {
-        JsonNode revision = Json.parse(data);
-        for (JsonNode change : revision.path("changes")) {
-            print(revision, change);
+    private boolean print(Answer data) {
+        Received<WatchEvent> event = Received.of(data, WatchEvent.class);
+        for (Received<WatchEvent.Change> change : event.each(WatchEvent::changes)) {
+            print(event.value(), change.value(), change.json());
             limit--;
             if (limit == 0) {
                 return false;
@@ -100,34 +104,21 @@ public final class WatchCommand extends ClientCommand {
         return !console.out().checkError(); // flushes too
     }
 
-    private void print(JsonNode revision, JsonNode change) {
+    private void print(WatchEvent event, WatchEvent.Change change, ObjectNode json) {
         if (!output.isRaw()) {
-            output.print(
-                    console,
-                    time.of(revision) + line(revision.path("revision").asText(), change),
-                    "",
-                    () -> withRevision(revision, change));
-        } else if (hasValue(change)) {
-            Output.printBytes(console, Json.bytesOf(change, "value"));
+            String line = time.of(event.time()) + line(event.revision(), change);
+            output.print(console, line, "", () -> withRevision(event, json));
+        } else if (!change.deleted()) {
+            Output.printBytes(console, change.value().toByteArray());
         }
     }
 
-    private static boolean hasValue(JsonNode change) {
-        return change.has("value") || change.has("value_base64");
+    private static String line(long revision, WatchEvent.Change change) {
+        String line = revision + "\t" + change.type() + "\t" + OneLine.of(change.key());
+        return change.deleted() ? line : line + "\t" + OneLine.of(change.value());
     }
 
-    private static String line(String revision, JsonNode change) {
-        String line = revision + "\t" + change.path("type").asText() + "\t" + OneLine.of(change, "key");
-        return hasValue(change) ? line + "\t" + OneLine.of(change, "value") : line;
-    }
-
-    private static ObjectNode withRevision(JsonNode revision, JsonNode change) {
-        ObjectNode line = Json.object();
-        line.set("revision", revision.path("revision"));
-        if (revision.has("time")) {
-            line.set("time", revision.path("time"));
-        }
-        change.properties().forEach(field -> line.set(field.getKey(), field.getValue()));
-        return line;
+    private static ObjectNode withRevision(WatchEvent event, ObjectNode change) {
+        return Json.of(new RevisionTime(event.revision(), event.time())).setAll(change);
     }
 }

@@ -1,11 +1,16 @@
 package dev.paxoskv.node.cli.leases;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import dev.paxoskv.client.internal.http.Call;
+import dev.paxoskv.client.internal.http.RestClient;
+import dev.paxoskv.client.internal.lease.LockWait;
+import dev.paxoskv.client.model.Bytes;
+import dev.paxoskv.client.model.LockOwner;
 import dev.paxoskv.node.cli.client.ClientCommand;
 import dev.paxoskv.node.cli.console.CommandFailure;
 import dev.paxoskv.node.cli.console.Console;
 import dev.paxoskv.node.cli.console.ExitCode;
 import dev.paxoskv.node.cli.usage.Quantities;
+import java.util.Base64;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -61,26 +66,29 @@ public final class ElectCommand extends ClientCommand {
     }
 
     private void campaign(String proclaimed) throws InterruptedException {
-        try (HeldLease lease = HeldLease.grant(endpoints, ttl);
-                LockClient locks = new LockClient(endpoints)) {
-            print(locks.acquire(name, proclaimed, lease).path("key").asText());
+        try (HeldLease lease = HeldLease.grant(endpoints, ttl)) {
+            print(lease.acquire(name, proclaimed).key().text());
             lease.awaitEnd();
         }
     }
 
     private void observe() throws InterruptedException {
-        Optional<JsonNode> last = Optional.empty();
-        try (LockClient locks = new LockClient(endpoints)) {
+        Optional<LockOwner> last = Optional.empty();
+        try (RestClient client = endpoints.connect()) {
             while (true) {
-                Optional<JsonNode> leader = locks.owner(name);
+                Optional<LockOwner> leader =
+                        client.find(Call.get(LockWait.path(name))).map(answer -> answer.as(LockOwner.class));
                 if (!leader.equals(last)) {
                     last = leader;
-                    leader.ifPresent(owner -> print(owner.path("value")
-                            .asText(owner.path("value_base64").asText())));
+                    leader.ifPresent(owner -> print(text(owner.value())));
                 }
                 TimeUnit.MILLISECONDS.sleep(LOOK_MILLIS);
             }
         }
+    }
+
+    private static String text(Bytes value) {
+        return value.isText() ? value.text() : Base64.getEncoder().encodeToString(value.toByteArray());
     }
 
     private void print(String line) {

@@ -1,11 +1,18 @@
 package dev.paxoskv.node.cli.leases;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import dev.paxoskv.client.error.PaxosKvException;
+import dev.paxoskv.client.internal.http.RestClient;
+import dev.paxoskv.client.internal.lease.LeaseCalls;
+import dev.paxoskv.client.internal.lease.LeaseRenewal;
+import dev.paxoskv.client.internal.lease.LockWait;
+import dev.paxoskv.client.internal.wire.LeaseWire;
+import dev.paxoskv.client.internal.wire.LockWire;
 import dev.paxoskv.node.cli.client.EndpointOptions;
 import dev.paxoskv.node.cli.console.CommandFailure;
 import dev.paxoskv.node.cli.console.ExitCode;
 import java.io.IOException;
 import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -14,6 +21,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class HeldLease implements AutoCloseable {
     private final EndpointOptions endpoints;
+    private final RestClient client;
     private final String id;
     private final Duration ttl;
     private final LeaseRenewal renewal;
@@ -21,23 +29,29 @@ final class HeldLease implements AutoCloseable {
     private @Nullable Process program;
     private boolean revoked;
 
-    private HeldLease(EndpointOptions endpoints, JsonNode granted, long sent) {
+    private HeldLease(EndpointOptions endpoints, LeaseWire.Granted granted, long sent) {
         this.endpoints = endpoints;
-        id = granted.path("id").asText();
-        ttl = Duration.ofSeconds(granted.path("ttl").asLong());
-        renewal = LeaseRenewal.start(endpoints, id, ttl, sent, _ -> {});
+        client = endpoints.connect();
+        id = granted.id();
+        ttl = Duration.ofSeconds(granted.ttl());
+        renewal = LeaseRenewal.start(client, id, ttl, sent, _ -> {});
         Runtime.getRuntime().addShutdownHook(atExit);
     }
 
     static HeldLease grant(EndpointOptions endpoints, long ttl) {
         long sent = System.nanoTime();
-        try (LeaseClient leases = new LeaseClient(endpoints)) {
-            return new HeldLease(endpoints, leases.grant(ttl), sent);
+        try (RestClient granting = endpoints.connect()) {
+            return new HeldLease(endpoints, granting.send(LeaseCalls.grant(ttl), LeaseWire.Granted.class), sent);
         }
     }
 
-    String id() {
-        return id;
+    /** Waits until this lease owns a lock. The wait has its own client, because a signal closes that of the lease. */
+    LockWire.Acquired acquire(String name, String value) throws InterruptedException {
+        try (RestClient waiting = endpoints.connect()) {
+            LockWire.Contender contender = new LockWire.Contender(id, value);
+            return LockWait.acquire(waiting, name, contender, ChronoUnit.FOREVER.getDuration(), this::requireHeld)
+                    .orElseThrow();
+        }
     }
 
     /** Throws if the lease has expired. */
@@ -73,10 +87,15 @@ final class HeldLease implements AutoCloseable {
     private synchronized void revoke() {
         revoked = true;
         renewal.close();
-        try (LeaseClient leases = new LeaseClient(endpoints, ttl)) {
-            leases.revoke(id);
-        } catch (CommandFailure expiresByItself) {
+        boolean interrupted = Thread.interrupted(); // an interrupted thread cannot send
+        try (client) {
+            client.hurried(ttl.dividedBy(3)).send(LeaseCalls.revoke(id));
+        } catch (CommandFailure | PaxosKvException expiresByItself) {
             // the renewal has stopped
+        } finally {
+            if (interrupted) {
+                Thread.currentThread().interrupt();
+            }
         }
     }
 

@@ -1,13 +1,19 @@
 package dev.paxoskv.node.cli.leases;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import dev.paxoskv.client.internal.http.RestClient;
+import dev.paxoskv.client.internal.lease.LeaseCalls;
+import dev.paxoskv.client.internal.lease.LeaseRenewal;
+import dev.paxoskv.client.internal.wire.LeaseWire;
+import dev.paxoskv.client.model.LeaseInfo;
 import dev.paxoskv.node.cli.client.EndpointOptions;
 import dev.paxoskv.node.cli.client.OneLine;
+import dev.paxoskv.node.cli.client.Received;
 import dev.paxoskv.node.cli.console.Console;
 import dev.paxoskv.node.cli.console.ExitCode;
 import dev.paxoskv.node.cli.console.Output;
 import dev.paxoskv.node.cli.usage.Quantities;
 import java.time.Duration;
+import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -51,10 +57,11 @@ public final class LeaseCommand {
                                     "The time after which the lease expires if it is not renewed, such as 30s or 5m.")
                     long ttl,
             @Mixin Output output) {
-        try (LeaseClient leases = new LeaseClient(endpoints)) {
-            JsonNode granted = leases.grant(ttl);
-            String id = granted.path("id").asText();
-            output.print(console, id, id, () -> granted);
+        try (RestClient client = endpoints.connect()) {
+            Received<LeaseWire.Granted> granted =
+                    Received.of(client.send(LeaseCalls.grant(ttl)), LeaseWire.Granted.class);
+            String id = granted.value().id();
+            output.print(console, id, id, granted::json);
         }
         return ExitCode.OK;
     }
@@ -64,8 +71,8 @@ public final class LeaseCommand {
             description = "Revoke a lease and delete its keys.",
             footer = {"", "Examples:", "  paxoskv lease revoke 694d8f0000000001"})
     int revoke(@Mixin EndpointOptions endpoints, @Parameters(paramLabel = "ID") String id) {
-        try (LeaseClient leases = new LeaseClient(endpoints)) {
-            leases.revoke(id);
+        try (RestClient client = endpoints.connect()) {
+            client.send(LeaseCalls.revoke(id));
             console.out().println("revoked lease " + id);
         }
         return ExitCode.OK;
@@ -80,15 +87,15 @@ public final class LeaseCommand {
             @Parameters(paramLabel = "ID") String id,
             @Option(names = "--once", description = "Renew the lease once and exit.") boolean once) {
         long sent = System.nanoTime();
-        long ttl;
-        try (LeaseClient leases = new LeaseClient(endpoints)) {
-            ttl = leases.renew(id);
-        }
-        reportRenewal(id, ttl);
-        if (!once) {
-            try (LeaseRenewal renewal =
-                    LeaseRenewal.start(endpoints, id, Duration.ofSeconds(ttl), sent, next -> reportRenewal(id, next))) {
-                renewal.awaitExpiry();
+        try (RestClient client = endpoints.connect()) {
+            long ttl =
+                    client.send(LeaseCalls.renew(id), LeaseWire.Renewed.class).ttl();
+            reportRenewal(id, ttl);
+            if (!once) {
+                try (LeaseRenewal renewal = LeaseRenewal.start(
+                        client, id, Duration.ofSeconds(ttl), sent, next -> reportRenewal(id, next))) {
+                    renewal.awaitExpiry();
+                }
             }
         }
         return ExitCode.OK;
@@ -108,15 +115,16 @@ public final class LeaseCommand {
             @Parameters(paramLabel = "ID") String id,
             @Option(names = "--keys", description = "Also print the attached keys.") boolean keys,
             @Mixin Output output) {
-        try (LeaseClient leases = new LeaseClient(endpoints)) {
-            JsonNode lease = leases.find(id);
-            String remaining = lease.path("remaining").asText();
+        try (RestClient client = endpoints.connect()) {
+            Received<LeaseInfo> found = Received.of(client.send(LeaseCalls.find(id)), LeaseInfo.class);
+            LeaseInfo lease = found.value();
+            String remaining = Long.toString(lease.remaining());
             StringBuilder attached = new StringBuilder();
             if (keys) {
-                lease.path("keys").forEach(key -> attached.append('\n').append(OneLine.of(key, "key")));
+                lease.keys().forEach(key -> attached.append('\n').append(OneLine.of(key.key())));
             }
-            String text = remaining + " of " + lease.path("ttl").asText() + attached;
-            output.print(console, text, remaining + attached, () -> lease);
+            String text = remaining + " of " + lease.ttl() + attached;
+            output.print(console, text, remaining + attached, found::json);
         }
         return ExitCode.OK;
     }
@@ -126,13 +134,9 @@ public final class LeaseCommand {
             description = "Print the ids of all leases.",
             footer = {"", "Examples:", "  paxoskv lease list"})
     int list(@Mixin EndpointOptions endpoints, @Mixin Output output) {
-        try (LeaseClient leases = new LeaseClient(endpoints)) {
-            JsonNode all = leases.list();
-            output.print(
-                    console,
-                    all.path("leases").valueStream().map(JsonNode::asText).toList(),
-                    () -> all);
-        }
+        Received<List<String>> ids =
+                Received.from(endpoints, client -> client.leases().ids());
+        output.print(console, ids.value(), ids::json);
         return ExitCode.OK;
     }
 }

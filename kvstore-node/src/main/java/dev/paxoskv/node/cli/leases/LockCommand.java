@@ -1,6 +1,6 @@
 package dev.paxoskv.node.cli.leases;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import dev.paxoskv.client.internal.wire.LockWire;
 import dev.paxoskv.node.cli.client.ClientCommand;
 import dev.paxoskv.node.cli.console.Causes;
 import dev.paxoskv.node.cli.console.CommandFailure;
@@ -49,23 +49,22 @@ public final class LockCommand extends ClientCommand {
 
     @Override
     public Integer call() throws InterruptedException {
-        try (HeldLease lease = HeldLease.grant(endpoints, ttl);
-                LockClient locks = new LockClient(endpoints)) {
-            JsonNode lock = locks.acquire(name, "", lease);
+        try (HeldLease lease = HeldLease.grant(endpoints, ttl)) {
+            LockWire.Acquired lock = lease.acquire(name, "");
             if (!program.isEmpty()) {
                 return run(lock, lease);
             }
-            console.out().println(lock.path("key").asText());
+            console.out().println(lock.key().text());
             console.out().flush();
             lease.awaitEnd();
             return ExitCode.OK;
         }
     }
 
-    private int run(JsonNode lock, HeldLease lease) throws InterruptedException {
+    private int run(LockWire.Acquired lock, HeldLease lease) throws InterruptedException {
         ProcessBuilder builder = new ProcessBuilder(program).inheritIO();
-        builder.environment().put("PAXOSKV_LOCK_KEY", lock.path("key").asText());
-        builder.environment().put("PAXOSKV_LOCK_REVISION", lock.path("revision").asText());
+        builder.environment().put("PAXOSKV_LOCK_KEY", lock.key().text());
+        builder.environment().put("PAXOSKV_LOCK_REVISION", Long.toString(lock.revision()));
         try {
             int exitCode = lease.start(builder).waitFor();
             lease.requireHeld();

@@ -1,12 +1,13 @@
 package dev.paxoskv.node.cli.login;
 
+import dev.paxoskv.client.internal.http.Login;
+import dev.paxoskv.client.internal.http.UserPassword;
 import dev.paxoskv.node.cli.console.CommandFailure;
 import dev.paxoskv.node.cli.console.Console;
 import dev.paxoskv.node.cli.console.ExitCode;
 import dev.paxoskv.node.cli.console.Passwords;
 import dev.paxoskv.node.cli.console.Settings;
 import dev.paxoskv.node.cli.console.TextInput;
-import dev.paxoskv.node.cli.http.Login;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
@@ -51,7 +52,7 @@ public final class LoginOptions {
     private final UnaryOperator<String> terminal;
     private @Nullable Console console;
     /** A password is asked for or read only once. */
-    private @Nullable Credentials known;
+    private @Nullable UserPassword known;
 
     private String lastToken = "";
 
@@ -93,7 +94,7 @@ public final class LoginOptions {
             TextInput input = new TextInput(console != null ? console : Console.ofProcess(), file);
             return (sender, request) -> sender.send(request.authorized("Bearer " + tokenIn(input)));
         }
-        Credentials credentials = passwordLogin(settings);
+        UserPassword credentials = passwordLogin(settings);
         return credentials == null ? Login.NONE : credentials.login(settings::warn);
     }
 
@@ -135,13 +136,13 @@ public final class LoginOptions {
     }
 
     /** Returns the user and the password, or null if there is no user, or a token instead. */
-    public @Nullable Credentials passwordLogin(Settings settings) {
+    public @Nullable UserPassword passwordLogin(Settings settings) {
         boolean given = bearer(settings) == null && tokenFile == null && (user != null || settings.get("user") != null);
         return given ? credentials(settings) : null;
     }
 
     /** Returns the user and the password, and asks for a missing password. */
-    public Credentials credentials(Settings settings) {
+    public UserPassword credentials(Settings settings) {
         if (known == null) {
             known = read(settings);
         }
@@ -149,7 +150,7 @@ public final class LoginOptions {
     }
 
     /** As in etcdctl, a colon ends the name only if no password is given beside it. */
-    private Credentials read(Settings settings) {
+    private UserPassword read(Settings settings) {
         String given = user != null ? user : settings.get("user");
         if (given == null) {
             throw new CommandFailure(ExitCode.USAGE, "no user: give one with --user NAME");
@@ -163,17 +164,17 @@ public final class LoginOptions {
             separate = secret(settings.get("password"), settings.get("password-file"));
         }
         if (separate != null) {
-            return new Credentials(given, separate, colon < 0 || passwordFile != null ? null : splitAnyway(given));
+            return new UserPassword(given, separate, colon < 0 || passwordFile != null ? null : splitAnyway(given));
         }
         return colon < 0
-                ? new Credentials(given, terminal.apply("Password of " + given + ": "))
-                : Credentials.split(given);
+                ? new UserPassword(given, terminal.apply("Password of " + given + ": "))
+                : UserPassword.split(given);
     }
 
     /** Scripts for the release e026921 expect that a colon always ends the name. */
-    private Credentials splitAnyway(String given) {
-        Credentials split = Credentials.split(given);
-        return password == null ? split : new Credentials(split.user(), password);
+    private UserPassword splitAnyway(String given) {
+        UserPassword split = UserPassword.split(given);
+        return password == null ? split : new UserPassword(split.user(), password);
     }
 
     private @Nullable String secret(@Nullable String text, @Nullable String file) {

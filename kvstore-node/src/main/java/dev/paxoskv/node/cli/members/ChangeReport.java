@@ -9,7 +9,7 @@ import dev.paxoskv.node.cli.console.Output;
 record ChangeReport(Console console, Output output) {
 
     /** The member has this role in the configuration of this epoch. */
-    void member(String id, String name, String role, String epoch) {
+    void member(String id, String name, String role, long epoch) {
         String called = name.isEmpty() ? id : name + " (" + id + ")";
         String verb = role.equals("removed") ? " is removed" : " is a " + role;
         print(
@@ -19,7 +19,7 @@ record ChangeReport(Console console, Output output) {
                         .put("member_id", id)
                         .put("name", name)
                         .put("role", role)
-                        .put("config_epoch", epoch));
+                        .put("config_epoch", Long.toString(epoch)));
     }
 
     /** This member is the leader now. */

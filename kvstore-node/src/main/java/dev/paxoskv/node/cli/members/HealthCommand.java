@@ -1,12 +1,12 @@
 package dev.paxoskv.node.cli.members;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
-import dev.paxoskv.node.cli.client.Answer;
+import dev.paxoskv.client.error.PaxosKvException;
+import dev.paxoskv.client.internal.http.Answer;
+import dev.paxoskv.client.internal.http.Call;
+import dev.paxoskv.client.internal.http.Problem;
 import dev.paxoskv.node.cli.client.ClientCommand;
-import dev.paxoskv.node.cli.client.ClusterInfo;
 import dev.paxoskv.node.cli.client.Json;
-import dev.paxoskv.node.cli.client.Problem;
-import dev.paxoskv.node.cli.client.RestClient;
 import dev.paxoskv.node.cli.client.RestPaths;
 import dev.paxoskv.node.cli.console.Causes;
 import dev.paxoskv.node.cli.console.CommandFailure;
@@ -57,17 +57,9 @@ public final class HealthCommand extends ClientCommand {
 
     @Override
     public Integer call() {
-        List<Health> all = endpoints.askEach(wholeCluster ? members() : endpoints.addresses(), this::check);
+        List<Health> all = endpoints.askEach(wholeCluster ? endpoints.members() : endpoints.addresses(), this::check);
         output.print(console, table(all), () -> json(all));
         return all.stream().allMatch(Health::isHealthy) ? ExitCode.OK : ExitCode.UNAVAILABLE;
-    }
-
-    private List<URI> members() {
-        try (RestClient client = endpoints.connect()) {
-            return ClusterInfo.of(client.read(RestPaths.CLUSTER)).members().stream()
-                    .map(member -> endpoints.member(member.httpAddress()))
-                    .toList();
-        }
     }
 
     private Health check(URI endpoint) {
@@ -78,7 +70,7 @@ public final class HealthCommand extends ClientCommand {
 
     private String errorOf(URI endpoint) {
         try {
-            Answer answer = endpoints.ask(endpoint, RestPaths.ofKey("health"));
+            Answer answer = endpoints.ask(endpoint, Call.get(RestPaths.ofKey("health")));
             boolean missing = answer.status() == NOT_FOUND
                     && !answer.header("X-KV-Revision").isEmpty();
             // the node has checked the permissions at the revision of the read, so it has a quorum
@@ -88,7 +80,7 @@ public final class HealthCommand extends ClientCommand {
                     : Problem.of(answer).summary();
         } catch (IOException e) {
             return Causes.of(e);
-        } catch (CommandFailure e) {
+        } catch (CommandFailure | PaxosKvException e) {
             return String.valueOf(e.getMessage());
         }
     }

@@ -1,8 +1,7 @@
 package dev.paxoskv.node.cli.members;
 
+import dev.paxoskv.client.model.MemberInfo;
 import dev.paxoskv.node.cli.client.ClientCommand;
-import dev.paxoskv.node.cli.client.ClusterInfo;
-import dev.paxoskv.node.cli.client.ClusterInfo.MemberInfo;
 import dev.paxoskv.node.cli.console.Console;
 import dev.paxoskv.node.cli.console.ExitCode;
 import java.util.Optional;
@@ -39,9 +38,9 @@ public final class LeaderTransferCommand extends ClientCommand {
 
     @Override
     public Integer call() {
-        try (ClusterClient cluster = new ClusterClient(endpoints, options, console)) {
+        try (ClusterChanges cluster = new ClusterChanges(endpoints, options, console)) {
             ClusterInfo before = cluster.confirmed();
-            String target = member == null ? "" : before.named(member).id();
+            String target = member == null ? "" : before.named(member).memberId();
             cluster.transfer(target);
             cluster.await("transferred; waiting until this endpoint knows the new leader", () -> {
                 String leader = cluster.confirmed().leader();

@@ -1,13 +1,12 @@
 package dev.paxoskv.node.cli.members;
 
-import dev.paxoskv.node.cli.client.Answer;
-import dev.paxoskv.node.cli.client.ClusterInfo;
-import dev.paxoskv.node.cli.client.ClusterInfo.MemberInfo;
+import dev.paxoskv.client.error.PaxosKvException;
+import dev.paxoskv.client.error.UnavailableException;
+import dev.paxoskv.client.internal.http.Answer;
+import dev.paxoskv.client.internal.http.RestClient;
+import dev.paxoskv.client.model.MemberInfo;
 import dev.paxoskv.node.cli.client.EndpointOptions;
-import dev.paxoskv.node.cli.client.RestClient;
-import dev.paxoskv.node.cli.client.RestPaths;
 import dev.paxoskv.node.cli.console.CommandFailure;
-import dev.paxoskv.node.cli.console.ExitCode;
 import java.io.IOException;
 import java.net.URI;
 import java.util.Optional;
@@ -25,17 +24,17 @@ final class Leadership {
     /** Returns the view of the leader, or that of the endpoint if the leader is unknown or unreachable. */
     ClusterInfo view() {
         ClusterInfo near = near();
-        String self = near.json().path("member_id").asText();
+        String self = near.node().memberId();
         Optional<MemberInfo> leader =
-                near.member(near.leader()).filter(each -> !each.id().equals(self));
+                near.member(near.leader()).filter(each -> !each.memberId().equals(self));
         if (leader.isEmpty()) {
             return near;
         }
         try {
             URI address = endpoints.member(leader.get().httpAddress());
-            Answer answer = endpoints.ask(address, RestPaths.CLUSTER);
+            Answer answer = endpoints.ask(address, ClusterInfo.READ);
             return answer.isSuccess() ? ClusterInfo.of(answer) : near;
-        } catch (IOException | CommandFailure notReached) {
+        } catch (IOException | CommandFailure | PaxosKvException notReached) {
             return near;
         }
     }
@@ -43,12 +42,9 @@ final class Leadership {
     /** Prefers endpoints that are members and reach a quorum. */
     private ClusterInfo near() {
         try {
-            return ClusterInfo.of(client.read(RestPaths.CLUSTER + "?confirmed=true"));
-        } catch (CommandFailure unconfirmed) {
-            if (unconfirmed.exitCode() != ExitCode.UNAVAILABLE) {
-                throw unconfirmed;
-            }
-            return ClusterInfo.of(client.read(RestPaths.CLUSTER));
+            return ClusterInfo.of(client.send(ClusterInfo.CONFIRMED));
+        } catch (UnavailableException unconfirmed) {
+            return ClusterInfo.of(client.send(ClusterInfo.READ));
         }
     }
 }

@@ -1,14 +1,13 @@
 package dev.paxoskv.node.cli.members;
 
+import dev.paxoskv.client.internal.http.Call;
+import dev.paxoskv.client.model.MemberInfo;
 import dev.paxoskv.node.cli.client.ClientCommand;
-import dev.paxoskv.node.cli.client.ClusterInfo;
-import dev.paxoskv.node.cli.client.ClusterInfo.MemberInfo;
-import dev.paxoskv.node.cli.client.Json;
 import dev.paxoskv.node.cli.client.RestPaths;
 import dev.paxoskv.node.cli.console.CommandFailure;
 import dev.paxoskv.node.cli.console.Console;
 import dev.paxoskv.node.cli.console.ExitCode;
-import dev.paxoskv.node.cli.members.ClusterClient.Change;
+import dev.paxoskv.node.cli.members.ClusterChanges.Change;
 import java.net.URI;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -63,13 +62,13 @@ public final class MemberAddCommand extends ClientCommand {
         }
         URI address = endpoints.address(url);
         NewNode node = NewNode.at(address, endpoints);
-        try (ClusterClient cluster = new ClusterClient(endpoints, options, console)) {
+        try (ClusterChanges cluster = new ClusterChanges(endpoints, options, console)) {
             ClusterInfo before = cluster.confirmed();
             checkCluster(node, before, address);
             Optional<MemberInfo> present = before.member(node.id());
-            String epoch = present.isPresent() ? before.epoch() : add(cluster, node, before);
+            long epoch = present.isPresent() ? before.epoch() : add(cluster, node, before);
             awaitCaughtUp(cluster, node, address);
-            boolean promote = voter && present.filter(MemberInfo::isVoter).isEmpty();
+            boolean promote = voter && present.filter(ClusterInfo::isVoter).isEmpty();
             if (promote) {
                 ClusterInfo now = cluster.confirmed();
                 epoch = MemberPromoteCommand.promote(cluster, now, now.named(node.id()), null);
@@ -81,7 +80,7 @@ public final class MemberAddCommand extends ClientCommand {
     }
 
     private static void checkCluster(NewNode node, ClusterInfo cluster, URI address) {
-        String own = cluster.json().path("cluster_id").asText();
+        String own = cluster.node().clusterId();
         if (!node.cluster().isEmpty() && !node.cluster().equals(own)) {
             throw new CommandFailure(
                     ExitCode.CONFLICT,
@@ -94,13 +93,11 @@ public final class MemberAddCommand extends ClientCommand {
         return name == null ? node.name() : name;
     }
 
-    private String add(ClusterClient cluster, NewNode node, ClusterInfo before) {
+    private long add(ClusterChanges cluster, NewNode node, ClusterInfo before) {
         Change change = new Change(
-                "POST",
-                RestPaths.MEMBERS,
-                Json.bytes(node.asCandidate(name(node))),
+                Call.write("POST", RestPaths.MEMBERS).json(node.asCandidate(name(node))),
                 now -> now.member(node.id()).isPresent());
-        String epoch = cluster.make(change, before, expected.epoch());
+        long epoch = cluster.make(change, before, expected.epoch());
         cluster.say(name(node) + " (" + node.id() + ") is a learner of the configuration " + epoch);
         cluster.awaitSettled(epoch);
         return epoch;
@@ -110,11 +107,11 @@ public final class MemberAddCommand extends ClientCommand {
      * Waits until the learner has all entries that were chosen when the wait began. It receives later entries like any other
      * member.
      */
-    private void awaitCaughtUp(ClusterClient cluster, NewNode node, URI address) {
+    private void awaitCaughtUp(ClusterChanges cluster, NewNode node, URI address) {
         if (!options.waits()) {
             return;
         }
-        long goal = cluster.confirmed().commitIndex();
+        long goal = cluster.confirmed().node().commitIndex();
         cluster.await(
                 "waiting until " + name(node) + " has caught up to log index " + goal,
                 () -> NewNode.at(address, endpoints).appliedIndex() >= goal);

@@ -1,10 +1,9 @@
 package dev.paxoskv.node.cli.members;
 
 import dev.paxoskv.node.cli.client.ClientCommand;
-import dev.paxoskv.node.cli.client.ClusterInfo;
 import dev.paxoskv.node.cli.console.Console;
 import dev.paxoskv.node.cli.console.ExitCode;
-import dev.paxoskv.node.cli.members.ClusterClient.Change;
+import dev.paxoskv.node.cli.members.ClusterChanges.Change;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
@@ -27,7 +26,7 @@ abstract class MemberChangeCommand extends ClientCommand {
     @Override
     public final Integer call() {
         check();
-        try (ClusterClient cluster = new ClusterClient(endpoints, options, console)) {
+        try (ClusterChanges cluster = new ClusterChanges(endpoints, options, console)) {
             change(cluster, cluster.confirmed(), member, new ChangeReport(console, options.output()));
         }
         return ExitCode.OK;
@@ -37,7 +36,7 @@ abstract class MemberChangeCommand extends ClientCommand {
     void check() {}
 
     /** Makes the change unless it is done already, and reports the result. */
-    abstract void change(ClusterClient cluster, ClusterInfo before, String member, ChangeReport report);
+    abstract void change(ClusterChanges cluster, ClusterInfo before, String member, ChangeReport report);
 
     /** The epoch that the change must apply to, if given. */
     @Nullable Long expectedEpoch() {
@@ -45,8 +44,8 @@ abstract class MemberChangeCommand extends ClientCommand {
     }
 
     /** Makes a change, waits until it is in force, and returns its epoch. */
-    static String make(ClusterClient cluster, Change change, ClusterInfo before, @Nullable Long expectedEpoch) {
-        String epoch = cluster.make(change, before, expectedEpoch);
+    static long make(ClusterChanges cluster, Change change, ClusterInfo before, @Nullable Long expectedEpoch) {
+        long epoch = cluster.make(change, before, expectedEpoch);
         cluster.awaitSettled(epoch);
         return epoch;
     }

@@ -1,11 +1,10 @@
 package dev.paxoskv.node.cli.members;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.paxoskv.client.internal.http.RestClient;
+import dev.paxoskv.client.model.MemberInfo;
 import dev.paxoskv.node.cli.client.ClientCommand;
-import dev.paxoskv.node.cli.client.ClusterInfo;
 import dev.paxoskv.node.cli.client.Json;
-import dev.paxoskv.node.cli.client.RestClient;
 import dev.paxoskv.node.cli.console.Console;
 import dev.paxoskv.node.cli.console.ExitCode;
 import dev.paxoskv.node.cli.console.Output;
@@ -50,20 +49,20 @@ public final class MemberListCommand extends ClientCommand {
     private static TextTable table(ClusterInfo cluster) {
         TextTable table = new TextTable("NAME", "MEMBER", "ROLE", "LEADER", "CONNECTED", "LAG", "PEER", "HTTP", "GRPC")
                 .onlyWide("PEER", "GRPC");
-        for (JsonNode member : cluster.json().path("members")) {
-            String id = member.path("member_id").asText();
+        for (MemberInfo member : cluster.members()) {
+            String id = member.memberId();
             boolean leads = id.equals(cluster.leader());
-            JsonNode progress = member.path("progress");
+            MemberInfo.Progress progress = member.progress();
             table.add(
-                    member.path("name").asText(),
+                    member.name(),
                     id,
-                    member.path("role").asText(),
+                    member.role(),
                     leads ? "yes" : "no",
-                    progress.isMissingNode() ? "-" : progress.path("connected").asBoolean() ? "yes" : "no",
-                    progress.path("lag").asText("-"),
-                    member.path("peer_address").asText(),
-                    member.path("http_address").asText(),
-                    member.path("grpc_address").asText());
+                    progress == null ? "-" : progress.connected() ? "yes" : "no",
+                    progress == null ? "-" : Long.toString(progress.lag()),
+                    member.peerAddress(),
+                    member.httpAddress(),
+                    member.grpcAddress());
         }
         return table;
     }
@@ -71,9 +70,10 @@ public final class MemberListCommand extends ClientCommand {
     private static String summary(ClusterInfo cluster) {
         return "epoch " + cluster.epoch() + (cluster.committed() ? ", committed" : ", pending")
                 + ", feature level "
-                + cluster.json().path("feature_level").asText("-");
+                + cluster.node().featureLevel();
     }
 
+    /** The output has these parts of the answer, unchanged. */
     private static ObjectNode json(ClusterInfo cluster) {
         ObjectNode json = Json.object();
         for (String field : new String[] {

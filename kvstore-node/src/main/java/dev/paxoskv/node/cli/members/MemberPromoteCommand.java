@@ -1,10 +1,10 @@
 package dev.paxoskv.node.cli.members;
 
-import dev.paxoskv.node.cli.client.ClusterInfo;
-import dev.paxoskv.node.cli.client.ClusterInfo.MemberInfo;
+import dev.paxoskv.client.internal.http.Call;
+import dev.paxoskv.client.model.MemberInfo;
 import dev.paxoskv.node.cli.client.RestPaths;
 import dev.paxoskv.node.cli.console.Console;
-import dev.paxoskv.node.cli.members.ClusterClient.Change;
+import dev.paxoskv.node.cli.members.ClusterChanges.Change;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 
@@ -20,18 +20,18 @@ public final class MemberPromoteCommand extends MemberChangeCommand {
     }
 
     @Override
-    void change(ClusterClient cluster, ClusterInfo before, String member, ChangeReport report) {
+    void change(ClusterChanges cluster, ClusterInfo before, String member, ChangeReport report) {
         MemberInfo learner = before.named(member);
-        String epoch = learner.isVoter() ? before.epoch() : promote(cluster, before, learner, expectedEpoch());
-        report.member(learner.id(), learner.name(), "voter", epoch);
+        long epoch = ClusterInfo.isVoter(learner) ? before.epoch() : promote(cluster, before, learner, expectedEpoch());
+        report.member(learner.memberId(), learner.name(), "voter", epoch);
     }
 
-    static String promote(ClusterClient cluster, ClusterInfo before, MemberInfo learner, @Nullable Long expectedEpoch) {
+    static long promote(ClusterChanges cluster, ClusterInfo before, MemberInfo learner, @Nullable Long expectedEpoch) {
         Change change = new Change(
-                "POST",
-                RestPaths.MEMBERS + "/" + learner.id() + "/promote",
-                new byte[0],
-                now -> now.member(learner.id()).filter(MemberInfo::isVoter).isPresent());
+                Call.write("POST", RestPaths.MEMBERS + "/" + learner.memberId() + "/promote"),
+                now -> now.member(learner.memberId())
+                        .filter(ClusterInfo::isVoter)
+                        .isPresent());
         return make(cluster, change, before, expectedEpoch);
     }
 }

@@ -1,10 +1,10 @@
 package dev.paxoskv.node.cli.members;
 
-import dev.paxoskv.node.cli.client.ClusterInfo;
-import dev.paxoskv.node.cli.client.ClusterInfo.MemberInfo;
+import dev.paxoskv.client.internal.http.Call;
+import dev.paxoskv.client.model.MemberInfo;
 import dev.paxoskv.node.cli.client.RestPaths;
 import dev.paxoskv.node.cli.console.Console;
-import dev.paxoskv.node.cli.members.ClusterClient.Change;
+import dev.paxoskv.node.cli.members.ClusterChanges.Change;
 import picocli.CommandLine.Command;
 
 /** {@code paxoskv member remove}: removes a member permanently. */
@@ -26,22 +26,20 @@ public final class MemberRemoveCommand extends MemberChangeCommand {
     }
 
     @Override
-    void change(ClusterClient cluster, ClusterInfo before, String member, ChangeReport report) {
+    void change(ClusterChanges cluster, ClusterInfo before, String member, ChangeReport report) {
         String id = ClusterInfo.idOf(member);
         if (before.removed().contains(id)) {
             report.member(id, "", "removed", before.epoch());
         } else {
             MemberInfo leaving = before.named(member);
-            report.member(leaving.id(), leaving.name(), "removed", remove(cluster, before, leaving));
+            report.member(leaving.memberId(), leaving.name(), "removed", remove(cluster, before, leaving));
         }
     }
 
-    private String remove(ClusterClient cluster, ClusterInfo before, MemberInfo leaving) {
+    private long remove(ClusterChanges cluster, ClusterInfo before, MemberInfo leaving) {
         Change change = new Change(
-                "DELETE",
-                RestPaths.MEMBERS + "/" + leaving.id(),
-                new byte[0],
-                now -> now.member(leaving.id()).isEmpty());
+                Call.write("DELETE", RestPaths.MEMBERS + "/" + leaving.memberId()),
+                now -> now.member(leaving.memberId()).isEmpty());
         return make(cluster, change, before, expectedEpoch());
     }
 }

@@ -1,14 +1,13 @@
 package dev.paxoskv.node.cli.members;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.paxoskv.node.cli.client.ClusterInfo;
-import dev.paxoskv.node.cli.client.ClusterInfo.MemberInfo;
-import dev.paxoskv.node.cli.client.Json;
+import dev.paxoskv.client.internal.http.Call;
+import dev.paxoskv.client.internal.wire.MemberWire;
+import dev.paxoskv.client.model.MemberInfo;
 import dev.paxoskv.node.cli.client.RestPaths;
 import dev.paxoskv.node.cli.console.CommandFailure;
 import dev.paxoskv.node.cli.console.Console;
 import dev.paxoskv.node.cli.console.ExitCode;
-import dev.paxoskv.node.cli.members.ClusterClient.Change;
+import dev.paxoskv.node.cli.members.ClusterChanges.Change;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -63,43 +62,36 @@ public final class MemberUpdateCommand extends MemberChangeCommand {
     }
 
     @Override
-    void change(ClusterClient cluster, ClusterInfo before, String member, ChangeReport report) {
+    void change(ClusterChanges cluster, ClusterInfo before, String member, ChangeReport report) {
         MemberInfo present = before.named(member);
         MemberInfo wanted = changed(present);
-        String epoch = wanted.equals(present) ? before.epoch() : update(cluster, before, wanted.id());
-        report.member(wanted.id(), wanted.name(), wanted.role(), epoch);
+        long epoch = wanted.equals(present) ? before.epoch() : update(cluster, before, wanted.memberId());
+        report.member(wanted.memberId(), wanted.name(), wanted.role(), epoch);
     }
 
     private MemberInfo changed(MemberInfo member) {
         return new MemberInfo(
-                member.id(),
+                member.memberId(),
                 name == null ? member.name() : name,
                 member.role(),
                 peer == null ? member.peerAddress() : peer,
                 http == null ? member.httpAddress() : http,
-                grpc == null ? member.grpcAddress() : grpc);
+                grpc == null ? member.grpcAddress() : grpc,
+                member.progress());
     }
 
-    private String update(ClusterClient cluster, ClusterInfo before, String id) {
-        ObjectNode body = Json.object();
-        putGiven(body, "name", name);
-        putGiven(body, "peer_address", peer);
-        putGiven(body, "http_address", http);
-        putGiven(body, "grpc_address", grpc);
+    private long update(ClusterChanges cluster, ClusterInfo before, String id) {
+        MemberWire.Update body = new MemberWire.Update(given(name), given(peer), given(http), given(grpc));
         Change change = new Change(
-                "PATCH",
-                RestPaths.MEMBERS + "/" + id,
-                Json.bytes(body),
+                Call.write("PATCH", RestPaths.MEMBERS + "/" + id).json(body),
                 now -> now.member(id)
                         .filter(member -> changed(member).equals(member))
                         .isPresent());
         return make(cluster, change, before, expectedEpoch());
     }
 
-    /** The node keeps all other properties, which another administrator may have changed. */
-    private static void putGiven(ObjectNode body, String property, @Nullable String value) {
-        if (value != null) {
-            body.put(property, value);
-        }
+    /** The node keeps an empty property, which another administrator may have changed. */
+    private static String given(@Nullable String value) {
+        return value == null ? "" : value;
     }
 }

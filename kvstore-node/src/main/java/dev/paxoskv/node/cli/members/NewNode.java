@@ -1,18 +1,20 @@
 package dev.paxoskv.node.cli.members;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.paxoskv.node.cli.client.Answer;
+import dev.paxoskv.client.error.UnavailableException;
+import dev.paxoskv.client.internal.http.Answer;
+import dev.paxoskv.client.internal.http.Call;
+import dev.paxoskv.client.internal.http.Endpoints;
+import dev.paxoskv.client.internal.http.Problem;
+import dev.paxoskv.client.internal.wire.AdminWire;
+import dev.paxoskv.client.internal.wire.MemberWire;
 import dev.paxoskv.node.cli.client.EndpointOptions;
-import dev.paxoskv.node.cli.client.Json;
-import dev.paxoskv.node.cli.client.Problem;
 import dev.paxoskv.node.cli.client.RestPaths;
 import dev.paxoskv.node.cli.console.Causes;
 import dev.paxoskv.node.cli.console.CommandFailure;
 import dev.paxoskv.node.cli.console.ExitCode;
-import dev.paxoskv.node.cli.http.Endpoints;
 import java.io.IOException;
 import java.net.URI;
+import java.util.Objects;
 
 /**
  * A node that will become a member, from its admin status. If it does not know its own host, the host of the request is
@@ -45,18 +47,18 @@ record NewNode(
     static NewNode at(URI address, EndpointOptions endpoints) {
         Answer answer = ask(address, endpoints);
         if (!answer.isSuccess()) {
-            throw Problem.of(answer).asFailure();
+            throw Problem.of(answer).asException(false);
         }
-        JsonNode status = Json.objectOf(answer);
+        AdminWire.Status status = answer.as(AdminWire.Status.class);
         NewNode node = new NewNode(
-                status.path("member_id").asText(),
-                status.path("name").asText(),
-                withHost(status.path("peer_address").asText(), address),
-                withHost(status.path("http_address").asText(), address),
-                withHost(status.path("grpc_address").asText(), address),
-                status.hasNonNull("cluster_id") ? status.path("cluster_id").asText() : "",
-                status.path("applied_index").asLong(),
-                status.path("ready").asBoolean());
+                status.memberId(),
+                status.name(),
+                withHost(status.peerAddress(), address),
+                withHost(status.httpAddress(), address),
+                withHost(status.grpcAddress(), address),
+                Objects.requireNonNullElse(status.clusterId(), ""),
+                status.appliedIndex(),
+                status.ready());
         if (node.id.isEmpty() || node.peer.isEmpty()) {
             throw new CommandFailure(
                     ExitCode.ERROR, address + " did not respond like a PaxosKV node; check the address");
@@ -66,11 +68,12 @@ record NewNode(
 
     private static Answer ask(URI address, EndpointOptions endpoints) {
         try {
-            return endpoints.ask(address, RestPaths.ADMIN_STATUS);
+            return endpoints.ask(address, Call.get(RestPaths.ADMIN_STATUS));
         } catch (IOException e) {
-            throw new CommandFailure(
-                    ExitCode.UNAVAILABLE,
-                    "cannot reach the new node at " + address + ": " + Causes.of(e) + "; start it before you add it");
+            throw new UnavailableException(
+                    "cannot reach the new node at " + address + ": " + Causes.of(e) + "; start it before you add it",
+                    0,
+                    "");
         }
     }
 
@@ -78,12 +81,7 @@ record NewNode(
         return announced.startsWith(":") ? Endpoints.host(address) + announced : announced;
     }
 
-    ObjectNode asCandidate(String asName) {
-        return Json.object()
-                .put("member_id", id)
-                .put("name", asName)
-                .put("peer_address", peer)
-                .put("http_address", http)
-                .put("grpc_address", grpc);
+    MemberWire.NewMember asCandidate(String asName) {
+        return new MemberWire.NewMember(id, asName, peer, http, grpc, "");
     }
 }

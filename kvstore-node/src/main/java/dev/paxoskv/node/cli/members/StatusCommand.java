@@ -1,13 +1,15 @@
 package dev.paxoskv.node.cli.members;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.paxoskv.node.cli.client.Answer;
+import dev.paxoskv.client.error.PaxosKvException;
+import dev.paxoskv.client.internal.http.Answer;
+import dev.paxoskv.client.internal.http.Problem;
+import dev.paxoskv.client.internal.wire.Wire;
+import dev.paxoskv.client.model.Cluster;
+import dev.paxoskv.client.model.MemberInfo;
 import dev.paxoskv.node.cli.client.ClientCommand;
 import dev.paxoskv.node.cli.client.Json;
-import dev.paxoskv.node.cli.client.Problem;
-import dev.paxoskv.node.cli.client.RestPaths;
 import dev.paxoskv.node.cli.console.Causes;
 import dev.paxoskv.node.cli.console.CommandFailure;
 import dev.paxoskv.node.cli.console.Console;
@@ -20,7 +22,7 @@ import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.function.Function;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -66,7 +68,7 @@ public final class StatusCommand extends ClientCommand {
     }
 
     private void explainIfNotReady(EndpointStatus status) {
-        String detail = status.cluster().path("detail").asText();
+        String detail = status.cluster().detail();
         if (!status.isReady() && !detail.isEmpty()) {
             console.err().println(status.endpoint() + " is not ready: " + detail);
         }
@@ -74,7 +76,7 @@ public final class StatusCommand extends ClientCommand {
 
     private void warnOfOpenAccess(List<EndpointStatus> all) {
         List<String> open = all.stream()
-                .filter(status -> status.cluster().path("open_access").asBoolean())
+                .filter(status -> status.cluster().openAccess())
                 .map(EndpointStatus::name)
                 .distinct()
                 .toList();
@@ -91,16 +93,16 @@ public final class StatusCommand extends ClientCommand {
 
     private EndpointStatus askOne(URI address) {
         try {
-            Answer answer = endpoints.ask(address, RestPaths.CLUSTER);
+            Answer answer = endpoints.ask(address, ClusterInfo.READ);
             if (answer.isSuccess()) {
-                return new EndpointStatus(address, Json.objectOf(answer), "");
+                return new EndpointStatus(address, ClusterInfo.of(answer), "");
             }
             return EndpointStatus.failed(address, Problem.of(answer).summary());
         } catch (java.net.ConnectException e) {
             return EndpointStatus.failed(address, "cannot connect; check that the node is running");
         } catch (IOException e) {
             return EndpointStatus.failed(address, Causes.of(e));
-        } catch (CommandFailure e) {
+        } catch (CommandFailure | PaxosKvException e) {
             return EndpointStatus.failed(address, String.valueOf(e.getMessage()));
         }
     }
@@ -108,8 +110,8 @@ public final class StatusCommand extends ClientCommand {
     private List<URI> memberAddresses(List<EndpointStatus> answers) {
         Set<URI> addresses = new LinkedHashSet<>();
         for (EndpointStatus answer : answers) {
-            for (JsonNode member : answer.cluster().path("members")) {
-                addresses.add(endpoints.member(member.path("http_address").asText()));
+            for (MemberInfo member : answer.info().members()) {
+                addresses.add(endpoints.member(member.httpAddress()));
             }
         }
         if (addresses.isEmpty()) {
@@ -163,77 +165,71 @@ public final class StatusCommand extends ClientCommand {
         return array;
     }
 
-    /** The response of one endpoint, or the reason why there is none; {@code cluster} is an empty object then. */
-    record EndpointStatus(URI endpoint, JsonNode cluster, String error) {
+    /** The response of one endpoint, or the reason why there is none; {@code info} is empty then. */
+    record EndpointStatus(URI endpoint, ClusterInfo info, String error) {
         static EndpointStatus failed(URI endpoint, String error) {
-            return new EndpointStatus(endpoint, Json.object(), error);
+            ObjectNode empty = Json.object();
+            return new EndpointStatus(endpoint, new ClusterInfo(Wire.read(empty, Cluster.class), empty), error);
+        }
+
+        Cluster cluster() {
+            return info.node();
         }
 
         String name() {
-            return cluster.path("name").asText();
+            return cluster().name();
         }
 
         boolean isReady() {
-            return cluster.path("ready").asBoolean();
+            return cluster().ready();
         }
 
         long commitIndex() {
-            return cluster.path("commit_index").asLong();
-        }
-
-        /** The number of log entries that the endpoint lags behind the highest commit index of all endpoints. */
-        private String lag(long newest) {
-            return cluster.has("applied_index")
-                    ? Long.toString(newest - cluster.path("applied_index").asLong())
-                    : "-";
+            return cluster().commitIndex();
         }
 
         /** To the protocol, learners are followers; users need to see the difference. */
         private String role() {
-            for (JsonNode member : cluster.path("members")) {
-                boolean self = member.path("member_id").equals(cluster.path("member_id"));
-                if (self && member.path("role").asText().equals("learner")) {
-                    return "learner";
-                }
-            }
-            return cluster.path("role").asText("-");
+            boolean learns = info.member(cluster().memberId())
+                    .filter(self -> self.role().equals("learner"))
+                    .isPresent();
+            return learns ? "learner" : cluster().role();
         }
 
-        private String configuration() {
-            JsonNode committed = cluster.path("config_committed");
-            return committed.isMissingNode() ? "-" : committed.asBoolean() ? "committed" : "pending";
+        /** An answer that names no member has no figures either. */
+        private String figure(Object value) {
+            return cluster().memberId().isEmpty() ? "" : value.toString();
         }
 
+        /** The lag counts the log entries up to {@code newest}, the highest commit index of all endpoints. */
         String[] cells(long newest) {
-            Function<String, String> text = pointer -> {
-                String value = cluster.at(pointer).asText();
-                return value.isEmpty() ? "-" : value;
-            };
-            return new String[] {
-                endpoint.toString(),
-                text.apply("/name"),
-                text.apply("/member_id"),
-                role(),
-                text.apply("/leader/name"),
-                text.apply("/ballot/round"),
-                text.apply("/commit_index"),
-                text.apply("/applied_index"),
-                lag(newest),
-                text.apply("/revision"),
-                text.apply("/config_epoch"),
-                configuration(),
-                text.apply("/feature_level"),
-                text.apply("/space/state"),
-                isReady() ? "yes" : "no",
-                text.apply("/version")
-            };
+            Cluster node = cluster();
+            return Stream.of(
+                            endpoint.toString(),
+                            node.name(),
+                            node.memberId(),
+                            role(),
+                            node.leader() == null ? "" : node.leader().name(),
+                            figure(node.ballot().round()),
+                            figure(node.commitIndex()),
+                            figure(node.appliedIndex()),
+                            figure(newest - node.appliedIndex()),
+                            figure(node.revision()),
+                            figure(info.epoch()),
+                            figure(info.committed() ? "committed" : "pending"),
+                            figure(node.featureLevel()),
+                            node.space() == null ? "" : node.space().state(),
+                            isReady() ? "yes" : "no",
+                            node.version())
+                    .map(cell -> cell.isEmpty() ? "-" : cell)
+                    .toArray(String[]::new);
         }
 
         ObjectNode toJson() {
             ObjectNode json = Json.object();
             json.put("endpoint", endpoint.toString());
             if (error.isEmpty()) {
-                json.set("cluster", cluster);
+                json.set("cluster", info.json());
             } else {
                 json.put("error", error);
             }

@@ -2,12 +2,13 @@ package dev.paxoskv.node.cli.node;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.paxoskv.node.cli.client.Json;
-import dev.paxoskv.node.cli.client.RestClient;
+import dev.paxoskv.client.internal.http.Answer;
+import dev.paxoskv.client.internal.http.Call;
+import dev.paxoskv.client.internal.http.Http;
+import dev.paxoskv.client.internal.http.HttpReply;
+import dev.paxoskv.client.internal.wire.AuthWire;
 import dev.paxoskv.node.cli.console.CommandFailure;
 import dev.paxoskv.node.cli.console.ExitCode;
-import dev.paxoskv.node.cli.http.Http;
-import dev.paxoskv.node.cli.http.HttpReply;
 import java.io.IOException;
 import java.net.URI;
 
@@ -19,27 +20,28 @@ import java.net.URI;
  */
 record LocalAdministrator(Http http, URI node) {
     private static final int LONGEST_REPLY = 64 << 10;
+    private static final String AUTH = "/api/v1/auth";
     private static final int CONFLICT = 409;
 
     /** Creates the user and enables authentication. Does nothing if it is enabled. */
     void create() {
-        if (Json.parse(send("GET", "", "")).path("enabled").asBoolean()) {
+        if (send(Call.get(AUTH)).as(AuthWire.Status.class).enabled()) {
             return;
         }
-        send("POST", "/users", "{\"name\": \"root\"}");
-        send("PUT", "/users/root/roles/root", "{}");
-        send("POST", "/enable", "{}");
+        send(Call.write("POST", AUTH + "/users").json(new AuthWire.NewUser("root", null)));
+        send(Call.write("PUT", AUTH + "/users/root/roles/root"));
+        send(Call.write("POST", AUTH + "/enable"));
     }
 
     /** Sends a request and returns the response. A conflict is a success: an interrupted start has created the user. */
-    private String send(String method, String path, String body) {
+    private Answer send(Call call) {
         try {
-            HttpReply reply = http.send(node, method, "/api/v1/auth" + path, body.getBytes(UTF_8), RestClient.JSON);
-            String text = new String(reply.body().readNBytes(LONGEST_REPLY), UTF_8);
+            HttpReply reply = http.send(node, call.method(), call.target(), call.body(), call.headers());
+            byte[] body = reply.body().readNBytes(LONGEST_REPLY);
             if (reply.status() < 300 || reply.status() == CONFLICT) {
-                return text;
+                return new Answer(node, reply.status(), reply.headers(), body);
             }
-            throw failure(text);
+            throw failure(new String(body, UTF_8));
         } catch (IOException e) {
             throw failure(e.toString());
         }

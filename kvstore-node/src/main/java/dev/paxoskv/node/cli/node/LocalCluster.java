@@ -1,12 +1,12 @@
 package dev.paxoskv.node.cli.node;
 
 import com.fasterxml.jackson.core.io.JsonStringEncoder;
+import dev.paxoskv.client.internal.http.Http;
+import dev.paxoskv.client.internal.http.HttpReply;
 import dev.paxoskv.client.internal.input.TextReader;
 import dev.paxoskv.node.cli.console.CommandFailure;
 import dev.paxoskv.node.cli.console.Console;
 import dev.paxoskv.node.cli.console.ExitCode;
-import dev.paxoskv.node.cli.http.Http;
-import dev.paxoskv.node.cli.http.HttpReply;
 import dev.paxoskv.node.storage.PrivateFiles;
 import java.io.IOException;
 import java.io.OutputStream;

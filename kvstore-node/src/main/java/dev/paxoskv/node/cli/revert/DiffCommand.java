@@ -52,7 +52,7 @@ public final class DiffCommand extends ClientCommand {
     @Override
     public Integer call() {
         PointInTime point = keys.point("--from", from);
-        try (RevertClient client = new RevertClient(endpoints, console)) {
+        try (ClusterKeys client = new ClusterKeys(endpoints, console)) {
             Differences differences = new Differences(console, client, keys.selection(), point, this::print);
             past.compare(console, client, differences);
             console.out().flush();
@@ -67,7 +67,7 @@ public final class DiffCommand extends ClientCommand {
         Json.putBytes(json, "key", difference.key());
         String before = describe(json, "before", difference.before());
         String after = describe(json, "after", difference.after());
-        String line = kind + "\t" + OneLine.of(json, "key");
+        String line = kind + "\t" + OneLine.of(difference.key());
         output.print(console, output.isWide() ? line + "\t" + before + "\t" + after : line, line, () -> json);
     }
 
@@ -82,6 +82,6 @@ public final class DiffCommand extends ClientCommand {
         if (entry.lease() != 0) {
             state.put("lease", "%016x".formatted(entry.lease()));
         }
-        return OneLine.of(state, "value");
+        return OneLine.of(entry.value());
     }
 }

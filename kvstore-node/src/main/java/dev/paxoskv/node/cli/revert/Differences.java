@@ -8,7 +8,7 @@ import dev.paxoskv.node.archive.DamagedFileException;
 import dev.paxoskv.node.archive.Replay;
 import dev.paxoskv.node.cli.client.Points;
 import dev.paxoskv.node.cli.console.Console;
-import dev.paxoskv.node.cli.revert.RevertClient.NoHistoryException;
+import dev.paxoskv.node.cli.revert.ClusterKeys.NoHistoryException;
 import dev.paxoskv.node.input.PointInTime;
 import dev.paxoskv.node.input.Times;
 import dev.paxoskv.node.revert.Difference;
@@ -33,7 +33,7 @@ final class Differences {
     private static final int KEYS_AT_ONCE = 16;
 
     private final Console console;
-    private final RevertClient client;
+    private final ClusterKeys client;
     private final Selection selection;
     private final PointInTime point;
     private final Consumer<Difference> receiver;
@@ -44,7 +44,7 @@ final class Differences {
 
     Differences(
             Console console,
-            RevertClient client,
+            ClusterKeys client,
             Selection selection,
             PointInTime point,
             Consumer<Difference> receiver) {

@@ -10,7 +10,7 @@ import dev.paxoskv.node.cli.console.ExitCode;
 import dev.paxoskv.node.cli.encryption.EncryptionOption;
 import dev.paxoskv.node.cli.location.ArchiveLocation;
 import dev.paxoskv.node.cli.offline.RestoreOptions;
-import dev.paxoskv.node.cli.revert.RevertClient.NoHistoryException;
+import dev.paxoskv.node.cli.revert.ClusterKeys.NoHistoryException;
 import dev.paxoskv.node.input.PointInTime;
 import dev.paxoskv.node.paxos.model.ClusterId;
 import java.io.IOException;
@@ -55,7 +55,7 @@ final class Past {
     }
 
     /** Runs a comparison with the source that has its point. */
-    void compare(Console console, RevertClient client, Differences differences) {
+    void compare(Console console, ClusterKeys client, Differences differences) {
         if (location == null && otherCluster != null) {
             throw new CommandFailure(ExitCode.USAGE, "--from-cluster needs --archive");
         }
@@ -111,7 +111,7 @@ final class Past {
 
     private CommandFailure explained(NoHistoryException missing, long revision) {
         if (!missing.problem().code().equals("compacted")) {
-            return missing.problem().asFailure();
+            return CommandFailure.of(missing.problem().asException(false));
         }
         if (location != null) {
             return new CommandFailure(

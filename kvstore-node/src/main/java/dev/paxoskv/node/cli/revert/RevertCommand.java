@@ -1,8 +1,7 @@
 package dev.paxoskv.node.cli.revert;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.paxoskv.client.error.PaxosKvException;
 import dev.paxoskv.node.cli.client.ClientCommand;
-import dev.paxoskv.node.cli.client.Json;
 import dev.paxoskv.node.cli.client.OneLine;
 import dev.paxoskv.node.cli.client.Points;
 import dev.paxoskv.node.cli.console.Causes;
@@ -97,7 +96,7 @@ public final class RevertCommand extends ClientCommand {
         if (resume == null && !keys.namesKeys()) {
             throw new CommandFailure(ExitCode.USAGE, "give a KEY, --prefix or --undo; use --prefix '' for all keys");
         }
-        try (RevertClient client = new RevertClient(endpoints, console)) {
+        try (ClusterKeys client = new ClusterKeys(endpoints, console)) {
             return resume != null ? execute(client, resume) : planAndExecute(client);
         } catch (IOException e) {
             throw unusable(e);
@@ -110,7 +109,7 @@ public final class RevertCommand extends ClientCommand {
         return new CommandFailure(ExitCode.ERROR, "cannot use the file of the plan: " + Causes.of(failure));
     }
 
-    private int planAndExecute(RevertClient client) throws IOException {
+    private int planAndExecute(ClusterKeys client) throws IOException {
         // The plan has old values. Only its owner can read it, and Ctrl-C at the question must not leave it behind.
         Path file = Files.createTempFile(Files.createDirectories(past.workDirectory()), "paxoskv-revert-", ".plan");
         Thread discard = new Thread(() -> file.toFile().delete());
@@ -134,7 +133,7 @@ public final class RevertCommand extends ClientCommand {
     }
 
     /** Writes and shows the plan, and returns the description of its point. */
-    private String plan(RevertClient client, Path file) throws IOException {
+    private String plan(ClusterKeys client, Path file) throws IOException {
         Selection selection = keys.selection();
         PointInTime point = keys.point("--to", to);
         Differences differences;
@@ -173,7 +172,7 @@ public final class RevertCommand extends ClientCommand {
     private void add(PlanFile.Writer plan, Difference difference) {
         Action action = difference.action(includeLeased);
         if (++seen <= SHOWN_KEYS || dryRun) {
-            console.out().println(action.text() + "\t" + oneLine(difference.key()));
+            console.out().println(action.text() + "\t" + OneLine.of(difference.key()));
         }
         planned.merge(action, 1L, Long::sum);
         try {
@@ -183,12 +182,6 @@ public final class RevertCommand extends ClientCommand {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-    }
-
-    private static String oneLine(byte[] key) {
-        ObjectNode item = Json.object();
-        Json.putBytes(item, "key", key);
-        return OneLine.of(item, "key");
     }
 
     /** Returns true, or fails: a script must not take an unanswered question for a revert. */
@@ -210,7 +203,7 @@ public final class RevertCommand extends ClientCommand {
         return true;
     }
 
-    private int execute(RevertClient client, Path file) throws IOException {
+    private int execute(ClusterKeys client, Path file) throws IOException {
         Progress end;
         try (PlanFile plan = PlanFile.open(file)) {
             String cluster = client.clusterId();
@@ -229,7 +222,7 @@ public final class RevertCommand extends ClientCommand {
         return end.left() == 0 ? ExitCode.OK : ExitCode.CONFLICT;
     }
 
-    private void run(RevertClient client, PlanFile plan, Path file) throws IOException {
+    private void run(ClusterKeys client, PlanFile plan, Path file) throws IOException {
         try (ProgressBar bar = new ProgressBar(console, "keys", plan.steps())) {
             plan.execute(client, new Batches.Listener() {
                 @Override
@@ -238,7 +231,7 @@ public final class RevertCommand extends ClientCommand {
                         case CHANGED -> "changed after the plan";
                         case TOO_LARGE -> "too large for a conditional write";
                     };
-                    console.out().println("left\t" + oneLine(key) + "\t" + why);
+                    console.out().println("left\t" + OneLine.of(key) + "\t" + why);
                 }
 
                 @Override
@@ -246,11 +239,17 @@ public final class RevertCommand extends ClientCommand {
                     bar.show(plan.progress().done());
                 }
             });
+        } catch (PaxosKvException error) {
+            throw resumable(CommandFailure.of(error), plan, file);
         } catch (CommandFailure failure) {
-            throw new CommandFailure(
-                    failure.exitCode(),
-                    failure.getMessage() + "\n" + plan.progress().done() + " of " + plan.steps()
-                            + " keys are done; to continue, run: paxoskv revert --resume " + file);
+            throw resumable(failure, plan, file);
         }
+    }
+
+    private static CommandFailure resumable(CommandFailure failure, PlanFile plan, Path file) {
+        return new CommandFailure(
+                failure.exitCode(),
+                failure.getMessage() + "\n" + plan.progress().done() + " of " + plan.steps()
+                        + " keys are done; to continue, run: paxoskv revert --resume " + file);
     }
 }

@@ -1,14 +1,14 @@
 package dev.paxoskv.node.cli.snapshot;
 
-import dev.paxoskv.node.cli.client.Answer;
+import dev.paxoskv.client.internal.http.Answer;
+import dev.paxoskv.client.internal.http.Http;
+import dev.paxoskv.client.internal.http.HttpReply;
+import dev.paxoskv.client.internal.http.Problem;
 import dev.paxoskv.node.cli.client.EndpointOptions;
-import dev.paxoskv.node.cli.client.Problem;
 import dev.paxoskv.node.cli.console.Causes;
 import dev.paxoskv.node.cli.console.CommandFailure;
 import dev.paxoskv.node.cli.console.Console;
 import dev.paxoskv.node.cli.console.ExitCode;
-import dev.paxoskv.node.cli.http.Http;
-import dev.paxoskv.node.cli.http.HttpReply;
 import dev.paxoskv.node.cli.location.SnapshotOutput;
 import dev.paxoskv.node.snapshot.SnapshotException;
 import dev.paxoskv.node.snapshot.SnapshotFile;

@@ -1,6 +1,6 @@
 package dev.paxoskv.node.cli.users;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import dev.paxoskv.client.PaxosKvClient;
 import dev.paxoskv.node.cli.client.EndpointOptions;
 import dev.paxoskv.node.cli.console.Console;
 import dev.paxoskv.node.cli.console.ExitCode;
@@ -21,11 +21,11 @@ import picocli.CommandLine.Mixin;
         })
 public final class AuthCommand {
     private final Console console;
-    private final AuthClient client;
+    private final Administration admin;
 
     public AuthCommand(Console console) {
         this.console = console;
-        client = new AuthClient(console);
+        admin = new Administration(console);
     }
 
     @Command(
@@ -33,7 +33,7 @@ public final class AuthCommand {
             description = "Require a login from all clients.",
             footer = {"", "Example:", "  paxoskv auth enable --user root"})
     int enable(@Mixin EndpointOptions endpoints) {
-        return client.change(endpoints, "POST", AuthClient.AUTH + "/enable", "authentication enabled");
+        return admin.change(endpoints, client -> client.auth().enable(), "authentication enabled");
     }
 
     @Command(
@@ -41,7 +41,7 @@ public final class AuthCommand {
             description = "Let clients do everything without a login.",
             footer = {"", "Example:", "  paxoskv auth disable --user root"})
     int disable(@Mixin EndpointOptions endpoints) {
-        return client.change(endpoints, "POST", AuthClient.AUTH + "/disable", "authentication disabled");
+        return admin.change(endpoints, client -> client.auth().disable(), "authentication disabled");
     }
 
     @Command(
@@ -49,8 +49,9 @@ public final class AuthCommand {
             description = "Show whether clients have to log in.",
             footer = {"", "Example:", "  paxoskv auth status"})
     int status(@Mixin EndpointOptions endpoints) {
-        JsonNode status = AuthClient.read(endpoints, AuthClient.AUTH);
-        console.out().println("authentication " + (status.path("enabled").asBoolean() ? "enabled" : "disabled"));
+        try (PaxosKvClient client = endpoints.client()) {
+            console.out().println("authentication " + (client.auth().isEnabled() ? "enabled" : "disabled"));
+        }
         return ExitCode.OK;
     }
 }

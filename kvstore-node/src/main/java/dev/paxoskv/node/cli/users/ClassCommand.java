@@ -1,11 +1,11 @@
 package dev.paxoskv.node.cli.users;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.paxoskv.client.internal.http.Call;
+import dev.paxoskv.client.internal.wire.AdminWire;
+import dev.paxoskv.client.model.Bytes;
 import dev.paxoskv.node.cli.client.EndpointOptions;
-import dev.paxoskv.node.cli.client.Json;
 import dev.paxoskv.node.cli.client.OneLine;
-import dev.paxoskv.node.cli.client.RestPaths;
+import dev.paxoskv.node.cli.client.Received;
 import dev.paxoskv.node.cli.console.CommandFailure;
 import dev.paxoskv.node.cli.console.Console;
 import dev.paxoskv.node.cli.console.ExitCode;
@@ -14,6 +14,8 @@ import dev.paxoskv.node.cli.console.TextTable;
 import dev.paxoskv.node.cli.usage.Quantities;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.StringJoiner;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -30,7 +32,7 @@ public final class ClassCommand {
     private static final String CLASSES = "/api/v1/admin/classes";
 
     private final Console console;
-    private final AuthClient client;
+    private final Administration admin;
 
     enum Preset {
         KUBERNETES
@@ -69,19 +71,15 @@ public final class ClassCommand {
                 description = "The limit on each node, such as 10MB.")
         private long maxBytes;
 
-        ObjectNode json() {
-            ObjectNode json =
-                    Json.object().put("max_requests_per_second", maxRequests).put("max_bytes_per_second", maxBytes);
-            users.forEach(json.putArray("users")::add);
-            roles.forEach(json.putArray("roles")::add);
-            prefixes.forEach(json.putArray("prefixes")::add);
-            return weight == null ? json : json.put("weight", weight);
+        AdminWire.NewClass body() {
+            return new AdminWire.NewClass(
+                    users, roles, prefixes.stream().map(Bytes::of).toList(), weight, maxRequests, maxBytes);
         }
     }
 
     public ClassCommand(Console console) {
         this.console = console;
-        client = new AuthClient(console);
+        admin = new Administration(console);
     }
 
     @Command(
@@ -90,7 +88,7 @@ public final class ClassCommand {
             footer = {"", "Example:", "  paxoskv class set batch --for-role jobs --weight 1 --max-bytes-per-second 10MB"
             })
     int set(@Mixin EndpointOptions endpoints, @Parameters(paramLabel = "NAME") String name, @Mixin Rule rule) {
-        return client.change(endpoints, "PUT", path(name), rule.json(), "set the class " + name);
+        return admin.change(endpoints, Call.write("PUT", path(name)).json(rule.body()), "set the class " + name);
     }
 
     @Command(
@@ -131,14 +129,14 @@ public final class ClassCommand {
             description = "Remove a class.",
             footer = {"", "Example:", "  paxoskv class remove batch"})
     int remove(@Mixin EndpointOptions endpoints, @Parameters(paramLabel = "NAME") String name) {
-        return client.change(endpoints, "DELETE", path(name), "removed the class " + name);
+        return admin.change(endpoints, Call.write("DELETE", path(name)), "removed the class " + name);
     }
 
     private static String path(String name) {
         if (name.isEmpty()) {
             throw new CommandFailure(ExitCode.USAGE, "the name of a class must not be empty");
         }
-        return CLASSES + "/" + RestPaths.escape(name);
+        return CLASSES + "/" + Call.escape(name);
     }
 
     @Command(
@@ -146,20 +144,27 @@ public final class ClassCommand {
             description = "List all classes.",
             footer = {"", "Example:", "  paxoskv class list"})
     int list(@Mixin EndpointOptions endpoints, @Mixin Output output) {
-        JsonNode answer = AuthClient.read(endpoints, CLASSES);
+        Received<AdminWire.ClassList> answer =
+                Administration.read(endpoints, Call.get(CLASSES), AdminWire.ClassList.class);
         TextTable table =
                 new TextTable("NAME", "WEIGHT", "MAX-REQUESTS/S", "MAX-BYTES/S", "USERS", "ROLES", "PREFIXES");
-        for (JsonNode rule : answer.path("classes")) {
+        for (AdminWire.ClassRule rule : answer.value().classes()) {
             table.add(
-                    rule.path("name").asText(),
-                    rule.path("weight").asText(),
-                    QuotaCommand.limit(rule, "max_requests_per_second"),
-                    QuotaCommand.limit(rule, "max_bytes_per_second"),
-                    OneLine.ofAll(rule, "users"),
-                    OneLine.ofAll(rule, "roles"),
-                    OneLine.ofAll(rule, "prefixes"));
+                    rule.name(),
+                    Integer.toString(rule.weight()),
+                    OneLine.orDash(rule.maxRequestsPerSecond()),
+                    OneLine.orDash(rule.maxBytesPerSecond()),
+                    quoted(rule.users().stream().map(OneLine::of)),
+                    quoted(rule.roles().stream().map(OneLine::of)),
+                    quoted(rule.prefixes().stream().map(OneLine::of)));
         }
-        output.print(console, table, () -> answer);
+        output.print(console, table, answer::json);
         return ExitCode.OK;
+    }
+
+    private static String quoted(Stream<String> names) {
+        StringJoiner all = new StringJoiner("' '", "'", "'").setEmptyValue("-");
+        names.forEach(all::add);
+        return all.toString();
     }
 }

@@ -1,12 +1,12 @@
 package dev.paxoskv.node.cli.users;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.paxoskv.client.internal.http.Call;
+import dev.paxoskv.client.internal.http.RestClient;
+import dev.paxoskv.client.internal.http.UserPassword;
+import dev.paxoskv.client.internal.wire.AuthWire;
 import dev.paxoskv.node.cli.client.ClientCommand;
-import dev.paxoskv.node.cli.client.Json;
 import dev.paxoskv.node.cli.console.Console;
 import dev.paxoskv.node.cli.console.ExitCode;
-import dev.paxoskv.node.cli.login.Credentials;
 import picocli.CommandLine.Command;
 
 /** {@code paxoskv login}: prints a token. */
@@ -21,10 +21,12 @@ public final class LoginCommand extends ClientCommand {
 
     @Override
     public Integer call() {
-        Credentials credentials = endpoints.credentials();
-        ObjectNode body = Json.object().put("user", credentials.user()).put("password", credentials.password());
-        JsonNode answer = AuthClient.write(endpoints, "POST", AuthClient.AUTH + "/login", body);
-        console.out().println(answer.path("token").asText());
+        UserPassword credentials = endpoints.credentials();
+        Call call = Call.write("POST", Administration.AUTH + "/login")
+                .json(new AuthWire.Login(credentials.user(), credentials.password()));
+        try (RestClient client = endpoints.connect()) {
+            console.out().println(client.send(call, AuthWire.Token.class).token());
+        }
         return ExitCode.OK;
     }
 }

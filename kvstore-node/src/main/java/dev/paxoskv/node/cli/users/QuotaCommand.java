@@ -1,14 +1,17 @@
 package dev.paxoskv.node.cli.users;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import dev.paxoskv.client.internal.http.Call;
+import dev.paxoskv.client.model.Bytes;
+import dev.paxoskv.client.model.QuotaInfo;
 import dev.paxoskv.node.cli.client.EndpointOptions;
 import dev.paxoskv.node.cli.client.OneLine;
-import dev.paxoskv.node.cli.client.RestPaths;
+import dev.paxoskv.node.cli.client.Received;
 import dev.paxoskv.node.cli.console.Console;
 import dev.paxoskv.node.cli.console.ExitCode;
 import dev.paxoskv.node.cli.console.Output;
 import dev.paxoskv.node.cli.console.TextTable;
 import dev.paxoskv.node.cli.usage.Quantities;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -25,11 +28,11 @@ public final class QuotaCommand {
     private static final String QUOTAS = "/api/v1/admin/quotas";
 
     private final Console console;
-    private final AuthClient client;
+    private final Administration admin;
 
     public QuotaCommand(Console console) {
         this.console = console;
-        client = new AuthClient(console);
+        admin = new Administration(console);
     }
 
     @Command(
@@ -46,11 +49,11 @@ public final class QuotaCommand {
                             converter = Quantities.Bytes.class,
                             description = "The maximum size of the keys and their values, such as 500MB or 1GiB.")
                     @Nullable Long maxBytes) {
-        RestPaths.Query query = new RestPaths.Query()
+        Call call = Call.write("PUT", QUOTAS)
                 .with("prefix", prefix)
                 .with("max_keys", maxKeys)
                 .with("max_bytes", maxBytes);
-        return client.change(endpoints, "PUT", QUOTAS + query, "set the quota of '" + prefix + "'");
+        return admin.change(endpoints, call, "set the quota of '" + prefix + "'");
     }
 
     @Command(
@@ -58,10 +61,9 @@ public final class QuotaCommand {
             description = "Remove the quota of a prefix.",
             footer = {"", "Example:", "  paxoskv quota remove app/"})
     int remove(@Mixin EndpointOptions endpoints, @Parameters(paramLabel = "PREFIX") String prefix) {
-        return client.change(
+        return admin.change(
                 endpoints,
-                "DELETE",
-                QUOTAS + new RestPaths.Query().with("prefix", prefix),
+                client -> client.admin().removeQuota(Bytes.of(prefix)),
                 "removed the quota of '" + prefix + "'");
     }
 
@@ -70,27 +72,23 @@ public final class QuotaCommand {
             description = "List all quotas with their usage.",
             footer = {"", "Example:", "  paxoskv quota list"})
     int list(@Mixin EndpointOptions endpoints, @Mixin Output output) {
-        JsonNode answer = AuthClient.read(endpoints, QUOTAS);
-        output.print(console, table(answer.path("quotas")), () -> answer);
+        Received<List<QuotaInfo>> quotas =
+                Received.from(endpoints, client -> client.admin().quotas());
+        output.print(console, table(quotas.value()), quotas::json);
         return ExitCode.OK;
     }
 
-    private static TextTable table(JsonNode quotas) {
+    private static TextTable table(List<QuotaInfo> quotas) {
         TextTable table = new TextTable("PREFIX", "KEYS", "MAX-KEYS", "BYTES", "MAX-BYTES", "IN-FORCE");
-        for (JsonNode quota : quotas) {
+        for (QuotaInfo quota : quotas) {
             table.add(
-                    "'" + OneLine.of(quota, "prefix") + "'",
-                    quota.path("keys").asText(),
-                    limit(quota, "max_keys"),
-                    quota.path("bytes").asText(),
-                    limit(quota, "max_bytes"),
-                    quota.path("in_force").asBoolean() ? "yes" : "no");
+                    "'" + OneLine.of(quota.prefix()) + "'",
+                    Long.toString(quota.keys()),
+                    OneLine.orDash(quota.maxKeys()),
+                    Long.toString(quota.bytes()),
+                    OneLine.orDash(quota.maxBytes()),
+                    quota.inForce() ? "yes" : "no");
         }
         return table;
-    }
-
-    static String limit(JsonNode quota, String name) {
-        String limit = quota.path(name).asText();
-        return limit.equals("0") ? "-" : limit;
     }
 }

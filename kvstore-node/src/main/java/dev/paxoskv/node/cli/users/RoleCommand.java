@@ -1,16 +1,17 @@
 package dev.paxoskv.node.cli.users;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.paxoskv.client.PaxosKvClient;
+import dev.paxoskv.client.internal.http.Call;
+import dev.paxoskv.client.model.Bytes;
+import dev.paxoskv.client.model.RoleInfo;
 import dev.paxoskv.node.cli.client.EndpointOptions;
-import dev.paxoskv.node.cli.client.Json;
 import dev.paxoskv.node.cli.client.OneLine;
-import dev.paxoskv.node.cli.client.RestPaths;
 import dev.paxoskv.node.cli.console.CommandFailure;
 import dev.paxoskv.node.cli.console.Console;
 import dev.paxoskv.node.cli.console.ExitCode;
 import dev.paxoskv.node.cli.usage.PrefixOption;
 import java.util.Locale;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -32,12 +33,10 @@ import picocli.CommandLine.Parameters;
 public final class RoleCommand {
     private static final String FIRST_KEY = "\0";
 
-    private final Console console;
-    private final AuthClient client;
+    private final Administration admin;
 
     public RoleCommand(Console console) {
-        this.console = console;
-        client = new AuthClient(console);
+        admin = new Administration(console);
     }
 
     /** The options that name keys. */
@@ -56,11 +55,11 @@ public final class RoleCommand {
         @Option(names = "--end", paramLabel = "KEY", description = "With --start: only keys before this one.")
         private @Nullable String end;
 
-        RestPaths.Query query(@Nullable String key) {
+        Call call(String method, String role, @Nullable String key) {
             if (key == null && prefix == null && start == null) {
                 throw new CommandFailure(ExitCode.USAGE, "no keys: give KEY, --prefix, or --start and --end");
             }
-            return new RestPaths.Query()
+            return Call.write(method, path(role) + "/permissions")
                     .with("key", PrefixOption.key(key, prefix))
                     .with("prefix", PrefixOption.prefix(key, prefix))
                     .with("start", start)
@@ -80,8 +79,7 @@ public final class RoleCommand {
             description = "Create a role without permissions.",
             footer = {"", "Example:", "  paxoskv role add app"})
     int add(@Mixin EndpointOptions endpoints, @Parameters(paramLabel = "NAME") String name) {
-        ObjectNode body = Json.object().put("name", name);
-        return client.change(endpoints, "POST", AuthClient.AUTH + "/roles", body, "created role " + name);
+        return admin.change(endpoints, client -> client.auth().addRole(name), "created role " + name);
     }
 
     @Command(
@@ -89,7 +87,7 @@ public final class RoleCommand {
             description = "Delete a role, and revoke it from all users.",
             footer = {"", "Example:", "  paxoskv role delete app"})
     int delete(@Mixin EndpointOptions endpoints, @Parameters(paramLabel = "NAME") String name) {
-        return client.change(endpoints, "DELETE", AuthClient.role(name), "deleted role " + name);
+        return admin.change(endpoints, client -> client.auth().deleteRole(name), "deleted role " + name);
     }
 
     @Command(
@@ -102,10 +100,8 @@ public final class RoleCommand {
             @Parameters(index = "1", paramLabel = "ACCESS", description = "read, write or readwrite.") Access access,
             @Parameters(index = "2", arity = "0..1", paramLabel = "KEY", description = "One key.") @Nullable String key,
             @Mixin Keys keys) {
-        String query = keys.query(key)
-                .with("access", access.name().toLowerCase(Locale.ROOT))
-                .toString();
-        return client.change(endpoints, "PUT", AuthClient.role(name) + "/permissions" + query, "updated role " + name);
+        Call call = keys.call("PUT", name, key).with("access", access.name().toLowerCase(Locale.ROOT));
+        return admin.change(endpoints, call, "updated role " + name);
     }
 
     @Command(
@@ -117,8 +113,7 @@ public final class RoleCommand {
             @Parameters(index = "0", paramLabel = "NAME") String name,
             @Parameters(index = "1", arity = "0..1", paramLabel = "KEY", description = "One key.") @Nullable String key,
             @Mixin Keys keys) {
-        String path = AuthClient.role(name) + "/permissions" + keys.query(key);
-        return client.change(endpoints, "DELETE", path, "updated role " + name);
+        return admin.change(endpoints, keys.call("DELETE", name, key), "updated role " + name);
     }
 
     @Command(
@@ -126,7 +121,9 @@ public final class RoleCommand {
             description = "Print the names of all roles.",
             footer = {"", "Example:", "  paxoskv role list"})
     int list(@Mixin EndpointOptions endpoints) {
-        return client.printNames(endpoints, AuthClient.AUTH + "/roles", "roles");
+        try (PaxosKvClient client = endpoints.client()) {
+            return admin.print(client.auth().roles());
+        }
     }
 
     @Command(
@@ -134,22 +131,26 @@ public final class RoleCommand {
             description = "Print the permissions of a role.",
             footer = {"", "Example:", "  paxoskv role get app"})
     int get(@Mixin EndpointOptions endpoints, @Parameters(paramLabel = "NAME") String name) {
-        AuthClient.read(endpoints, AuthClient.role(name))
-                .path("permissions")
-                .forEach(permission -> console.out().println(line(permission)));
-        return ExitCode.OK;
+        RoleInfo role = Administration.read(endpoints, Call.get(path(name)), RoleInfo.class)
+                .value();
+        return admin.print(role.permissions().stream().map(RoleCommand::line).toList());
     }
 
-    private static String line(JsonNode permission) {
-        String access = permission.path("access").asText();
-        if (permission.has("key") || permission.has("key_base64")) {
-            return access + " " + OneLine.of(permission, "key");
+    private static String path(String role) {
+        return Administration.AUTH + "/roles/" + Call.escape(role);
+    }
+
+    private static String line(RoleInfo.Permission permission) {
+        String access = permission.access();
+        if (permission.key() != null) {
+            return access + " " + OneLine.of(permission.key());
         }
-        boolean ends = permission.has("end") || permission.has("end_base64");
-        if (!ends && permission.path("start").asText().equals(FIRST_KEY)) {
+        Bytes start = Objects.requireNonNullElse(permission.start(), Bytes.EMPTY);
+        Bytes end = permission.end();
+        if (end == null && start.text().equals(FIRST_KEY)) {
             return access + " all keys";
         }
-        return access + " from '" + OneLine.of(permission, "start") + "'"
-                + (ends ? " to before '" + OneLine.of(permission, "end") + "'" : "");
+        return access + " from '" + OneLine.of(start) + "'"
+                + (end == null ? "" : " to before '" + OneLine.of(end) + "'");
     }
 }

@@ -1,17 +1,16 @@
 package dev.paxoskv.node.cli.users;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.paxoskv.client.PaxosKvClient;
+import dev.paxoskv.client.internal.http.Call;
+import dev.paxoskv.client.internal.http.UserPassword;
+import dev.paxoskv.client.model.UserInfo;
 import dev.paxoskv.node.cli.client.EndpointOptions;
-import dev.paxoskv.node.cli.client.Json;
-import dev.paxoskv.node.cli.client.RestPaths;
 import dev.paxoskv.node.cli.console.CommandFailure;
 import dev.paxoskv.node.cli.console.Console;
 import dev.paxoskv.node.cli.console.ExitCode;
-import dev.paxoskv.node.cli.login.Credentials;
 import dev.paxoskv.node.cli.login.NewPasswordOptions;
-import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -25,11 +24,11 @@ import picocli.CommandLine.Parameters;
         footer = {"", "Examples:", "  paxoskv user add alice", "  paxoskv user list"})
 public final class UserCommand {
     private final Console console;
-    private final AuthClient client;
+    private final Administration admin;
 
     public UserCommand(Console console) {
         this.console = console;
-        client = new AuthClient(console);
+        admin = new Administration(console);
     }
 
     @Command(
@@ -52,17 +51,18 @@ public final class UserCommand {
         if (withoutPassword && source.hasPassword()) {
             throw new CommandFailure(ExitCode.USAGE, "--no-password cannot be combined with a new password");
         }
-        ObjectNode body = Json.object();
         if (withoutPassword) {
-            body.put("name", user); // names of other issuers have colons: oidc:alice
-        } else if (source.hasPassword() || !user.contains(":")) {
-            body.put("name", user).put("password", source.read(console, user));
-        } else {
-            Credentials split = Credentials.split(user);
-            body.put("name", split.user()).put("password", split.password());
+            return create(endpoints, user, null); // names of other issuers have colons: oidc:alice
         }
-        String done = "created user " + body.path("name").asText();
-        return client.change(endpoints, "POST", AuthClient.AUTH + "/users", body, done);
+        if (source.hasPassword() || !user.contains(":")) {
+            return create(endpoints, user, source.read(console, user));
+        }
+        UserPassword split = UserPassword.split(user);
+        return create(endpoints, split.user(), split.password());
+    }
+
+    private int create(EndpointOptions endpoints, String name, @Nullable String password) {
+        return admin.change(endpoints, client -> client.auth().addUser(name, password), "created user " + name);
     }
 
     @Command(
@@ -70,7 +70,7 @@ public final class UserCommand {
             description = "Delete a user.",
             footer = {"", "Example:", "  paxoskv user delete alice"})
     int delete(@Mixin EndpointOptions endpoints, @Parameters(paramLabel = "NAME") String name) {
-        return client.change(endpoints, "DELETE", AuthClient.user(name), "deleted user " + name);
+        return admin.change(endpoints, client -> client.auth().deleteUser(name), "deleted user " + name);
     }
 
     @Command(
@@ -88,12 +88,10 @@ public final class UserCommand {
             @Parameters(paramLabel = "NAME[:PASSWORD]") String user) {
         boolean isName =
                 source.hasPassword() || source.readsStandardInput() || !user.contains(":") || isName(endpoints, user);
-        Credentials changed = isName ? new Credentials(user, source.read(console, user)) : Credentials.split(user);
-        return client.change(
+        UserPassword changed = isName ? new UserPassword(user, source.read(console, user)) : UserPassword.split(user);
+        return admin.change(
                 endpoints,
-                "PUT",
-                AuthClient.user(changed.user()) + "/password",
-                Json.object().put("password", changed.password()),
+                client -> client.auth().setPassword(changed.user(), changed.password()),
                 "changed the password of user " + changed.user());
     }
 
@@ -102,14 +100,10 @@ public final class UserCommand {
      * of all users, because a request for this one would put a password into a URL and into the audit log.
      */
     private static boolean isName(EndpointOptions endpoints, String argument) {
-        String first = Credentials.split(argument).user();
-        List<String> meant = new ArrayList<>();
-        for (JsonNode user :
-                AuthClient.read(endpoints, AuthClient.AUTH + "/users").path("users")) {
-            if ((argument + ":").startsWith(user.asText() + ":")) {
-                meant.add(user.asText());
-            }
-        }
+        String first = UserPassword.split(argument).user();
+        List<String> meant = names(endpoints).stream()
+                .filter(user -> (argument + ":").startsWith(user + ":"))
+                .toList();
         if (meant.isEmpty() || meant.equals(List.of(first))) {
             return false;
         }
@@ -130,8 +124,8 @@ public final class UserCommand {
             @Mixin EndpointOptions endpoints,
             @Parameters(index = "0", paramLabel = "NAME") String name,
             @Parameters(index = "1", paramLabel = "ROLE") String role) {
-        String path = AuthClient.user(name) + "/roles/" + RestPaths.escape(role);
-        return client.change(endpoints, "PUT", path, "granted role " + role + " to user " + name);
+        return admin.change(
+                endpoints, client -> client.auth().grantRole(name, role), "granted role " + role + " to user " + name);
     }
 
     @Command(
@@ -142,8 +136,10 @@ public final class UserCommand {
             @Mixin EndpointOptions endpoints,
             @Parameters(index = "0", paramLabel = "NAME") String name,
             @Parameters(index = "1", paramLabel = "ROLE") String role) {
-        String path = AuthClient.user(name) + "/roles/" + RestPaths.escape(role);
-        return client.change(endpoints, "DELETE", path, "revoked role " + role + " from user " + name);
+        return admin.change(
+                endpoints,
+                client -> client.auth().revokeRole(name, role),
+                "revoked role " + role + " from user " + name);
     }
 
     @Command(
@@ -151,7 +147,13 @@ public final class UserCommand {
             description = "Print the names of all users.",
             footer = {"", "Example:", "  paxoskv user list"})
     int list(@Mixin EndpointOptions endpoints) {
-        return client.printNames(endpoints, AuthClient.AUTH + "/users", "users");
+        return admin.print(names(endpoints));
+    }
+
+    private static List<String> names(EndpointOptions endpoints) {
+        try (PaxosKvClient client = endpoints.client()) {
+            return client.auth().users();
+        }
     }
 
     @Command(
@@ -159,6 +161,8 @@ public final class UserCommand {
             description = "Print the roles of a user.",
             footer = {"", "Example:", "  paxoskv user get alice"})
     int get(@Mixin EndpointOptions endpoints, @Parameters(paramLabel = "NAME") String name) {
-        return client.printNames(endpoints, AuthClient.user(name), "roles");
+        Call call = Call.get(Administration.AUTH + "/users/" + Call.escape(name));
+        return admin.print(
+                Administration.read(endpoints, call, UserInfo.class).value().roles());
     }
 }

@@ -120,6 +120,22 @@ class ClientCommandsTest {
     }
 
     @Test
+    void jsonAndYamlHaveTheFieldsOfNewerNodes() {
+        String page = "{\"folders\":[{\"prefix\":\"b/\",\"count\":2,\"color\":\"red\"}],"
+                + "\"items\":[{\"age\":7,\"key\":\"a\"},{\"key\":\"c\"}]}";
+        node.answering(200, "application/json", page).answering(200, "application/json", page);
+        node.answering(200, "application/json", "{\"leases\":[],\"more\":true}");
+
+        assertThat(run("keys", "--delimiter", "/", "-o", "json").text().lines())
+                .containsExactly(
+                        "{\"age\":7,\"key\":\"a\"}",
+                        "{\"prefix\":\"b/\",\"count\":2,\"color\":\"red\"}",
+                        "{\"key\":\"c\"}");
+        assertThat(run("keys", "-o", "yaml").text()).isEqualTo("age: 7\nkey: a\n---\nkey: c\n");
+        assertThat(run("lease", "list", "-o", "json").text()).isEqualTo("{\"leases\":[],\"more\":true}\n");
+    }
+
+    @Test
     void yamlHasADocumentForEachResult() {
         node.holding("a", "1").holding("b", "2");
 

@@ -2,9 +2,9 @@ package dev.paxoskv.node.cli.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.paxoskv.client.internal.http.Http;
+import dev.paxoskv.client.internal.http.UserPassword;
 import dev.paxoskv.node.cli.FakeNode;
-import dev.paxoskv.node.cli.http.Http;
-import dev.paxoskv.node.cli.login.Credentials;
 import dev.paxoskv.node.cli.login.LoginOptions;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -34,12 +34,12 @@ class LoginOptionsTest {
                 FakeNode second = new FakeNode()) {
             EndpointOptions options = options("--user", "alice", "--endpoints", first.url() + "," + second.url());
 
-            List<Credentials> asked = options.askEach(options.addresses(), node -> {
+            List<UserPassword> asked = options.askEach(options.addresses(), node -> {
                 assertThat(prompts).as("before the first request").hasSize(1);
                 return options.credentials();
             });
 
-            assertThat(asked).containsExactly(new Credentials("alice", "secret"), new Credentials("alice", "secret"));
+            assertThat(asked).containsExactly(new UserPassword("alice", "secret"), new UserPassword("alice", "secret"));
         }
         assertThat(prompts).containsExactly("Password of alice: ");
     }
@@ -48,7 +48,7 @@ class LoginOptionsTest {
     void doesNotAskWithoutAUserOrWithAToken() {
         assertThat(options().askForLogin()).isNull();
         assertThat(options("--user", "alice", "--token", "x").askForLogin()).isNull();
-        assertThat(options("--user", "alice:known").askForLogin()).isEqualTo(new Credentials("alice", "known"));
+        assertThat(options("--user", "alice:known").askForLogin()).isEqualTo(new UserPassword("alice", "known"));
         assertThat(prompts).isEmpty();
     }
 

@@ -3,6 +3,9 @@ package dev.paxoskv.node.cli.insight;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.paxoskv.client.internal.wire.TimelineReport;
+import dev.paxoskv.client.internal.wire.Wire;
 import dev.paxoskv.node.cli.client.Json;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -17,7 +20,8 @@ class DiagnoseCommandTest {
         "5, a; b/, --prefix PREFIX --to 4 --only-deleted"
     })
     void aDeletionHasItsUndoAlsoAfterManyOtherEvents(String first, String prefix, String arguments) {
-        ArrayNode events = Json.object().putArray("events");
+        ObjectNode timeline = Json.object();
+        ArrayNode events = timeline.putArray("events");
         for (int i = 0; i < 20; i++) {
             events.addObject().put("time", "2026-03-01T10:43:00Z");
         }
@@ -28,6 +32,9 @@ class DiagnoseCommandTest {
                 .put("revision", "9")
                 .put("prefix", prefix);
 
-        assertThat(DiagnoseCommand.lines(events)).hasSize(13).contains("    To undo: paxoskv revert " + arguments);
+        assertThat(DiagnoseCommand.lines(
+                        Wire.read(timeline, TimelineReport.class).events()))
+                .hasSize(13)
+                .contains("    To undo: paxoskv revert " + arguments);
     }
 }

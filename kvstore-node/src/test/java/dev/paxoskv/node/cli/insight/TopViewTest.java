@@ -4,6 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.paxoskv.client.internal.wire.StatusReport;
+import dev.paxoskv.client.internal.wire.UsageWire;
+import dev.paxoskv.client.internal.wire.Wire;
+import dev.paxoskv.node.cli.client.Json;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -22,7 +26,11 @@ class TopViewTest {
             }
         }
 
-        List<String> lines = new TopView(report, TopCommand.Order.BYTES, 5).fitting(23);
+        StatusReport status = Wire.read(Json.object(), StatusReport.class);
+        UsageWire.Load usage = Wire.read(report.get("usage"), UsageWire.Load.class);
+        UsageWire.Sizes sizes = Wire.read(Json.object(), UsageWire.Sizes.class);
+
+        List<String> lines = new TopView(status, usage, sizes, TopCommand.Order.BYTES, 5).fitting(23);
 
         assertThat(lines).hasSizeLessThanOrEqualTo(23);
         assertThat(String.join("\n", lines))

@@ -88,8 +88,8 @@ class ExportAndImportTest {
 
         assertThat(run.text()).startsWith("imported 1 keys, kept 1 existing ones");
         assertThat(node.bodies().getLast())
-                .isEqualTo("{\"compare\":[{\"key\":\"k1\",\"version\":\"0\"}],"
-                        + "\"success\":[{\"put\":{\"key\":\"k1\",\"value\":\"v\"}}]}");
+                .isEqualTo("{\"compare\":[{\"key\":\"k1\",\"operator\":\"=\",\"version\":\"0\"}],"
+                        + "\"success\":[{\"put\":{\"key\":\"k1\",\"value\":\"v\"}}],\"failure\":[]}");
     }
 
     @Test
@@ -177,7 +177,8 @@ class ExportAndImportTest {
 
         assertThat(run.text()).isEqualTo("imported 1 keys\n");
         assertThat(node.bodies())
-                .containsExactly("{\"compare\":[],\"success\":[{\"put\":{\"key\":\"db/port\",\"value\":\"5432\"}}]}");
+                .containsExactly(
+                        "{\"compare\":[],\"success\":[{\"put\":{\"key\":\"db/port\",\"value\":\"5432\"}}],\"failure\":[]}");
     }
 
     /** Writing a value twice is harmless, so the import continues after an unknown outcome. */

@@ -9,18 +9,13 @@ import dev.paxoskv.node.cli.CommandLineRun;
 import dev.paxoskv.node.cli.FakeNode;
 import dev.paxoskv.node.cli.console.Console;
 import dev.paxoskv.node.cli.console.ExitCode;
-import dev.paxoskv.node.cli.http.Http;
 import java.io.IOException;
-import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Base64;
 import java.util.List;
-import java.util.Map;
 import java.util.Queue;
-import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -115,22 +110,6 @@ class LoginTest {
             assertThat(node.requests()).containsExactly(LOGIN);
             assertThat(second.value("k")).isEqualTo("w".getBytes(UTF_8));
         }
-    }
-
-    @Test
-    void replacesTheTokenBeforeItExpires() throws IOException {
-        node.answeringTo(LOGIN, 200, "{\"token\":\"t1\"}").answeringTo(LOGIN, 200, "{\"token\":\"t2\"}");
-        AtomicLong now = new AtomicLong();
-        try (Http http = new Http(null, Duration.ofMinutes(1))) {
-            http.setLogin(new TokenLogin(new Credentials("team:ann", "word"), now::get, _ -> {}));
-            for (int seconds : new int[] {0, 59, 60}) {
-                now.set(Duration.ofSeconds(seconds).toNanos());
-                http.send(URI.create(node.url()), "GET", "/api/v1/kv/k", new byte[0], Map.of())
-                        .body()
-                        .close();
-            }
-        }
-        assertThat(node.authorizations()).containsExactly("Bearer t1", "Bearer t1", "Bearer t2");
     }
 
     @Test

@@ -1,7 +1,9 @@
-package dev.paxoskv.node.cli.http;
+package dev.paxoskv.node.cli.client;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
+import dev.paxoskv.client.internal.http.Endpoints;
+import dev.paxoskv.client.internal.http.Http;
 import dev.paxoskv.node.cli.console.Settings;
 import dev.paxoskv.node.cli.console.TlsClientOptions;
 import java.io.IOException;
@@ -31,8 +33,8 @@ public final class DefaultScheme {
      * @param hasCertificates whether there are certificates for these endpoints
      */
     public static List<URI> apply(String list, boolean hasCertificates, TlsClientOptions tls, Settings settings) {
-        List<URI> endpoints = Endpoints.parseAll(list, () -> hasCertificates);
-        List<URI> plain = Endpoints.parseAll(list, () -> false);
+        List<URI> endpoints = Addresses.parseAll(list, hasCertificates);
+        List<URI> plain = Addresses.parseAll(list, false);
         List<URI> open =
                 plain.stream().filter(each -> !endpoints.contains(each)).toList();
         if (tls.isOnlyFromVariables(settings)
@@ -47,8 +49,7 @@ public final class DefaultScheme {
     }
 
     private static boolean lacksTls(URI endpoint) {
-        try (Socket socket =
-                HttpConnection.connect(Endpoints.host(endpoint), Endpoints.port(endpoint), TIMEOUT_MILLIS)) {
+        try (Socket socket = Http.connect(endpoint, TIMEOUT_MILLIS)) {
             socket.getOutputStream().write(PROBE);
             return new String(socket.getInputStream().readNBytes(HTTP.length()), ISO_8859_1).equals(HTTP);
         } catch (IOException _) {

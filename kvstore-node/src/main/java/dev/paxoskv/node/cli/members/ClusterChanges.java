@@ -1,18 +1,20 @@
 package dev.paxoskv.node.cli.members;
 
-import dev.paxoskv.node.cli.client.Answer;
-import dev.paxoskv.node.cli.client.ClusterInfo;
+import dev.paxoskv.client.error.PaxosKvException;
+import dev.paxoskv.client.error.UnavailableException;
+import dev.paxoskv.client.error.UnknownOutcomeException;
+import dev.paxoskv.client.internal.http.Answer;
+import dev.paxoskv.client.internal.http.Call;
+import dev.paxoskv.client.internal.http.Problem;
+import dev.paxoskv.client.internal.http.RestClient;
+import dev.paxoskv.client.internal.wire.MemberWire;
+import dev.paxoskv.client.model.ClusterChange;
 import dev.paxoskv.node.cli.client.EndpointOptions;
-import dev.paxoskv.node.cli.client.Json;
-import dev.paxoskv.node.cli.client.Problem;
-import dev.paxoskv.node.cli.client.RestClient;
-import dev.paxoskv.node.cli.client.RestClient.Attempt;
 import dev.paxoskv.node.cli.client.RestPaths;
 import dev.paxoskv.node.cli.client.Waiting;
 import dev.paxoskv.node.cli.console.CommandFailure;
 import dev.paxoskv.node.cli.console.Console;
 import dev.paxoskv.node.cli.console.ExitCode;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -23,13 +25,13 @@ import org.jspecify.annotations.Nullable;
  * epoch that it applies to. When a change gets no response, the client reads the configuration, and retries only if the
  * configuration is unchanged. Used by one thread.
  */
-final class ClusterClient implements AutoCloseable {
+final class ClusterChanges implements AutoCloseable {
 
     private final RestClient client;
     private final Waiting waiting;
     private final boolean waits;
 
-    ClusterClient(EndpointOptions endpoints, ChangeOptions options, Console console) {
+    ClusterChanges(EndpointOptions endpoints, ChangeOptions options, Console console) {
         client = endpoints.connect();
         waiting = new Waiting(console, options.patience());
         waits = options.waits();
@@ -40,20 +42,17 @@ final class ClusterClient implements AutoCloseable {
         client.close();
     }
 
-    /** Reads the cluster with a linearizable read, which an endpoint that was removed cannot answer. */
     ClusterInfo confirmed() {
-        return ClusterInfo.of(client.read(RestPaths.CLUSTER + "?confirmed=true"));
+        return ClusterInfo.of(client.send(ClusterInfo.CONFIRMED));
     }
 
     /**
      * A change of the members.
      *
-     * @param method the request's method
-     * @param target the request's path, without the epoch
-     * @param body the request's body
+     * @param call the request, without the epoch
      * @param done whether a configuration contains the change
      */
-    record Change(String method, String target, byte[] body, Predicate<ClusterInfo> done) {}
+    record Change(Call call, Predicate<ClusterInfo> done) {}
 
     /**
      * Makes a change; waits for other changes to complete if the options allow it.
@@ -62,9 +61,9 @@ final class ClusterClient implements AutoCloseable {
      * @param pinned the epoch from the command line, if given
      * @return the epoch of the configuration with the change
      */
-    String make(Change change, ClusterInfo seen, @Nullable Long pinned) {
+    long make(Change change, ClusterInfo seen, @Nullable Long pinned) {
         Sending sending = new Sending(change, seen, pinned);
-        Optional<String> done = send(sending);
+        Optional<Long> done = send(sending);
         while (done.isEmpty()) {
             done = send(sending);
         }
@@ -76,36 +75,43 @@ final class ClusterClient implements AutoCloseable {
         private final Change change;
         private final ClusterInfo seen;
         private final boolean pinned;
-        private String epoch;
+        private long epoch;
         private boolean mayBeDone;
 
         Sending(Change change, ClusterInfo seen, @Nullable Long pinned) {
             this.change = change;
             this.seen = seen;
             this.pinned = pinned != null;
-            this.epoch = pinned == null ? seen.epoch() : Long.toString(pinned);
+            this.epoch = pinned == null ? seen.epoch() : pinned;
         }
     }
 
     /** Sends a change once. Returns the epoch of the configuration with the change, or empty to retry. */
-    private Optional<String> send(Sending sending) {
-        byte[] body = sending.change.body();
-        String target = sending.change.target() + RestPaths.expectedEpoch(sending.epoch);
-        Map<String, String> headers = body.length == 0 ? Map.of() : RestClient.JSON;
-        return switch (client.attempt(sending.change.method(), target, body, headers)) {
-            case Attempt.Answered(Answer answer)
-            when answer.isSuccess() ->
-                Optional.of(Json.objectOf(answer).path("config_epoch").asText());
-            case Attempt.Answered(Answer answer) -> rejected(sending, Problem.of(answer));
-            case Attempt.Unreached(CommandFailure failure) -> later("waiting for the cluster", failure);
-            case Attempt.Unknown(CommandFailure failure) -> {
-                sending.mayBeDone = true;
-                yield later("no response; reading the configuration", failure);
-            }
-        };
+    private Optional<Long> send(Sending sending) {
+        Answer answer;
+        try {
+            answer = definiteAnswer(sending.change.call().with("expected_epoch", sending.epoch));
+        } catch (UnavailableException failure) {
+            return later("waiting for the cluster", failure);
+        } catch (UnknownOutcomeException failure) {
+            sending.mayBeDone = true;
+            return later("no response; reading the configuration", failure);
+        }
+        return answer.isSuccess()
+                ? Optional.of(answer.as(ClusterChange.class).configEpoch())
+                : rejected(sending, Problem.of(answer));
     }
 
-    private Optional<String> rejected(Sending sending, Problem problem) {
+    /** Returns a success or a rejection, and throws if no node took the change or its outcome is unknown. */
+    private Answer definiteAnswer(Call call) {
+        Answer answer = client.answer(call);
+        if (!answer.isSuccess() && Problem.of(answer).isUnknown()) {
+            throw Problem.of(answer).asException(true);
+        }
+        return answer;
+    }
+
+    private Optional<Long> rejected(Sending sending, Problem problem) {
         boolean moved = problem.isEpochMismatch();
         if (moved || sending.mayBeDone) {
             ClusterInfo now = confirmed();
@@ -117,11 +123,11 @@ final class ClusterClient implements AutoCloseable {
                 return Optional.empty();
             }
         }
-        pauseOrFail(problem.isPassing(), problem.text(), problem.asFailure());
+        pauseOrFail(problem.isPassing(), problem.text(), problem.asException(true));
         return Optional.empty();
     }
 
-    private Optional<String> later(String what, CommandFailure failure) {
+    private Optional<Long> later(String what, PaxosKvException failure) {
         pauseOrFail(true, what, failure);
         return Optional.empty();
     }
@@ -130,14 +136,14 @@ final class ClusterClient implements AutoCloseable {
      * The cluster moves to the next feature level by itself, which changes the epoch. The administrator's decision is still
      * valid then.
      */
-    private static String nextEpoch(Sending sending, ClusterInfo now, Problem problem) {
-        if (!sending.pinned && now.hasTheMembersOf(sending.seen) && !now.epoch().equals(sending.epoch)) {
+    private static long nextEpoch(Sending sending, ClusterInfo now, Problem problem) {
+        if (!sending.pinned && now.hasTheMembersOf(sending.seen) && now.epoch() != sending.epoch) {
             return now.epoch();
         }
-        throw problem.asFailure();
+        throw problem.asException(true);
     }
 
-    private void pauseOrFail(boolean passing, String what, CommandFailure failure) {
+    private void pauseOrFail(boolean passing, String what, PaxosKvException failure) {
         if (!passing || !waits || waiting.isOver()) {
             throw failure;
         }
@@ -145,10 +151,10 @@ final class ClusterClient implements AutoCloseable {
     }
 
     /** Waits until the configuration of this epoch is committed: it is in force, and its voters have all earlier entries. */
-    void awaitSettled(String epoch) {
+    void awaitSettled(long epoch) {
         await("the change is committed; waiting until it is in force everywhere", () -> {
             ClusterInfo now = confirmed();
-            return Long.parseLong(now.epoch()) >= Long.parseLong(epoch) && now.committed();
+            return now.epoch() >= epoch && now.committed();
         });
     }
 
@@ -166,11 +172,8 @@ final class ClusterClient implements AutoCloseable {
     private static boolean holds(Supplier<Boolean> condition) {
         try {
             return condition.get();
-        } catch (CommandFailure failure) {
-            if (failure.exitCode() == ExitCode.UNAVAILABLE) {
-                return false;
-            }
-            throw failure;
+        } catch (UnavailableException _) {
+            return false;
         }
     }
 
@@ -184,23 +187,24 @@ final class ClusterClient implements AutoCloseable {
 
     /** Transfers the leadership; retries if a retry cannot transfer it twice. */
     void transfer(String targetId) {
-        byte[] body =
-                Json.bytes(targetId.isEmpty() ? Json.object() : Json.object().put("member_id", targetId));
+        Call call = Call.write("PUT", RestPaths.LEADER).json(new MemberWire.Transfer(targetId));
         while (true) {
-            switch (client.attempt("PUT", RestPaths.LEADER, body, RestClient.JSON)) {
-                case Attempt.Answered(Answer answer)
-                when answer.isSuccess() -> {
-                    return;
-                }
-                case Attempt.Answered(Answer answer) -> {
-                    Problem problem = Problem.of(answer);
-                    pauseOrFail(problem.isPassing(), problem.text(), problem.asFailure());
-                }
-                case Attempt.Unreached(CommandFailure failure) -> pauseOrFail(true, "waiting for the cluster", failure);
-                case Attempt.Unknown(CommandFailure failure) ->
-                    // a retry is safe with a given target; without one it would transfer the leadership again
-                    pauseOrFail(!targetId.isEmpty(), "no response; retrying", failure);
+            Answer answer;
+            try {
+                answer = definiteAnswer(call);
+            } catch (UnavailableException failure) {
+                pauseOrFail(true, "waiting for the cluster", failure);
+                continue;
+            } catch (UnknownOutcomeException failure) {
+                // a retry is safe with a given target; without one it would transfer the leadership again
+                pauseOrFail(!targetId.isEmpty(), "no response; retrying", failure);
+                continue;
             }
+            if (answer.isSuccess()) {
+                return;
+            }
+            Problem problem = Problem.of(answer);
+            pauseOrFail(problem.isPassing(), problem.text(), problem.asException(true));
         }
     }
 }

@@ -1,0 +1,48 @@
+package dev.paxoskv.node.cli.client;
+
+import dev.paxoskv.client.error.PaxosKvException;
+import dev.paxoskv.client.error.UnavailableException;
+import dev.paxoskv.client.error.UnknownOutcomeException;
+import dev.paxoskv.client.internal.http.Answer;
+import dev.paxoskv.client.internal.http.Call;
+import dev.paxoskv.client.internal.http.Problem;
+import dev.paxoskv.client.internal.http.RestClient;
+import dev.paxoskv.client.internal.wire.TxnBody;
+import dev.paxoskv.client.model.TxnResult;
+import dev.paxoskv.node.cli.console.CommandFailure;
+import dev.paxoskv.node.cli.console.Console;
+import java.time.Duration;
+
+/** Sends the transactions of a long job, and tells the user while it waits for the cluster. */
+public final class BulkWrites {
+    private static final Duration PATIENCE = Duration.ofMinutes(2);
+
+    private BulkWrites() {}
+
+    /** Retries also after an unknown outcome, so the transaction must do no harm if it is executed twice. */
+    public static TxnResult commit(RestClient client, Console console, TxnBody transaction) {
+        Call call = Call.write("POST", RestPaths.TXN).json(transaction).repeatable();
+        Waiting waiting = new Waiting(console, PATIENCE);
+        while (true) {
+            Answer answer;
+            try {
+                answer = client.answer(call);
+            } catch (UnavailableException | UnknownOutcomeException failure) {
+                pauseOrFail(waiting, true, failure);
+                continue;
+            }
+            if (answer.isSuccess()) {
+                return answer.as(TxnResult.class);
+            }
+            Problem problem = Problem.of(answer);
+            pauseOrFail(waiting, problem.isPassing(), problem.asException(true));
+        }
+    }
+
+    private static void pauseOrFail(Waiting waiting, boolean passing, PaxosKvException failure) {
+        if (!passing || waiting.isOver()) {
+            throw CommandFailure.of(failure);
+        }
+        waiting.pause("waiting for the cluster: " + failure.getMessage());
+    }
+}

@@ -1,0 +1,105 @@
+package dev.paxoskv.node.cli.members;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.paxoskv.client.internal.http.Answer;
+import dev.paxoskv.client.internal.http.Call;
+import dev.paxoskv.client.model.Cluster;
+import dev.paxoskv.client.model.MemberInfo;
+import dev.paxoskv.node.cli.client.Received;
+import dev.paxoskv.node.cli.client.RestPaths;
+import dev.paxoskv.node.cli.console.CommandFailure;
+import dev.paxoskv.node.cli.console.ExitCode;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/** The cluster as a node reports it, with the whole response. */
+record ClusterInfo(Cluster node, JsonNode json) {
+    static final Call READ = Call.get(RestPaths.CLUSTER);
+
+    /** A linearizable read, which an endpoint that was removed cannot answer. */
+    static final Call CONFIRMED = READ.flag("confirmed", true);
+
+    static ClusterInfo of(Answer answer) {
+        Received<Cluster> cluster = Received.of(answer, Cluster.class);
+        return new ClusterInfo(cluster.value(), cluster.json());
+    }
+
+    long epoch() {
+        return node.configuration().configEpoch();
+    }
+
+    /** Whether the newest configuration is in force, so that the next change can start. */
+    boolean committed() {
+        return node.configuration().configCommitted();
+    }
+
+    List<MemberInfo> members() {
+        return node.configuration().members();
+    }
+
+    List<String> removed() {
+        return node.configuration().removed();
+    }
+
+    /** The leader's id; empty if unknown. */
+    String leader() {
+        return node.leader() == null ? "" : node.leader().memberId();
+    }
+
+    static boolean isVoter(MemberInfo member) {
+        return member.role().equals("voter");
+    }
+
+    /** Returns the member with this id. */
+    Optional<MemberInfo> member(String id) {
+        return members().stream().filter(member -> member.memberId().equals(id)).findFirst();
+    }
+
+    /** Returns whether a configuration has the same members with the same properties, regardless of its epoch. */
+    boolean hasTheMembersOf(ClusterInfo other) {
+        return properties().equals(other.properties()) && removed().equals(other.removed());
+    }
+
+    /** The members without their progress, which changes with each write. */
+    private List<MemberInfo> properties() {
+        return members().stream()
+                .map(each -> new MemberInfo(
+                        each.memberId(),
+                        each.name(),
+                        each.role(),
+                        each.peerAddress(),
+                        each.httpAddress(),
+                        each.grpcAddress(),
+                        null))
+                .toList();
+    }
+
+    /**
+     * Finds a member by name or id. Leading zeros of the id are optional.
+     *
+     * @throws CommandFailure if there is none
+     */
+    MemberInfo named(String nameOrId) {
+        String id = idOf(nameOrId);
+        return members().stream()
+                .filter(member -> member.memberId().equals(id) || member.name().equals(nameOrId))
+                .findFirst()
+                .orElseThrow(() -> new CommandFailure(
+                        ExitCode.NOT_FOUND, "the cluster has no member '" + nameOrId + "'; it has " + memberTexts()));
+    }
+
+    /** Pads a possible id to sixteen digits; returns other text unchanged. */
+    static String idOf(String text) {
+        return text.matches("[0-9A-Fa-f]{1,16}")
+                ? "0".repeat(16 - text.length()) + text.toLowerCase(Locale.ROOT)
+                : text;
+    }
+
+    private String memberTexts() {
+        return members().stream()
+                .map(member -> member.name() + " (" + member.memberId() + ")")
+                .collect(Collectors.joining(", "));
+    }
+}

@@ -1,0 +1,186 @@
+package dev.paxoskv.node.cli.revert;
+
+import dev.paxoskv.client.DiffOptions;
+import dev.paxoskv.client.Keys;
+import dev.paxoskv.client.PaxosKvClient;
+import dev.paxoskv.client.ReadOptions;
+import dev.paxoskv.client.error.UnavailableException;
+import dev.paxoskv.client.internal.http.Answer;
+import dev.paxoskv.client.internal.http.Call;
+import dev.paxoskv.client.internal.http.Problem;
+import dev.paxoskv.client.internal.http.RestClient;
+import dev.paxoskv.client.internal.wire.TxnBody;
+import dev.paxoskv.client.model.Bytes;
+import dev.paxoskv.client.model.Cluster;
+import dev.paxoskv.client.model.DiffPage;
+import dev.paxoskv.client.model.Entry;
+import dev.paxoskv.client.model.RevisionTime;
+import dev.paxoskv.client.model.TxnResult;
+import dev.paxoskv.node.cli.client.BulkWrites;
+import dev.paxoskv.node.cli.client.EndpointOptions;
+import dev.paxoskv.node.cli.client.RestPaths;
+import dev.paxoskv.node.cli.console.Console;
+import dev.paxoskv.node.input.PointInTime;
+import dev.paxoskv.node.revert.Batches;
+import dev.paxoskv.node.revert.Difference;
+import dev.paxoskv.node.revert.Selection;
+import dev.paxoskv.node.revert.Step;
+import dev.paxoskv.node.statemachine.command.KeyValue;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** The cluster as {@code diff} and {@code revert} use it. They need permissions only for the prefix. Used by one thread. */
+final class ClusterKeys implements Batches.Store, AutoCloseable {
+
+    private static final Set<String> NO_HISTORY = Set.of("compacted", "time_unknown");
+
+    private final RestClient client;
+    private final RestClient history;
+    private final Console console;
+
+    ClusterKeys(EndpointOptions endpoints, Console console) {
+        this.client = endpoints.connect();
+        this.history = client.observed(ClusterKeys::requireHistory);
+        this.console = console;
+    }
+
+    String clusterId() {
+        return client.send(Call.get(RestPaths.CLUSTER).flag("confirmed", true), Cluster.class)
+                .clusterId();
+    }
+
+    /** The cluster has compacted a point, or does not know its revision. An archive may still have it. */
+    static final class NoHistoryException extends RuntimeException {
+        private final transient Problem problem;
+
+        NoHistoryException(Problem problem) {
+            super(problem.text(), null, false, false);
+            this.problem = problem;
+        }
+
+        Problem problem() {
+            return problem;
+        }
+    }
+
+    /** Returns the revision of a point, or throws a {@link NoHistoryException}. */
+    long revisionAt(PointInTime point) {
+        return point instanceof PointInTime.Revision(long revision)
+                ? revision
+                : history.send(Call.get(RestPaths.REVISION).with("at", point.text()), RevisionTime.class)
+                        .revision();
+    }
+
+    /** Returns when a revision was written. Empty if the cluster does not know that, or is too old to say it. */
+    OptionalLong timeOf(long revision) {
+        try {
+            Answer answer = client.answer(Call.get(RestPaths.REVISION).with("at", revision));
+            Instant time = answer.isSuccess() ? answer.as(RevisionTime.class).time() : null;
+            return time == null ? OptionalLong.empty() : OptionalLong.of(time.toEpochMilli());
+        } catch (UnavailableException _) {
+            return OptionalLong.empty();
+        }
+    }
+
+    /** Reports what differs of the keys that a revision changed, or throws a {@link NoHistoryException}. */
+    void changesOf(long revision, Selection selection, Consumer<Difference> receiver) {
+        for (DiffPage.Item item : PaxosKvClient.over(history)
+                .diff(selected(selection), DiffOptions.undo(revision))
+                .items()) {
+            receiver.accept(new Difference(
+                    entry(item.key(), item.before()),
+                    entry(item.key(), item.after()),
+                    Difference.Action.KEEP.text().equals(item.action())));
+        }
+    }
+
+    /**
+     * Returns the keys of a selection in their order. It and they can throw a {@link NoHistoryException}.
+     *
+     * @param revision null for the current one
+     */
+    Iterator<KeyValue> keys(Selection selection, @Nullable Long revision) {
+        ReadOptions options = revision == null ? new ReadOptions() : new ReadOptions().revision(revision);
+        return PaxosKvClient.over(history).list(selected(selection), options).stream()
+                .map(ClusterKeys::entry)
+                .iterator();
+    }
+
+    private static Keys selected(Selection selection) {
+        Bytes start = Bytes.of(selection.prefix());
+        return selection.oneKey() ? Keys.of(start) : Keys.prefix(start);
+    }
+
+    private static void requireHistory(Answer answer) {
+        if (!answer.isSuccess() && NO_HISTORY.contains(Problem.of(answer).code())) {
+            throw new NoHistoryException(Problem.of(answer));
+        }
+    }
+
+    private static @Nullable KeyValue entry(Bytes key, DiffPage.@Nullable State state) {
+        return state == null
+                ? null
+                : entry(new Entry(
+                        key,
+                        state.value(),
+                        state.createRevision(),
+                        state.modRevision(),
+                        state.version(),
+                        state.lease()));
+    }
+
+    private static KeyValue entry(Entry entry) {
+        return new KeyValue(
+                entry.key().toByteArray(),
+                entry.value().toByteArray(),
+                entry.createRevision(),
+                entry.modRevision(),
+                entry.version(),
+                entry.lease() == null ? 0 : Long.parseUnsignedLong(entry.lease(), 16));
+    }
+
+    /** Retries also after an unknown outcome: if the transaction was executed, its conditions fail. */
+    @Override
+    public boolean write(List<Step> steps) {
+        List<TxnBody.Condition> conditions = new ArrayList<>();
+        List<TxnBody.Step> operations = new ArrayList<>();
+        for (Step step : steps) {
+            Bytes key = Bytes.of(step.key());
+            byte[] value = step.value();
+            conditions.add(
+                    new TxnBody.Condition(key, "=", null, null, /* modRevision= */ step.seenRevision(), null, null));
+            operations.add(
+                    value == null
+                            ? new TxnBody.Step(null, /* delete= */ only(key), null)
+                            : new TxnBody.Step(new TxnBody.Put(key, Bytes.of(value), null), null, null));
+        }
+        return BulkWrites.commit(client, console, new TxnBody(conditions, operations, List.of()))
+                .succeeded();
+    }
+
+    @Override
+    public @Nullable KeyValue read(byte[] key) {
+        TxnBody.Step get = new TxnBody.Step(null, null, new TxnBody.Get(only(Bytes.of(key)), null, null));
+        TxnResult read = BulkWrites.commit(client, console, new TxnBody(List.of(), List.of(get), List.of()));
+        return read.results().stream()
+                .flatMap(result -> result.items().stream())
+                .findFirst()
+                .map(ClusterKeys::entry)
+                .orElse(null);
+    }
+
+    private static TxnBody.Keys only(Bytes key) {
+        return new TxnBody.Keys(key, null, null, null);
+    }
+
+    @Override
+    public void close() {
+        client.close();
+    }
+}

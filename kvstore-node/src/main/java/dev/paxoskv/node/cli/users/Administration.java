@@ -1,0 +1,52 @@
+package dev.paxoskv.node.cli.users;
+
+import dev.paxoskv.client.PaxosKvClient;
+import dev.paxoskv.client.internal.http.Call;
+import dev.paxoskv.client.internal.http.RestClient;
+import dev.paxoskv.client.internal.wire.AuthWire;
+import dev.paxoskv.node.cli.client.EndpointOptions;
+import dev.paxoskv.node.cli.client.Received;
+import dev.paxoskv.node.cli.console.Console;
+import dev.paxoskv.node.cli.console.ExitCode;
+import java.util.List;
+import java.util.function.Consumer;
+
+/** Runs one request about users, roles, quotas or classes, prints its result, and returns the exit code. */
+record Administration(Console console) {
+    static final String AUTH = "/api/v1/auth";
+
+    static <T> Received<T> read(EndpointOptions endpoints, Call call, Class<T> type) {
+        try (RestClient client = endpoints.connect()) {
+            return Received.of(client.send(call), type);
+        }
+    }
+
+    int print(List<String> lines) {
+        lines.forEach(console.out()::println);
+        return ExitCode.OK;
+    }
+
+    int change(EndpointOptions endpoints, Consumer<PaxosKvClient> change, String done) {
+        try (PaxosKvClient client = PaxosKvClient.over(connect(endpoints))) {
+            change.accept(client);
+        }
+        return print(List.of(done));
+    }
+
+    /** For changes that the public API does not have, and for options that the node checks. */
+    int change(EndpointOptions endpoints, Call change, String done) {
+        try (RestClient client = connect(endpoints)) {
+            client.send(change);
+        }
+        return print(List.of(done));
+    }
+
+    /** The web page of another server must not count as a change. */
+    private static RestClient connect(EndpointOptions endpoints) {
+        return endpoints.connect().observed(answer -> {
+            if (answer.isSuccess()) {
+                var _ = answer.as(AuthWire.Changed.class);
+            }
+        });
+    }
+}
