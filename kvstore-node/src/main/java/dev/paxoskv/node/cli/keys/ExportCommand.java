@@ -13,8 +13,8 @@ import dev.paxoskv.node.cli.console.CommandFailure;
 import dev.paxoskv.node.cli.console.Console;
 import dev.paxoskv.node.cli.console.ExitCode;
 import dev.paxoskv.node.cli.console.ProgressBar;
+import dev.paxoskv.node.cli.console.SnapshotOutput;
 import dev.paxoskv.node.cli.location.SnapshotLocation;
-import dev.paxoskv.node.cli.location.SnapshotOutput;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -91,8 +91,9 @@ public final class ExportCommand extends ClientCommand {
     private void export(OutputStream out) {
         try (RestClient client = endpoints.connect()) {
             Call first = read.call(RestPaths.KV, client, console);
-long count = client.send(first.with("prefix", prefix).flag("count_only", true), KeyCount.class).count();
-try (ProgressBar bar = new ProgressBar(console, "keys", count)) {
+            long count = client.send(first.with("prefix", prefix).flag("count_only", true), KeyCount.class)
+                    .count();
+            try (ProgressBar bar = new ProgressBar(console, "keys", count)) {
                 KeyPages.read(client, first, prefix, false, Long.MAX_VALUE, item -> {
                     write(out, entry(item.value()));
                     bar.show(++exported);
@@ -114,8 +115,8 @@ try (ProgressBar bar = new ProgressBar(console, "keys", count)) {
     private static ObjectNode entry(Entry item) {
         ObjectNode entry = Json.object();
         Json.putBytes(entry, "key", item.key().toByteArray());
-Json.putBytes(entry, "value", item.value().toByteArray());
-return entry;
+        Json.putBytes(entry, "value", item.value().toByteArray());
+        return entry;
     }
 
     private static void write(OutputStream out, ObjectNode line) {

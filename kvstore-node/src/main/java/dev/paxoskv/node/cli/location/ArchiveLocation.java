@@ -2,6 +2,8 @@ package dev.paxoskv.node.cli.location;
 
 import dev.paxoskv.node.archive.ArchiveStore;
 import dev.paxoskv.node.cli.encryption.Keys;
+import dev.paxoskv.node.cli.s3.Bucket;
+import dev.paxoskv.node.cli.s3.BucketStore;
 import java.nio.file.Path;
 import java.util.Objects;
 import java.util.regex.Matcher;

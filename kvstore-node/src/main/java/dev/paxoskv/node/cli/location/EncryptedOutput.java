@@ -1,5 +1,6 @@
 package dev.paxoskv.node.cli.location;
 
+import dev.paxoskv.node.cli.console.SnapshotOutput;
 import dev.paxoskv.node.cli.encryption.Age;
 import dev.paxoskv.node.cli.encryption.Keys;
 import java.io.IOException;

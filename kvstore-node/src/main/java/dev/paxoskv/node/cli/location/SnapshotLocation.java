@@ -2,8 +2,10 @@ package dev.paxoskv.node.cli.location;
 
 import dev.paxoskv.node.cli.console.CommandFailure;
 import dev.paxoskv.node.cli.console.ExitCode;
+import dev.paxoskv.node.cli.console.SnapshotOutput;
 import dev.paxoskv.node.cli.encryption.Age;
 import dev.paxoskv.node.cli.encryption.Keys;
+import dev.paxoskv.node.cli.s3.BucketObject;
 import dev.paxoskv.node.snapshot.SnapshotException;
 import java.io.IOException;
 import java.io.InputStream;
@@ -15,7 +17,7 @@ import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
 /** The place of a snapshot: a file, or an object in an S3 bucket as {@code s3://BUCKET/KEY}. */
-public sealed interface SnapshotLocation permits LocalFile, BucketObject {
+public sealed interface SnapshotLocation permits LocalFile, BucketSnapshot {
 
     /** For the options and parameters of commands. */
     final class Converter implements ITypeConverter<SnapshotLocation> {
@@ -30,7 +32,7 @@ public sealed interface SnapshotLocation permits LocalFile, BucketObject {
             if (!matcher.matches()) {
                 throw new TypeConversionException("invalid location \"" + text + "\": expected s3://BUCKET/KEY");
             }
-            return new BucketObject(matcher.group(1), matcher.group(2));
+            return new BucketSnapshot(new BucketObject(matcher.group(1), matcher.group(2)));
         }
     }
 

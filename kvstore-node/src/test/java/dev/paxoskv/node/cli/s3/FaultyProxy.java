@@ -1,4 +1,4 @@
-package dev.paxoskv.node.cli.location;
+package dev.paxoskv.node.cli.s3;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 

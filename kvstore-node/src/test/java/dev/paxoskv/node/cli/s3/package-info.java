@@ -1,4 +1,4 @@
 @NullMarked
-package dev.paxoskv.node.cli.location;
+package dev.paxoskv.node.cli.s3;
 
 import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,4 @@
-package dev.paxoskv.node.cli.location;
+package dev.paxoskv.node.cli.s3;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -10,6 +10,7 @@ import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsServer;
 import dev.paxoskv.node.cli.console.CommandFailure;
 import dev.paxoskv.node.cli.console.ExitCode;
+import dev.paxoskv.node.cli.console.SnapshotOutput;
 import dev.paxoskv.node.tls.TestCertificates;
 import java.io.IOException;
 import java.net.InetAddress;

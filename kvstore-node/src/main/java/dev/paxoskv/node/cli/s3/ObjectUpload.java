@@ -1,7 +1,8 @@
-package dev.paxoskv.node.cli.location;
+package dev.paxoskv.node.cli.s3;
 
 import dev.paxoskv.node.cli.console.CommandFailure;
 import dev.paxoskv.node.cli.console.ExitCode;
+import dev.paxoskv.node.cli.console.SnapshotOutput;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;

@@ -1,4 +1,4 @@
-package dev.paxoskv.node.cli.location;
+package dev.paxoskv.node.cli.s3;
 
 import dev.paxoskv.node.cli.console.CommandFailure;
 import dev.paxoskv.node.cli.console.ExitCode;
@@ -36,7 +36,7 @@ import software.amazon.awssdk.services.s3.S3ClientBuilder;
  * variables {@code AWS_ACCESS_KEY_ID}, {@code AWS_REGION}, {@code AWS_ENDPOINT_URL_S3} and so on, the files in
  * {@code ~/.aws}, or the identity of the workload.
  */
-final class Bucket implements AutoCloseable {
+public final class Bucket implements AutoCloseable {
     private static final Duration SILENCE = Duration.ofSeconds(60);
 
     private static final int NOT_FOUND = 404;
@@ -64,7 +64,7 @@ final class Bucket implements AutoCloseable {
         T of(S3Client client) throws IOException;
     }
 
-    static Bucket open(String name) {
+    public static Bucket open(String name) {
         return new Bucket(name, BucketOptions.current(), Attempts.USUAL);
     }
 

@@ -1,9 +1,9 @@
-package dev.paxoskv.node.cli.location;
+package dev.paxoskv.node.cli.s3;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.paxoskv.node.cli.location.BucketOptions.Style;
+import dev.paxoskv.node.cli.s3.BucketOptions.Style;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.Map;

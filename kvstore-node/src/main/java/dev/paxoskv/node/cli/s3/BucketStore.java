@@ -1,6 +1,7 @@
-package dev.paxoskv.node.cli.location;
+package dev.paxoskv.node.cli.s3;
 
 import dev.paxoskv.node.archive.ArchiveStore;
+import dev.paxoskv.node.cli.console.SnapshotOutput;
 import java.io.IOException;
 import java.io.InputStream;
 import java.time.Instant;
@@ -18,7 +19,7 @@ import software.amazon.awssdk.services.s3.model.MultipartUpload;
  *
  * @param prefix empty, or with a slash at its end
  */
-record BucketStore(Bucket s3, String bucket, String prefix) implements ArchiveStore {
+public record BucketStore(Bucket s3, String bucket, String prefix) implements ArchiveStore {
     @Override
     public List<String> directories() throws IOException {
         return listing(

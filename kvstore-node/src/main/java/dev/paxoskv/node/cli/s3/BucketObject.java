@@ -1,5 +1,6 @@
-package dev.paxoskv.node.cli.location;
+package dev.paxoskv.node.cli.s3;
 
+import dev.paxoskv.node.cli.console.SnapshotOutput;
 import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -7,9 +8,8 @@ import java.util.Optional;
 import software.amazon.awssdk.services.s3.model.HeadObjectResponse;
 import software.amazon.awssdk.services.s3.model.MultipartUpload;
 
-/** A snapshot in an S3 bucket. */
-record BucketObject(String bucket, String key) implements SnapshotLocation {
-    @Override
+/** An object in an S3 bucket. */
+public record BucketObject(String bucket, String key) {
     public boolean exists() throws IOException {
         try (Bucket s3 = Bucket.open(bucket)) {
             return head(s3).isPresent();
@@ -21,12 +21,10 @@ record BucketObject(String bucket, String key) implements SnapshotLocation {
                 () -> client.headObject(request -> request.bucket(bucket).key(key))));
     }
 
-    @Override
-    public SnapshotOutput write(boolean parents) {
+    public SnapshotOutput write() {
         return new ObjectUpload(this, Bucket.open(bucket));
     }
 
-    @Override
     public InputStream read() throws IOException {
         Bucket s3 = Bucket.open(bucket);
         try {
@@ -54,7 +52,6 @@ record BucketObject(String bucket, String key) implements SnapshotLocation {
                 request -> request.bucket(bucket).key(key).uploadId(upload))));
     }
 
-    @Override
     public void delete() throws IOException {
         try (Bucket s3 = Bucket.open(bucket)) {
             delete(s3);
@@ -67,7 +64,6 @@ record BucketObject(String bucket, String key) implements SnapshotLocation {
     }
 
     /** Buckets keep and charge for the parts of uploads that were never completed. */
-    @Override
     public void deleteParts() throws IOException {
         try (Bucket s3 = Bucket.open(bucket)) {
             for (MultipartUpload upload : s3.call(client -> client.listMultipartUploads(

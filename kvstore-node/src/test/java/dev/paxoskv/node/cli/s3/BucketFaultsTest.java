@@ -1,4 +1,4 @@
-package dev.paxoskv.node.cli.location;
+package dev.paxoskv.node.cli.s3;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -9,7 +9,7 @@ import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpHandler;
 import com.sun.net.httpserver.HttpServer;
 import dev.paxoskv.node.archive.ArchiveStore;
-import dev.paxoskv.node.cli.location.BucketOptions.Style;
+import dev.paxoskv.node.cli.s3.BucketOptions.Style;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
