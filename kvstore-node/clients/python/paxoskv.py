@@ -21,7 +21,7 @@
 Endpoints
     Any member serves any request. If a member cannot be reached or cannot serve, the client sends the request to the
     next endpoint. It never resends a write whose response was lost, because that write may have been applied: it
-    raises `OutcomeUnknown`.
+    raises `OutcomeUnknown`. The exception is `revert`, whose requests are safe to repeat.
 
 Text, bytes and durations
     Keys and values can be `str`, which is stored as UTF-8, or `bytes`. A duration is a number of seconds, a
@@ -69,6 +69,8 @@ __all__ = [
     "Compare",
     "ConditionFailed",
     "Delete",
+    "Diff",
+    "Difference",
     "Entry",
     "Get",
     "KVError",
@@ -76,10 +78,12 @@ __all__ = [
     "Lease",
     "Lock",
     "LockTimeout",
+    "Match",
     "Member",
     "OperationResult",
     "OutcomeUnknown",
     "Put",
+    "RevertResult",
     "Status",
     "TokenConflict",
     "TxnResult",
@@ -248,6 +252,26 @@ class Change:
 
 
 @dataclass(frozen=True)
+class Match:
+    """A key that a search has found. Its numbers are those of an `Entry`."""
+
+    raw_key: bytes
+    size: int
+    """The size of the value in bytes."""
+    revision: int
+    create_revision: int
+    version: int
+    lease: int
+    excerpt: str | None
+    """The text around a match in the value; None for a match only in the key."""
+
+    @property
+    def key(self) -> str:
+        """The key as text. Raises UnicodeDecodeError if it is not UTF-8."""
+        return self.raw_key.decode("utf-8")
+
+
+@dataclass(frozen=True)
 class Lease:
     """A lease with its keys. `ttl` and `remaining` are seconds."""
 
@@ -309,6 +333,12 @@ def _entry_of_json(item: dict[str, str], key: bytes | None = None) -> Entry:
         version=int(item["version"]),
         lease=int(item.get("lease", "0"), 16),
     )
+
+
+def _match_of_json(item: dict[str, str]) -> Match:
+    entry = _entry_of_json(item)
+    numbers = entry.revision, entry.create_revision, entry.version, entry.lease
+    return Match(entry.raw_key, int(item["size"]), *numbers, item.get("excerpt"))
 
 
 def _version_of_json(item: dict[str, str], key: bytes) -> Change:
@@ -1161,6 +1191,172 @@ class _TokenRoutes:
         answer.checked()
 
 
+# ===== _undo.py
+
+_MAX_DIFF_PAGE_SIZE = 1000
+_UNDOING = {"created": "delete", "changed": "reset", "deleted": "restore"}
+
+
+@dataclass(frozen=True)
+class Difference:
+    """A key whose value or lease differs between two points. `before` and `after` are None where it is missing."""
+
+    raw_key: bytes
+    change: str
+    """One of "created", "changed" and "deleted"."""
+    action: str
+    """What a revert does: "restore", "reset", "delete", "skip" for a lease, or "keep" for a later write."""
+    before: Entry | None
+    after: Entry | None
+
+    @property
+    def key(self) -> str:
+        """The key as text. Raises UnicodeDecodeError if it is not UTF-8."""
+        return self.raw_key.decode("utf-8")
+
+
+@dataclass(frozen=True)
+class RevertResult:
+    """The numbers of keys that a revert has `reverted`, and `skipped` because of a lease."""
+
+    reverted: int
+    skipped: int
+    left: dict[bytes, str]
+    """The keys that were left alone, each with its reason: "changed" or "too_large"."""
+
+
+class Diff:
+    """The differences between `from_revision` and `revision`, in the order of their keys. `Client.diff` creates it.
+
+    Each iteration has the same differences. Pages are requested when they are needed.
+    """
+
+    def __init__(self, transport: _Transport, selection: dict[str, object], first: Any, page_size: int) -> None:
+        self.from_revision = int(first["from_revision"])
+        self.revision = int(first["revision"])
+        self._transport = transport
+        self._selection = selection
+        self._first = first
+        self._page_size = page_size
+
+    def __iter__(self) -> Iterator[Difference]:
+        page = self._first
+        while True:
+            yield from map(_difference_of_json, page["items"])
+            if not page.get("cursor"):
+                return
+            page = self._transport.get("/api/v1/diff" + _query(limit=self._page_size, cursor=page["cursor"]))
+
+    def __bool__(self) -> bool:
+        """Whether any key differs."""
+        return any(True for _ in self)
+
+    def __repr__(self) -> str:
+        return f"Diff(from_revision={self.from_revision}, revision={self.revision})"
+
+    def _revert_query(self) -> str:
+        """Names both points as revisions, because a time such as '-5m' would move with each retry."""
+        older = self.from_revision if self._selection["undo"] is None else None
+        return _query(**self._selection, to=older, plan_revision=self.revision)
+
+
+class _Undo:
+    _transport: _Transport
+
+    def diff(
+        self,
+        prefix: Text | None = None,
+        *,
+        key: Text | None = None,
+        since: Point | None = None,
+        until: Point | None = None,
+        undo: int | None = None,
+        only_deleted: bool = False,
+        include_leased: bool = False,
+        page_size: int = 1000,
+    ) -> Diff:
+        """Compares a prefix or a `key` at the points `since` and `until` (now), as the plan for a `revert`.
+
+        For the points, see `revision_at`. `undo` replaces `since`: it selects the keys that this one revision changed.
+        `only_deleted` selects those that are missing at the newer point. A revert skips keys that had or have a lease,
+        unless `include_leased` is set.
+        """
+        if (since is None) == (undo is None):
+            raise ValueError("diff requires either since or undo")
+        if undo is not None and (not isinstance(undo, int) or undo < 2):
+            raise ValueError(f"invalid undo {undo!r}: expected a revision of 2 or more")
+        if prefix is not None and key is not None:
+            raise ValueError("prefix and key exclude each other")
+        if prefix is None and key is None and undo is None:
+            raise ValueError("diff requires a prefix or a key; the prefix '' means all keys")
+        selection: dict[str, object] = {
+            "prefix": None if prefix is None else _bytes(prefix),
+            "key": None if key is None else _bytes(key),
+            "undo": undo,
+            "only_deleted": bool(only_deleted),
+            "include_leased": bool(include_leased),
+        }
+        points = {"from": _point_of(since), "to": _point_of(until)}
+        size = min(page_size, _MAX_DIFF_PAGE_SIZE)
+        first = self._transport.get("/api/v1/diff" + _query(**selection, **points, limit=size))
+        return Diff(self._transport, selection, first, size)
+
+    def revert(self, diff: Diff) -> RevertResult:
+        """Writes the older state of a diff back. Keys that were written after `diff.revision` are left alone.
+
+        A revert is not atomic, so some keys may be reverted after any error but `Unavailable`. To finish it, call this
+        method again with the same diff. A new diff would also undo what other clients have written in the meantime.
+        """
+        if not isinstance(diff, Diff):
+            raise TypeError(f"expected the result of diff(), not {type(diff).__name__}")
+        return _revert(self._transport, diff)
+
+
+def _difference_of_json(item: dict[str, Any]) -> Difference:
+    key = _field(item, "key")
+    before, after = (_entry_of_json(item[side], key) if item.get(side) else None for side in ("before", "after"))
+    # Older nodes send no action.
+    leased = any(entry and entry.lease for entry in (before, after))
+    action = item.get("action") or ("skip" if leased else _UNDOING[item["change"]])
+    return Difference(key, item["change"], action, before, after)
+
+
+def _revert(transport: _Transport, diff: Diff) -> RevertResult:
+    reverted = skipped = 0
+    left: dict[bytes, str] = {}
+    query = diff._revert_query()
+    while query:
+        try:
+            part = _revert_part(transport, query)
+        except KVError as error:
+            if not reverted and not left:  # a lost request may have written a key that its retry has left
+                raise
+            # Unavailable promises that nothing was written.
+            kind = OutcomeUnknown if isinstance(error, Unavailable) else type(error)
+            message = f"the revert is incomplete (reverted keys: {reverted}): {error}"
+            raise kind(message, error.status, error.code) from error
+        reverted += int(part["reverted"])
+        skipped += int(part["skipped"])
+        left.update((_field(item, "key"), item["reason"]) for item in part["left"])
+        query = _query(cursor=part.get("cursor") or None)
+    return RevertResult(reverted, skipped, left)
+
+
+def _revert_part(transport: _Transport, query: str) -> Any:
+    """Repeats a part with an unknown outcome, once for each endpoint. A node does not write a reverted key again."""
+    lost: list[OutcomeUnknown] = []
+    while len(lost) <= len(transport.endpoints):
+        try:
+            return transport.send(_Request("POST", "/api/v1/revert" + query)).json()
+        except OutcomeUnknown as error:
+            lost.append(error)
+        except KVError as error:
+            if not lost:
+                raise
+            raise OutcomeUnknown(f"{lost[-1]}; the retry failed: {error}", error.status, error.code) from error
+    raise lost[-1]
+
+
 # ===== _watch.py
 
 # A member sends something on each watch every 15 seconds.
@@ -1359,9 +1555,12 @@ def _blocking_key(transport: _Transport, name: Text) -> str | None:
 
 # A node rejects larger pages.
 _MAX_PAGE_SIZE = 10_000
+_MAX_SEARCH_PAGE_SIZE = 1000
+
+_MAX_SEARCH_BYTES = 256
 
 
-class Client(_TokenRoutes):
+class Client(_TokenRoutes, _Undo):
     """A client of a cluster."""
 
     def __init__(
@@ -1519,6 +1718,32 @@ class Client(_TokenRoutes):
         """
         revision, items = self._pages("/api/v1/kv", _range(prefix, start, end), limit, page_size)
         return revision, (_entry_of_json(item) for item in items)
+
+    def search(
+        self,
+        text: Text,
+        *,
+        prefix: Text = "",
+        within: str = "keys",
+        ignore_case: bool = False,
+        limit: int | None = None,
+        stale: bool = False,
+        page_size: int = 100,
+    ) -> Iterator[Match]:
+        """Returns up to `limit` matches of a text `within` "keys", "values" or "both", in the order of their keys.
+
+        `ignore_case` applies to ASCII letters. Each page shows the newest revision, and only keys that the user may
+        read. There is no index, so narrow the search of a large store with a `prefix`.
+        """
+        wanted = _bytes(text)
+        if not 1 <= len(wanted) <= _MAX_SEARCH_BYTES:
+            raise ValueError(f"the text to find must have 1 to {_MAX_SEARCH_BYTES} bytes (got {len(wanted)})")
+        if within not in ("keys", "values", "both"):
+            raise ValueError(f"invalid within {within!r}: expected 'keys', 'values' or 'both'")
+        options = {"q": wanted, "prefix": _bytes(prefix) or None, "in": within, "ignore_case": bool(ignore_case)}
+        options["consistency"] = "stale" if stale else None
+        _, items = self._pages("/api/v1/search", options, limit, min(page_size, _MAX_SEARCH_PAGE_SIZE))
+        return (_match_of_json(item) for item in items)
 
     def _pages(
         self, path: str, options: dict[str, Any], limit: int | None, page_size: int

@@ -19,7 +19,7 @@
 Endpoints
     Any member serves any request. If a member cannot be reached or cannot serve, the client sends the request to the
     next endpoint. It never resends a write whose response was lost, because that write may have been applied: it
-    raises `OutcomeUnknown`.
+    raises `OutcomeUnknown`. The exception is `revert`, whose requests are safe to repeat.
 
 Text, bytes and durations
     Keys and values can be `str`, which is stored as UTF-8, or `bytes`. A duration is a number of seconds, a
@@ -34,9 +34,10 @@ from __future__ import annotations
 from ._client import Client
 from ._errors import Compacted, ConditionFailed, KVError, LockTimeout, OutcomeUnknown, TokenConflict, Unavailable
 from ._lock import Lock
-from ._model import Change, Entry, Lease, Member, Status
+from ._model import Change, Entry, Lease, Match, Member, Status
 from ._store import KVStore
 from ._txn import Compare, Delete, Get, OperationResult, Put, TxnResult
+from ._undo import Diff, Difference, RevertResult
 
 __version__ = "0.2.0"
 
@@ -47,6 +48,8 @@ __all__ = [
     "Compare",
     "ConditionFailed",
     "Delete",
+    "Diff",
+    "Difference",
     "Entry",
     "Get",
     "KVError",
@@ -54,10 +57,12 @@ __all__ = [
     "Lease",
     "Lock",
     "LockTimeout",
+    "Match",
     "Member",
     "OperationResult",
     "OutcomeUnknown",
     "Put",
+    "RevertResult",
     "Status",
     "TokenConflict",
     "TxnResult",

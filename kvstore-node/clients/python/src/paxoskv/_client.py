@@ -32,18 +32,33 @@ from ._environment import _arguments_of
 from ._errors import KVError
 from ._lock import Lock, _acquire
 from ._login import _Login
-from ._model import Change, Entry, Lease, Status, _entry_of_json, _lease_of_json, _status_of_json, _version_of_json
+from ._model import (
+    Change,
+    Entry,
+    Lease,
+    Match,
+    Status,
+    _entry_of_json,
+    _lease_of_json,
+    _match_of_json,
+    _status_of_json,
+    _version_of_json,
+)
 from ._pool import _now
 from ._token_routes import _TokenRoutes
 from ._transport import _post, _Request, _Transport
 from ._txn import Compare, Delete, Get, Put, TxnResult, _txn_part, _txn_result_of_json
+from ._undo import _Undo
 from ._watch import _watch
 
 # A node rejects larger pages.
 _MAX_PAGE_SIZE = 10_000
+_MAX_SEARCH_PAGE_SIZE = 1000
+
+_MAX_SEARCH_BYTES = 256
 
 
-class Client(_TokenRoutes):
+class Client(_TokenRoutes, _Undo):
     """A client of a cluster."""
 
     def __init__(
@@ -201,6 +216,32 @@ class Client(_TokenRoutes):
         """
         revision, items = self._pages("/api/v1/kv", _range(prefix, start, end), limit, page_size)
         return revision, (_entry_of_json(item) for item in items)
+
+    def search(
+        self,
+        text: Text,
+        *,
+        prefix: Text = "",
+        within: str = "keys",
+        ignore_case: bool = False,
+        limit: int | None = None,
+        stale: bool = False,
+        page_size: int = 100,
+    ) -> Iterator[Match]:
+        """Returns up to `limit` matches of a text `within` "keys", "values" or "both", in the order of their keys.
+
+        `ignore_case` applies to ASCII letters. Each page shows the newest revision, and only keys that the user may
+        read. There is no index, so narrow the search of a large store with a `prefix`.
+        """
+        wanted = _bytes(text)
+        if not 1 <= len(wanted) <= _MAX_SEARCH_BYTES:
+            raise ValueError(f"the text to find must have 1 to {_MAX_SEARCH_BYTES} bytes (got {len(wanted)})")
+        if within not in ("keys", "values", "both"):
+            raise ValueError(f"invalid within {within!r}: expected 'keys', 'values' or 'both'")
+        options = {"q": wanted, "prefix": _bytes(prefix) or None, "in": within, "ignore_case": bool(ignore_case)}
+        options["consistency"] = "stale" if stale else None
+        _, items = self._pages("/api/v1/search", options, limit, min(page_size, _MAX_SEARCH_PAGE_SIZE))
+        return (_match_of_json(item) for item in items)
 
     def _pages(
         self, path: str, options: dict[str, Any], limit: int | None, page_size: int

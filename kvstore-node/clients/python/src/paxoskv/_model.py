@@ -50,6 +50,26 @@ class Change:
 
 
 @dataclass(frozen=True)
+class Match:
+    """A key that a search has found. Its numbers are those of an `Entry`."""
+
+    raw_key: bytes
+    size: int
+    """The size of the value in bytes."""
+    revision: int
+    create_revision: int
+    version: int
+    lease: int
+    excerpt: str | None
+    """The text around a match in the value; None for a match only in the key."""
+
+    @property
+    def key(self) -> str:
+        """The key as text. Raises UnicodeDecodeError if it is not UTF-8."""
+        return self.raw_key.decode("utf-8")
+
+
+@dataclass(frozen=True)
 class Lease:
     """A lease with its keys. `ttl` and `remaining` are seconds."""
 
@@ -111,6 +131,12 @@ def _entry_of_json(item: dict[str, str], key: bytes | None = None) -> Entry:
         version=int(item["version"]),
         lease=int(item.get("lease", "0"), 16),
     )
+
+
+def _match_of_json(item: dict[str, str]) -> Match:
+    entry = _entry_of_json(item)
+    numbers = entry.revision, entry.create_revision, entry.version, entry.lease
+    return Match(entry.raw_key, int(item["size"]), *numbers, item.get("excerpt"))
 
 
 def _version_of_json(item: dict[str, str], key: bytes) -> Change:

@@ -1,0 +1,154 @@
+"""Tests diff, revert and search."""
+
+from __future__ import annotations
+
+from datetime import datetime, timedelta, timezone
+from urllib.parse import parse_qs, urlsplit
+
+from paxoskv import Client, Compacted, Difference, Entry, KVError, Match, OutcomeUnknown, RevertResult, Unavailable
+from test_operations import NUMBERS, WithAnswers, ok
+from test_paxoskv import Answer, problem
+
+LOST: Answer = (0, {}, b"")
+STATE = {"value": "v", **NUMBERS}
+DELETED = {"change": "deleted", "action": "restore", "key": "a", "before": STATE}
+
+
+def page(*items: object, **more: object) -> Answer:
+    return ok({"from_revision": "5", "revision": "9", "items": items, **more})
+
+
+def part(reverted: int, **more: object) -> Answer:
+    return ok({"reverted": reverted, "skipped": 0, "left": [], **more})
+
+
+class DiffTest(WithAnswers):
+    def test_pages_are_read_when_needed_and_may_be_empty(self) -> None:
+        created = {"change": "created", "action": "keep", "key_base64": "/w==", "after": STATE}
+        self.answer_with(page(DELETED, cursor="A"), *[page(cursor="B"), page(created)] * 2)
+
+        diff = self.client.diff("", since=5, page_size=5000)
+
+        self.assertEqual((5, 9), (diff.from_revision, diff.revision))
+        self.assertEqual(["/api/v1/diff?prefix=&from=5&limit=1000"], self.paths)
+        expected = [
+            Difference(b"a", "deleted", "restore", Entry(b"a", b"v", 5, 4, 2), None),
+            Difference(b"\xff", "created", "keep", None, Entry(b"\xff", b"v", 5, 4, 2)),
+        ]
+        self.assertEqual([expected, expected], [list(diff), list(diff)])
+        self.assertEqual([f"/api/v1/diff?limit=1000&cursor={cursor}" for cursor in "ABAB"], self.paths[1:])
+
+    def test_a_diff_is_true_if_any_page_has_a_key(self) -> None:
+        self.answer_with(page(cursor="A"), page(DELETED), page(cursor="A"), page())
+        self.assertTrue(self.client.diff(undo=6))
+        self.assertFalse(self.client.diff(undo=6))
+
+    def test_points_can_be_times(self) -> None:
+        self.answer_with(page())
+        noon = datetime(2026, 3, 1, 12, tzinfo=timezone.utc)
+        self.client.diff("a", since=noon, until=timedelta(minutes=1))
+        query = parse_qs(urlsplit(self.paths[0]).query)
+        self.assertEqual((noon, ["-60000ms"]), (datetime.fromisoformat(query["from"][0]), query["to"]))
+
+    def test_older_nodes_name_no_action(self) -> None:
+        sides = [
+            {"change": "created", "after": STATE},
+            {"change": "changed", "before": STATE, "after": STATE},
+            {"change": "deleted", "before": STATE},
+            {"change": "deleted", "before": {**STATE, "lease": "ab"}},
+        ]
+        self.answer_with(page(*[{"key": "a", **each} for each in sides]))
+        actions = [each.action for each in self.client.diff("a", since=5)]
+        self.assertEqual(["delete", "reset", "restore", "skip"], actions)
+
+    def test_invalid_arguments_send_nothing(self) -> None:
+        for arguments in [
+            {"prefix": "a"},
+            {"since": 5},
+            {"prefix": "a", "key": "a", "since": 5},
+            {"since": 5, "undo": 6},
+            {"undo": False},
+            {"undo": 0},
+            {"undo": "-5m"},
+        ]:
+            with self.subTest(arguments), self.assertRaises(ValueError):
+                self.client.diff(**arguments)
+        with self.assertRaisesRegex(TypeError, r"result of diff\(\)"):
+            self.client.revert("app/")
+        self.assertEqual([], self.node.requests)
+
+
+class RevertTest(WithAnswers):
+    def revert(self, *answers: Answer) -> RevertResult:
+        self.answer_with(page(DELETED), *answers)
+        return self.client.revert(self.client.diff("a", since="-5m"))
+
+    def test_the_parts_add_up(self) -> None:
+        result = self.revert(
+            part(2, skipped=1, left=[{"key": "a", "reason": "changed"}], cursor="A"),
+            part(0, cursor="B"),
+            part(3, skipped=1, left=[{"key_base64": "/w==", "reason": "too_large"}]),
+        )
+        self.assertEqual(RevertResult(5, 2, {b"a": "changed", b"\xff": "too_large"}), result)
+        queries = ["prefix=a&to=5&plan_revision=9", "cursor=A", "cursor=B"]
+        self.assertEqual([f"POST /api/v1/revert?{query}" for query in queries], self.node.requests[1:])
+
+    def test_a_revert_has_the_selection_of_its_diff(self) -> None:
+        self.answer_with(page(), part(0))
+        self.client.revert(self.client.diff(key=b"\xff", undo=6, only_deleted=True, include_leased=True))
+        chosen = "key=%FF&undo=6&only_deleted=true&include_leased=true"
+        self.assertEqual([f"/api/v1/diff?{chosen}&limit=1000", f"/api/v1/revert?{chosen}&plan_revision=9"], self.paths)
+
+    def test_a_lost_part_is_repeated_at_the_next_endpoint(self) -> None:
+        for lost in LOST, problem(504, "unknown_outcome", "unknown"), (502, {}, b"Bad Gateway"):
+            other = self.start_node()
+            other.fault = lambda method, path: part(3)
+            self.client = Client([self.node.url, other.url])
+            self.assertEqual(5, self.revert(part(2, cursor="A"), lost).reverted)
+            self.assertEqual(["POST /api/v1/revert?cursor=A"], other.requests)
+
+    def test_retries_end(self) -> None:
+        with self.assertRaises(OutcomeUnknown):
+            self.revert(LOST, LOST, part(1))
+        self.assertEqual(["/api/v1/revert?prefix=a&to=5&plan_revision=9"] * 2, self.paths[1:])
+
+    def test_no_error_hides_a_write(self) -> None:
+        no_leader, compacted = problem(503, "no_leader"), problem(410, "compacted")
+        for answers, kind, text in [
+            ([no_leader], Unavailable, "^no endpoint"),
+            ([part(0, cursor="A"), no_leader], Unavailable, "^no endpoint"),
+            ([part(2, cursor="A"), no_leader], OutcomeUnknown, "reverted keys: 2"),
+            ([part(2, cursor="A"), compacted], Compacted, "reverted keys: 2"),
+            ([part(2, cursor="A"), problem(507, "quota_exceeded")], KVError, "reverted keys: 2.*quota"),
+            ([LOST, no_leader], OutcomeUnknown, "may have been applied.*no_leader"),
+            ([LOST, part(0, left=[{"key": "a", "reason": "changed"}], cursor="A"), no_leader], OutcomeUnknown, ": 0"),
+            ([LOST, compacted], OutcomeUnknown, "may have been applied.*compacted"),
+        ]:
+            with self.subTest(answers):
+                with self.assertRaisesRegex(KVError, text) as caught:
+                    self.revert(*answers)
+                self.assertIs(kind, type(caught.exception))
+
+
+class SearchTest(WithAnswers):
+    def test_the_search_passes_empty_pages_up_to_its_limit(self) -> None:
+        in_key = {"key": "a/x", "size": 3, **NUMBERS}
+        in_value = {"key_base64": "/w==", "size": 9, "lease": "ab", "excerpt": "an x", **NUMBERS}
+        self.answer_with(page(in_key, cursor="A"), page(cursor="B"), page(in_value, cursor="C"))
+
+        found = self.client.search("x&", prefix="a", within="both", ignore_case=True, limit=2, stale=True)
+
+        self.assertEqual([Match(b"a/x", 3, 5, 4, 2, 0, None), Match(b"\xff", 9, 5, 4, 2, 171, "an x")], list(found))
+        path = "/api/v1/search?q=x%26&prefix=a&in=both&ignore_case=true&consistency=stale&limit="
+        self.assertEqual([path + "2", path + "1&cursor=A", path + "1&cursor=B"], self.paths)
+
+    def test_a_page_is_no_larger_than_a_node_permits(self) -> None:
+        self.answer_with(page())
+        self.assertEqual([], list(self.client.search("x", page_size=5000)))
+        self.assertEqual(["/api/v1/search?q=x&in=keys&limit=1000"], self.paths)
+
+    def test_invalid_arguments_send_nothing(self) -> None:
+        for arguments in {"text": ""}, {"text": "ä" * 129}, {"text": "x", "within": "value"}, {"text": "x", "limit": 0}:
+            with self.subTest(arguments), self.assertRaises(ValueError):
+                self.client.search(**arguments)
+        self.assertEqual([], self.node.requests)
