@@ -14,6 +14,9 @@ interface Door extends AutoCloseable {
         }
     }
 
+    /** Whether this protocol has the request of a row. */
+    boolean serves(Row row);
+
     /**
      * Sends the request of a row.
      *

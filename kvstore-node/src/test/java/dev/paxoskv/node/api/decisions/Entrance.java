@@ -29,26 +29,35 @@ final class Entrance {
         this.login = login;
     }
 
+    boolean serves(Row row) {
+        return door.serves(row);
+    }
+
     /** Returns the decision about the request, or about the login if that fails. */
     String decide(Row row, Caller caller) throws Exception {
+        Answer answer = send(row, caller);
+        boolean hidden =
+                answer.decision().equals(Door.OK) && !answer.body().toString().contains(row.shown());
+        return hidden ? "hidden" : answer.decision();
+    }
+
+    private Answer send(Row row, Caller caller) throws Exception {
         if (caller == Caller.FORGED_TOKEN) {
-            return door.send(row, "Bearer forged").decision();
+            return door.send(row, "Bearer forged");
         }
         if (caller.user().isEmpty()) {
-            return door.send(row, "").decision();
+            return door.send(row, "");
         }
         return switch (login) {
             case BASIC -> {
                 byte[] credentials = (caller.user() + ":" + caller.password()).getBytes(UTF_8);
-                yield door.send(row, "Basic " + Base64.getEncoder().encodeToString(credentials))
-                        .decision();
+                yield door.send(row, "Basic " + Base64.getEncoder().encodeToString(credentials));
             }
             case TOKEN -> {
                 Answer token = logIn(caller);
                 yield token.decision().equals(Door.OK)
                         ? door.send(row, "Bearer " + token.body().path("token").asText())
-                                .decision()
-                        : token.decision();
+                        : token;
             }
         };
     }
@@ -58,7 +67,8 @@ final class Entrance {
         if (token == null) {
             String rest = "\"" + caller.user() + "\",\"password\":\"" + caller.password() + "\"}";
             Row.Etcd etcd = new Row.Etcd("Auth/Authenticate", "auth/authenticate", "{\"name\":" + rest);
-            Row request = new Row("log in", etcd, new Row.Rest("POST", "/auth/login", "{\"user\":" + rest), List.of());
+            Row request = new Row(
+                    "log in", etcd, new Row.Rest("POST", "/api/v1/auth/login", "{\"user\":" + rest), "", "", List.of());
             token = door.send(request, "");
             tokens.put(caller, token);
         }

@@ -17,6 +17,11 @@ record GatewayDoor(HttpClient client, String url) implements Door {
     private static final ObjectMapper JSON = new ObjectMapper();
 
     @Override
+    public boolean serves(Row row) {
+        return !row.etcd().path().equals(Row.NONE);
+    }
+
+    @Override
     public Answer send(Row row, String authorization) throws IOException, InterruptedException {
         HttpRequest.Builder request = HttpRequest.newBuilder(
                         URI.create(url + "/v3/" + row.etcd().path()))
@@ -26,7 +31,7 @@ record GatewayDoor(HttpClient client, String url) implements Door {
         }
         try (InputStream body =
                 client.send(request.build(), BodyHandlers.ofInputStream()).body()) {
-            if (row.etcd().path().equals("watch")) {
+            if (row.etcd().isEndless()) {
                 return read(row, JSON.readerFor(JsonNode.class).readValues(body));
             }
             return read(row, JSON.readerFor(JsonNode.class).readValues(body.readAllBytes()));

@@ -6,6 +6,7 @@ import com.google.protobuf.util.JsonFormat;
 import dev.paxoskv.etcd.AuthGrpc;
 import dev.paxoskv.etcd.ClusterGrpc;
 import dev.paxoskv.etcd.ElectionGrpc;
+import dev.paxoskv.etcd.HealthGrpc;
 import dev.paxoskv.etcd.KVGrpc;
 import dev.paxoskv.etcd.LeaseGrpc;
 import dev.paxoskv.etcd.LockGrpc;
@@ -30,6 +31,11 @@ record GrpcDoor(ManagedChannel channel) implements Door {
     private static final ObjectMapper JSON = new ObjectMapper();
 
     @Override
+    public boolean serves(Row row) {
+        return !row.etcd().method().equals(Row.NONE);
+    }
+
+    @Override
     public Answer send(Row row, String authorization) throws IOException, InterruptedException {
         MethodDescriptor<Message, Message> method = method(row.etcd().method());
         Message prototype = ((PrototypeMarshaller<Message>) method.getRequestMarshaller()).getMessagePrototype();
@@ -49,7 +55,7 @@ record GrpcDoor(ManagedChannel channel) implements Door {
             if (single) {
                 call.halfClose();
             }
-            return decision(row, received, single);
+            return decision(row, received, single && !row.etcd().isEndless());
         } finally {
             call.cancel("the test has its answer", null);
         }
@@ -61,7 +67,9 @@ record GrpcDoor(ManagedChannel channel) implements Door {
         while (answer.isEmpty() || ends) {
             Object next = received.events.take();
             if (next instanceof Status end) {
-                return end.isOk() ? answer.orElseThrow() : EtcdAnswers.ofError(String.valueOf(end.getDescription()));
+                return end.isOk()
+                        ? answer.orElseGet(() -> new Answer("no_answer"))
+                        : EtcdAnswers.ofError(String.valueOf(end.getDescription()));
             }
             if (answer.isEmpty()) {
                 String json = JsonFormat.printer().preservingProtoFieldNames().print((Message) next);
@@ -94,6 +102,7 @@ record GrpcDoor(ManagedChannel channel) implements Door {
                         LeaseGrpc.getServiceDescriptor(),
                         LockGrpc.getServiceDescriptor(),
                         ElectionGrpc.getServiceDescriptor(),
+                        HealthGrpc.getServiceDescriptor(),
                         AuthGrpc.getServiceDescriptor(),
                         ClusterGrpc.getServiceDescriptor(),
                         MaintenanceGrpc.getServiceDescriptor())

@@ -16,9 +16,14 @@ record RestDoor(HttpClient client, String url) implements Door {
     private static final ObjectMapper JSON = new ObjectMapper();
 
     @Override
+    public boolean serves(Row row) {
+        return !row.rest().method().equals(Row.NONE);
+    }
+
+    @Override
     public Answer send(Row row, String authorization) throws IOException, InterruptedException {
         HttpRequest.Builder request = HttpRequest.newBuilder(
-                        URI.create(url + "/api/v1" + row.rest().target()))
+                        URI.create(url + row.rest().target()))
                 .header("Content-Type", "application/json")
                 .method(row.rest().method(), BodyPublishers.ofString(row.rest().body()));
         if (!authorization.isEmpty()) {
@@ -31,10 +36,15 @@ record RestDoor(HttpClient client, String url) implements Door {
             byte[] bytes = type.startsWith("text/event-stream") ? new byte[0] : stream.readAllBytes();
             JsonNode body = type.contains("json") ? JSON.readTree(bytes) : JSON.missingNode();
             if (response.statusCode() >= 300) {
-                return new Answer(body.path("code").asText("status " + response.statusCode()));
+                return new Answer(body.path("code").asText(codeOf(response.statusCode())));
             }
             return new Answer(body.path("succeeded").asBoolean(true) ? OK : "not_succeeded", body);
         }
+    }
+
+    /** The errors of the token routes are text, and have no code. */
+    private static String codeOf(int status) {
+        return status == 403 ? "permission_denied" : Integer.toString(status);
     }
 
     @Override

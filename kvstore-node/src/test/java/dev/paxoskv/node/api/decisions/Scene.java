@@ -12,6 +12,8 @@ import dev.paxoskv.node.replica.KeyValueService.Consistency;
 import dev.paxoskv.node.replica.NodeAdmin.NodeIdentity;
 import dev.paxoskv.node.service.auth.Authenticator;
 import dev.paxoskv.node.statemachine.ReadView;
+import dev.paxoskv.node.statemachine.command.KeyValue;
+import dev.paxoskv.node.statemachine.command.Limits;
 import dev.paxoskv.node.statemachine.command.Operation;
 import dev.paxoskv.node.statemachine.command.Operation.AddRole;
 import dev.paxoskv.node.statemachine.command.Operation.AddTokenKey;
@@ -22,18 +24,23 @@ import dev.paxoskv.node.statemachine.command.Operation.GrantPermission;
 import dev.paxoskv.node.statemachine.command.Operation.GrantRole;
 import dev.paxoskv.node.statemachine.command.Operation.OnBehalf;
 import dev.paxoskv.node.statemachine.command.Operation.Put;
+import dev.paxoskv.node.statemachine.command.Operation.Range;
+import dev.paxoskv.node.statemachine.command.Operation.SetClass;
 import dev.paxoskv.node.statemachine.command.Operation.SetQuota;
 import dev.paxoskv.node.statemachine.command.Operation.SwitchAuth;
 import dev.paxoskv.node.statemachine.command.Permission;
 import dev.paxoskv.node.statemachine.command.Permission.Access;
 import dev.paxoskv.node.statemachine.command.Principal;
 import dev.paxoskv.node.statemachine.command.Reply;
+import dev.paxoskv.node.statemachine.command.RequestClass;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** The keys, leases, users and members that each request of the table meets. */
 final class Scene {
     private static final long TTL = 3600;
+    private static final long LAST_NAMED_LEASE = 9;
 
     private final LocalKeyValueService store;
     private final LocalClusterAdmin cluster;
@@ -53,6 +60,7 @@ final class Scene {
     void setUp(boolean authentication) {
         store.reset();
         cluster.reset();
+        store.featureLevel(Limits.CLASSES_LEVEL);
         addKeys();
         addUsers();
         addMembers();
@@ -66,6 +74,7 @@ final class Scene {
         write(new GrantLease(1, TTL), new GrantLease(2, TTL), new GrantLease(3, TTL));
         write(put("app/a", 0), put("app/a", 0), put("secret", 0), put("app/leased", 1), put("app/lock/3", 3));
         write(new Compact(3), new SetQuota(bytes("app/full/"), 0, 1));
+        write(new SetClass(new RequestClass("batch", List.of(), List.of(), List.of(bytes("jobs/")), 1, 0, 0)));
     }
 
     private void addUsers() {
@@ -100,14 +109,24 @@ final class Scene {
     }
 
     /** Describes all that a request of the table can change. */
-    String state() {
+    List<String> state() {
         ReadView view = store.read(Consistency.LINEARIZABLE).join();
-        return List.of(
+        Reply.RangeReply keys =
+                (Reply.RangeReply) view.as(Principal.ofCertificate("root")).range(Range.of(new byte[1], new byte[1]));
+        return Stream.<Object>of(
                         "revision " + view.revision(),
                         "compacted " + view.compactRevision(),
-                        "hash " + view.hash(view.revision()),
+                        keys.kvs().stream().map(Scene::describe).toList(),
+                        view.quotas().stream()
+                                .map(quota -> List.of(text(quota.prefix()), quota.maxKeys(), quota.maxBytes()))
+                                .toList(),
+                        view.classes().all().stream()
+                                .map(rule -> rule.name() + " " + rule.weight())
+                                .toList(),
+                        "log kept from " + store.keptSlot(),
+                        "scrub " + cluster.requests().contains("scrub"),
                         view.leases().all().stream()
-                                .map(lease -> "lease " + lease.id() + " of " + lease.ttl())
+                                .map(lease -> leaseName(lease.id()) + " of " + lease.ttl())
                                 .sorted()
                                 .toList(),
                         "authentication " + view.auth().isEnabled() + " at "
@@ -121,7 +140,22 @@ final class Scene {
                                 .toList(),
                         cluster.view().configuration(),
                         cluster.view().node().leader())
-                .toString();
+                .map(Object::toString)
+                .toList();
+    }
+
+    private static String describe(KeyValue entry) {
+        return text(entry.key()) + "=" + text(entry.value())
+                + List.of(entry.createRevision(), entry.modRevision(), entry.version(), leaseName(entry.lease()));
+    }
+
+    /** An id that the node chooses differs from request to request. */
+    private static String leaseName(long id) {
+        return id <= LAST_NAMED_LEASE ? "lease " + id : "new lease";
+    }
+
+    private static String text(byte[] bytes) {
+        return new String(bytes, UTF_8);
     }
 
     private void write(Operation... operations) {
