@@ -30,8 +30,14 @@ class DocumentationLinksTest {
     /** A page in the text of another file, such as a runbook URL in an alert. */
     private static final Pattern MENTION = Pattern.compile("src-docs/[a-z/-]+\\.md(#[\\w-]+)?");
 
-    private static final List<String> FILES_WITH_MENTIONS =
-            List.of("deploy", "helm", "kvstore-node/src/main", "kvstore-node/core/src/main", "kvstore-node/clients/java/src/main", "kvstore-operator/src/main", "kvstore-node/src/bench");
+    private static final List<String> FILES_WITH_MENTIONS = List.of(
+            "deploy",
+            "helm",
+            "kvstore-node/src/main",
+            "kvstore-node/core/src/main",
+            "kvstore-node/clients/java/src/main",
+            "kvstore-operator/src/main",
+            "kvstore-node/src/bench");
 
     private final Map<Path, Set<String>> anchors = new HashMap<>();
 

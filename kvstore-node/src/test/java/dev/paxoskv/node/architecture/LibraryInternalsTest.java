@@ -47,8 +47,9 @@ class LibraryInternalsTest {
 
     @Test
     void noClassUsesOtherInternals() {
-        assertThat(usersOf(
-                        "(?!io\\.(vertx|grpc)\\.|dev\\.paxoskv\\.).*\\.(impl|internal)\\..*|sun\\..*|io\\.quarkus\\..+\\.runtime\\..*"))
+        assertThat(
+                        usersOf(
+                                "(?!io\\.(vertx|grpc)\\.|dev\\.paxoskv\\.).*\\.(impl|internal)\\..*|sun\\..*|io\\.quarkus\\..+\\.runtime\\..*"))
                 .isEmpty();
     }
 

@@ -49,13 +49,13 @@ final class PackageTable {
             entry("apply", Set.of("paxos.model", "paxos.session", "statemachine")),
             entry("watch", Set.of("statemachine", "memory")),
             entry("codec", Set.of("paxos.model", "paxos.message", "paxos.formation", "statemachine")),
-            entry("insight", Set.of("input", "service.metrics", "browse", "paxos.model", "replica", "statemachine")),
+            entry("insight", Set.of("input", "browse", "paxos.model", "replica", "statemachine")),
             entry("fairness", Set.of("statemachine")),
             entry("browse", Set.of("statemachine")),
             entry("revert", Set.of("statemachine")),
             entry("input", Set.of()),
             entry("memory", Set.of()),
-            entry("tls", Set.of("input", "network")),
+            entry("tls", Set.of("network")),
             entry("network", Set.of("scope")),
             entry("scope", Set.of()),
             entry("packed", Set.of()),
@@ -88,11 +88,12 @@ final class PackageTable {
             entry("replica.peers", Set.of("paxos.model", "paxos.message", "snapshot")),
             entry("service.metrics", Set.of()),
             entry("api.limits", Set.of("memory", "scope", "service.metrics", "tls")),
+            entry("api.probes", Set.of("paxos.model", "replica")),
             entry("api.sites", Set.of()),
             entry("service.lock", Set.of("statemachine", "watch", "replica")),
             // only to create files that other users cannot read
             entry("service.audit", Set.of("storage")),
-            entry("service.auth", Set.of("statemachine", "replica", "tls", "input")),
+            entry("service.auth", Set.of("statemachine", "replica", "tls")),
             entry(
                     "service",
                     Set.of(
@@ -129,6 +130,7 @@ final class PackageTable {
                             "memory",
                             "service.metrics",
                             "api.limits",
+                            "api.probes",
                             "api.sites",
                             "service.members",
                             "service.auth",
@@ -149,6 +151,7 @@ final class PackageTable {
                             "codec",
                             "service.metrics",
                             "api.limits",
+                            "api.probes",
                             "api.sites",
                             "service.members",
                             "service.audit",
@@ -221,10 +224,18 @@ final class PackageTable {
                             "network",
                             "runtime")));
 
-    /** Libraries that only some packages may use, by package prefix. */
+    /** Libraries that only some packages may use, by package prefix. The longest prefix counts. */
     private static final Map<String, Set<String>> KNOWN_TO = Map.ofEntries(
             entry("com.exceptionfactory.jagged.", Set.of("cli")),
             entry("software.amazon.", Set.of("cli")),
+            // the server shares records and rules with the client, but only commands send requests
+            entry("dev.paxoskv.client.", Set.of("cli")),
+            entry("dev.paxoskv.client.model.", Set.of("api.rest", "insight", "cli")),
+            entry(
+                    "dev.paxoskv.client.internal.wire.",
+                    Set.of("api.etcd", "api.probes", "api.rest", "insight", "service", "runtime", "cli")),
+            entry("dev.paxoskv.client.internal.input.", Set.of("api.rest", "config", "input", "service.auth", "cli")),
+            entry("dev.paxoskv.client.internal.tls.", Set.of("config", "tls", "transport", "cli")),
             entry("dev.paxoskv.command.", Set.of("codec")),
             entry("dev.paxoskv.peer.", Set.of("codec", "transport")),
             entry("com.google.protobuf.", Set.of("codec", "transport", "api.etcd", "cli", "snapshot.etcd")),
@@ -265,9 +276,15 @@ final class PackageTable {
                     .map(used -> used.equals(row) || mayUse(row).contains(used))
                     .orElse(false);
         }
-        return KNOWN_TO.entrySet().stream()
-                .filter(library -> (target + ".").startsWith(library.getKey()))
-                .allMatch(library -> library.getValue().contains(row));
+        return libraryOf(target)
+                .map(library -> KNOWN_TO.getOrDefault(library, Set.of()).contains(row))
+                .orElse(true);
+    }
+
+    private static Optional<String> libraryOf(String packageName) {
+        return KNOWN_TO.keySet().stream()
+                .filter((packageName + ".")::startsWith)
+                .max(Comparator.comparingInt(String::length));
     }
 
     /** All that the table permits, as {@code user -> used}. */
@@ -280,7 +297,7 @@ final class PackageTable {
 
     /** The permissions that code in {@code row} needs for a class of the package {@code target}. */
     List<String> permissionsFor(String row, String target) {
-        return Stream.concat(rowOf(target).stream(), KNOWN_TO.keySet().stream().filter((target + ".")::startsWith))
+        return Stream.concat(rowOf(target).stream(), libraryOf(target).stream())
                 .map(used -> row + " -> " + used)
                 .toList();
     }

@@ -28,7 +28,8 @@ public final class ChildJvm {
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         command.addAll(List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-Xshare:auto"));
         command.addAll(options);
-        String classPath = classPath(Stream.concat(Stream.of(main, PaxosNode.class, Durations.class, Nullable.class), modules.stream()));
+        String classPath = classPath(
+                Stream.concat(Stream.of(main, PaxosNode.class, Durations.class, Nullable.class), modules.stream()));
         command.addAll(List.of("-cp", classPath, main.getName()));
         command.addAll(List.of(arguments));
         return command;
