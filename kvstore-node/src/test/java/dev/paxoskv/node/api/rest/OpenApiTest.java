@@ -217,8 +217,8 @@ class OpenApiTest extends HttpTestBase {
         compareWithRecords(document.request("POST /api/v1/txn"), TxnBody.class);
         compareWithRecords(
                 document.request("PUT /api/v1/admin/classes/{name}"),
-                AdminWire.ClassRule.class,
-                AdminWire.NewClass.class);
+                AdminWire.NewClass.class, // only by names: the server also accepts its limits as numbers
+                AdminWire.ClassRule.class);
         compareWithRecords(document.answer("GET /api/v1/kv/{key}"), Entry.class, FolderPage.Item.class);
         Map<String, String> results = document.fields(document.answer("POST /api/v1/txn"));
         results.remove("results[].items[].size"); // only folders have sizes

@@ -1,6 +1,9 @@
 package dev.paxoskv.client.internal.wire;
 
+import static com.fasterxml.jackson.annotation.JsonFormat.Shape.NUMBER;
+
 import com.fasterxml.jackson.annotation.JsonAlias;
+import com.fasterxml.jackson.annotation.JsonFormat;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.paxoskv.client.model.Bytes;
@@ -66,6 +69,6 @@ public final class AdminWire {
             List<String> roles,
             List<Bytes> prefixes,
             @Nullable Integer weight,
-            long maxRequestsPerSecond,
-            long maxBytesPerSecond) {}
+            @JsonFormat(shape = NUMBER) long maxRequestsPerSecond,
+            @JsonFormat(shape = NUMBER) long maxBytesPerSecond) {}
 }
