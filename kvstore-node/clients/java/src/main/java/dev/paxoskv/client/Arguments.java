@@ -25,8 +25,9 @@ final class Arguments {
         return name;
     }
 
-    /** Returns a name as the next part of a path. */
+    /** Returns a name as the next part of a path. A node resolves dots, so revoking the role ".." would delete the user. */
     static String segment(String name) {
+        require(!name.equals(".") && !name.equals(".."), "the name \"" + name + "\" cannot be used over REST");
         return "/" + Call.escape(name(name));
     }
 
