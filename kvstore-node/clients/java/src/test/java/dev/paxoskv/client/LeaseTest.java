@@ -1,0 +1,104 @@
+package dev.paxoskv.client;
+
+import static dev.paxoskv.client.ScriptedNode.CLOSE;
+import static dev.paxoskv.client.ScriptedNode.SILENCE;
+import static dev.paxoskv.client.ScriptedNode.json;
+import static dev.paxoskv.client.ScriptedNode.problem;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.paxoskv.client.error.LeaseLostException;
+import dev.paxoskv.client.internal.http.Http;
+import dev.paxoskv.client.internal.http.RestClient;
+import dev.paxoskv.client.internal.http.Terms;
+import dev.paxoskv.client.internal.lease.LeaseRenewal;
+import java.net.URI;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.FutureTask;
+import org.junit.jupiter.api.Test;
+
+class LeaseTest extends TwoNodes {
+    private static final String GRANTED = json("{'id':'1f','ttl':'6000'}");
+    private static final String LOCKED = problem(409, "locked", "none");
+    private static final String REVOCATION = "DELETE /api/v1/leases/1f ";
+
+    private RestClient ofFirst() {
+        return new RestClient(() -> new Http(null, PATIENCE), List.of(URI.create(first.url())), Terms.LIBRARY);
+    }
+
+    @Test
+    void renewalContinuesAfterFailuresUntilTheLeaseIsGone() {
+        first.answers(
+                CLOSE,
+                problem(429, "too_many_requests", "none"),
+                json("{}"),
+                GRANTED,
+                problem(404, "lease_not_found", "none"));
+        List<Long> renewed = new CopyOnWriteArrayList<>();
+        try (RestClient rest = ofFirst();
+                LeaseRenewal renewal = LeaseRenewal.start(
+                        rest, "1f", PATIENCE, Duration.ofMillis(1), System.nanoTime(), renewed::add)) {
+            assertThatThrownBy(renewal::awaitExpiry)
+                    .isInstanceOf(LeaseLostException.class)
+                    .hasMessageContaining("404");
+        }
+        assertThat(renewed).containsExactly(6000L);
+    }
+
+    @Test
+    void aRenewalThatHangsDoesNotDelayTheLoss() throws InterruptedException {
+        Duration ttl = Duration.ofHours(1);
+        long granted = System.nanoTime() - ttl.minusMillis(100).toNanos();
+        CountDownLatch lost = new CountDownLatch(1);
+        try (RestClient rest = ofFirst();
+                LeaseRenewal renewal = LeaseRenewal.start(rest, "1f", ttl, granted, seconds -> {})) {
+            renewal.onExpiry(lost::countDown);
+            lost.await();
+
+            assertThat(renewal.isValid()).isFalse();
+        }
+    }
+
+    @Test
+    void aLockKeepsItsLeaseAcrossAFailoverAndEndsWithItsClient() throws InterruptedException {
+        first.answers(GRANTED, LOCKED, CLOSE);
+        second.answers(json("{'key':'job/1f','revision':'9'}"), json("{}"));
+
+        FencedLock lock = kv.tryLock("job", Duration.ofSeconds(Long.MAX_VALUE)).orElseThrow();
+        kv.close();
+
+        assertThat(lock.token()).isEqualTo(9);
+        assertThat(second.nextRequest()).endsWith("{\"lease\":\"1f\"}");
+        assertThat(second.nextRequest()).startsWith(REVOCATION);
+        assertThatThrownBy(lock.lease()::requireValid).isInstanceOf(LeaseLostException.class);
+    }
+
+    @Test
+    void aContenderLeavesTheQueueAfterItsWait() throws InterruptedException {
+        first.answers(GRANTED, LOCKED, json("{}"));
+
+        assertThat(kv.tryLock("job", Duration.ZERO)).isEmpty();
+        first.nextRequest();
+        assertThat(first.nextRequest()).contains("wait=0 ");
+        assertThat(first.nextRequest()).startsWith(REVOCATION);
+    }
+
+    @Test
+    void anInterruptedContenderLeavesTheQueue() throws InterruptedException {
+        first.answers(GRANTED, SILENCE, json("{}"));
+        FutureTask<Optional<FencedLock>> lock = new FutureTask<>(() -> kv.tryLock("job", PATIENCE));
+        Thread thread = new Thread(lock);
+        thread.start();
+        first.nextRequest();
+        first.nextRequest();
+
+        thread.interrupt();
+
+        assertThatThrownBy(lock::get).hasCauseInstanceOf(InterruptedException.class);
+        assertThat(first.nextRequest()).startsWith(REVOCATION);
+    }
+}
