@@ -88,6 +88,7 @@ public final class FaultCampaign {
             cluster.start();
             long end = System.nanoTime() + length.toNanos();
             clients.execute(guarded(new LeaseClient(cluster, violations::add)));
+            clients.execute(guarded(new JavaLockClient(cluster, locks, violations::add)));
             for (int i = 0; i < LOCK_CLIENTS; i++) {
                 clients.execute(guarded(new LockClient(cluster, "client " + i, locks, violations::add)));
             }

@@ -245,7 +245,7 @@ final class FaultCluster implements AutoCloseable {
         }
     }
 
-    private static String url(Member member) {
+    static String url(Member member) {
         return "http://" + member.ports().host() + ":" + member.ports().http();
     }
 

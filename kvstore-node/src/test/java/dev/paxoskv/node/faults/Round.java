@@ -31,10 +31,11 @@ final class Round {
     private static final double READS_PER_SECOND = 40;
     private static final int WRITES_BEFORE = 20;
     private static final int WRITES_AFTER = 40;
-    private static final List<StoreClient> CLIENTS = List.of(new GrpcStore(), new RestStore());
 
     private final FaultCluster cluster;
     private final FaultInjector injector;
+    private final JavaStore library;
+    private final List<StoreClient> stores;
     private final Step step;
     private final String prefix;
     private final Recorder recorder = new Recorder();
@@ -76,6 +77,8 @@ final class Round {
     Round(int number, FaultCluster cluster, FaultInjector injector, Step step) {
         this.cluster = cluster;
         this.injector = injector;
+        this.library = new JavaStore(cluster);
+        this.stores = List.of(new GrpcStore(), new RestStore(), library);
         this.step = step;
         this.prefix = "round-" + number + "/";
         this.keys = IntStream.range(0, KEYS).mapToObj(i -> prefix + i).toList();
@@ -83,13 +86,17 @@ final class Round {
 
     Result run() {
         long before = markRevision("start") - 1;
-        List<WatchLog> logs = List.of(new WatchLog("gRPC watcher", before), new WatchLog("REST watcher", before));
+        List<WatchLog> logs = List.of(
+                new WatchLog("gRPC watcher", before),
+                new WatchLog("REST watcher", before),
+                new WatchLog("Java watcher", before));
         ExecutorService watchers = Executors.newVirtualThreadPerTaskExecutor();
         double[] gaps;
         long elections;
         try {
             watchers.execute(new Watcher(cluster, new GrpcWatch(prefix), logs.getFirst(), 0));
-            watchers.execute(new Watcher(cluster, new RestWatch(prefix), logs.getLast(), 1));
+            watchers.execute(new Watcher(cluster, new RestWatch(prefix), logs.get(1), 1));
+            watchers.execute(() -> library.watch(prefix, logs.getLast(), recorder::violation));
             long electionsBefore = cluster.elections();
             gaps = faultsUnderLoad();
             elections = cluster.elections() - electionsBefore;
@@ -97,13 +104,14 @@ final class Round {
             long end = markRevision("end");
             Await.until(
                     () -> "all watchers have received revision " + end + ": "
-                            + logs.stream().map(WatchLog::revision).toList(),
+                            + logs.stream().map(WatchLog::revision).toList() + " " + recorder.violations(),
                     FaultCluster.PATIENCE,
                     () -> logs.stream().allMatch(log -> log.revision() >= end));
             checkThatMembersAreEqual(end);
             compactAfterOverload(end);
         } finally {
             watchers.shutdownNow();
+            library.close();
         }
         Judge.judge(recorder.history(), logs).forEach(recorder::violation);
         return new Result(
@@ -124,7 +132,7 @@ final class Round {
             long number = recorder.nextNumber();
             String value = Long.toString(number);
             Call call = recorder.write(number, new Put(key, value));
-            Answer<StoreClient.Result> answer = CLIENTS.getFirst().put(node, key, value);
+            Answer<StoreClient.Result> answer = stores.getFirst().put(node, key, value);
             recorder.end(call, answer);
             if (answer instanceof Answer.Done<StoreClient.Result>(StoreClient.Result result)) {
                 return result.revision();
@@ -159,7 +167,7 @@ final class Round {
     private void startClients(ExecutorService clients) {
         for (int i = 0; i < FaultCluster.SIZE; i++) {
             int home = i;
-            for (StoreClient client : CLIENTS) {
+            for (StoreClient client : stores) {
                 Writer writer = new Writer(client, recorder, gap, keys);
                 clients.execute(guarded(() -> {
                     writer.write(cluster.member(home));
@@ -190,7 +198,7 @@ final class Round {
 
     private void readAnyKey() {
         ThreadLocalRandom random = ThreadLocalRandom.current();
-        StoreClient client = CLIENTS.get(random.nextInt(CLIENTS.size()));
+        StoreClient client = stores.get(random.nextInt(stores.size()));
         read(client, random.nextInt(FaultCluster.SIZE), keys.get(random.nextInt(KEYS)), random.nextInt(4) == 0);
     }
 
@@ -205,7 +213,7 @@ final class Round {
     private void readFinalValue(String key) {
         for (int i = 0; i < FaultCluster.SIZE; i++) {
             int node = i;
-            Await.until("a read of " + key, FaultCluster.PATIENCE, () -> read(CLIENTS.getFirst(), node, key, false));
+            Await.until("a read of " + key, FaultCluster.PATIENCE, () -> read(stores.getFirst(), node, key, false));
         }
     }
 
