@@ -77,7 +77,7 @@ public final class Archive {
 
     private static String span(ArchiveFiles files) {
         try {
-            List<Window> windows = Catalog.of(files).windows();
+            List<RestoreWindow> windows = Catalog.of(files).windows();
             return windows.isEmpty()
                     ? "has no snapshot"
                     : "from " + Times.local(windows.getFirst().fromMillis()) + " (revision "
@@ -189,7 +189,7 @@ public final class Archive {
 
     /** Returns the newest state, unless the archive may once have had a newer one. The caller closes it. */
     public Replay latest(Path workDirectory) throws IOException {
-        Window window = catalog.windows().getLast();
+        RestoreWindow window = catalog.windows().getLast();
         String advice = ". Name the point with --to: a time up to " + Times.local(window.toMillis())
                 + ", or a revision from 'paxoskv archive log'";
         if (!catalog.reachesTheEnd()) {
@@ -204,7 +204,7 @@ public final class Archive {
 
     /** Returns the state after a slot. The caller closes it. */
     public Replay stateAfterSlot(long slot, Path workDirectory) throws IOException {
-        Window window = catalog.windows().stream()
+        RestoreWindow window = catalog.windows().stream()
                 .filter(each -> each.firstSlot() <= slot && slot <= each.lastSlot())
                 .findFirst()
                 .orElseThrow(() -> new ArchiveException("log index " + slot + " is not restorable"));
@@ -255,7 +255,7 @@ public final class Archive {
             ChangeLog.Reader reader)
             throws IOException {
         Points points = new Points(files, catalog, clock);
-        Window oldest = catalog.windows().getFirst();
+        RestoreWindow oldest = catalog.windows().getFirst();
         if (from.isPresent() && points.isBeforeTheStart(from.get())) {
             warnings.accept("the archive has no changes before " + Times.local(oldest.fromMillis()) + " (revision "
                     + oldest.firstRevision() + ")" + whereElse());

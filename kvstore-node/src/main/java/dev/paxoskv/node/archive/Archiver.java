@@ -246,8 +246,8 @@ public final class Archiver {
         if (log == null || known == null || known.windows().isEmpty()) {
             return new Status(cluster, 0, 0, 0, 0, 0, 0, log == null ? 0 : log.behind());
         }
-        Window oldest = known.windows().getFirst();
-        Window newest = known.windows().getLast();
+        RestoreWindow oldest = known.windows().getFirst();
+        RestoreWindow newest = known.windows().getLast();
         boolean grows = isBased(known, log) && log.slot() >= newest.lastSlot();
         // A stamp in the future must not hide that the archive has stopped growing.
         long listed = newest.toMillis() <= clock.millis() ? newest.toMillis() : 0;

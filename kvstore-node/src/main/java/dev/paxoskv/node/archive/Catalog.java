@@ -18,7 +18,7 @@ public final class Catalog {
     private final List<Part.Doubt> doubts;
     private final List<Part.Start> starts;
     private final List<Part.Segment> chain = new ArrayList<>();
-    private final List<Window> windows = new ArrayList<>();
+    private final List<RestoreWindow> windows = new ArrayList<>();
     private final List<Gap> gaps = new ArrayList<>();
 
     private Catalog(
@@ -103,15 +103,15 @@ public final class Catalog {
                 toMillis = Math.max(toMillis, head.millis());
             }
             assert windows.isEmpty() || windows.getLast().lastSlot() < start : "windows do not overlap";
-            windows.add(new Window(List.copyOf(inside), List.copyOf(following), toMillis));
+            windows.add(new RestoreWindow(List.copyOf(inside), List.copyOf(following), toMillis));
         }
     }
 
     private void findGaps() {
         long stored = storedUpTo();
         for (int i = 0; i < windows.size(); i++) {
-            Window before = windows.get(i);
-            Window after = i + 1 < windows.size() ? windows.get(i + 1) : null;
+            RestoreWindow before = windows.get(i);
+            RestoreWindow after = i + 1 < windows.size() ? windows.get(i + 1) : null;
             long first = before.lastSlot() + 1;
             long last = after == null ? stored : after.firstSlot() - 1;
             if (after != null || first <= last) {
@@ -172,7 +172,7 @@ public final class Catalog {
         return starts;
     }
 
-    Optional<Gap> gapAfter(Window window) {
+    Optional<Gap> gapAfter(RestoreWindow window) {
         return gaps.stream().skip(windows.indexOf(window)).findFirst();
     }
 
@@ -181,7 +181,7 @@ public final class Catalog {
     }
 
     /** The windows, by slot. */
-    public List<Window> windows() {
+    public List<RestoreWindow> windows() {
         return Collections.unmodifiableList(windows);
     }
 

@@ -64,10 +64,10 @@ public final class ChangeLog {
     }
 
     void read(Target start, Target end, Path workDirectory) throws IOException {
-        List<Window> windows = catalog.windows();
+        List<RestoreWindow> windows = catalog.windows();
         int last = windows.indexOf(end.window());
         for (int i = windows.indexOf(start.window()); i <= last; i++) {
-            Window window = windows.get(i);
+            RestoreWindow window = windows.get(i);
             Target from = window.equals(start.window()) ? start : new Target(window, window.firstSlot(), Target.ANY);
             Target to = i == last ? end : Target.endOf(window);
             if (!readWindow(from, to, workDirectory)) {

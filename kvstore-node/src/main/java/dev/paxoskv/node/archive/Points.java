@@ -34,7 +34,7 @@ record Points(ArchiveFiles files, Catalog catalog, Clock clock) {
     }
 
     boolean isBeforeTheStart(PointInTime point) {
-        Window oldest = catalog.windows().getFirst();
+        RestoreWindow oldest = catalog.windows().getFirst();
         return point instanceof PointInTime.Revision(long revision)
                 ? revision < oldest.firstRevision()
                 : millis(point) < oldest.fromMillis();
@@ -43,16 +43,16 @@ record Points(ArchiveFiles files, Catalog catalog, Clock clock) {
     /** Returns the last restorable point up to this one, or else the first of all. */
     Target near(PointInTime point) throws IOException {
         if (point instanceof PointInTime.Revision(long revision)) {
-            Window window = newest(each -> each.firstRevision() <= revision);
+            RestoreWindow window = newest(each -> each.firstRevision() <= revision);
             return new Target(window, window.lastSlot(), revision);
         }
         long millis = millis(point);
-        Window window = newest(each -> each.fromMillis() <= millis);
+        RestoreWindow window = newest(each -> each.fromMillis() <= millis);
         return new Target(window, lastSlotBefore(window, millis), Target.ANY);
     }
 
-    private Window newest(Predicate<Window> condition) {
-        List<Window> windows = catalog.windows();
+    private RestoreWindow newest(Predicate<RestoreWindow> condition) {
+        List<RestoreWindow> windows = catalog.windows();
         return windows.reversed().stream().filter(condition).findFirst().orElse(windows.getFirst());
     }
 
@@ -80,7 +80,7 @@ record Points(ArchiveFiles files, Catalog catalog, Clock clock) {
                         + ". Use a revision; 'paxoskv archive log' shows them");
             }
         }
-        Window window = newest(each -> each.fromMillis() <= millis);
+        RestoreWindow window = newest(each -> each.fromMillis() <= millis);
         if (millis < window.fromMillis()) {
             throw new ArchiveException(
                     time + " is before the oldest restorable time, " + Times.local(window.fromMillis()));
@@ -91,13 +91,13 @@ record Points(ArchiveFiles files, Catalog catalog, Clock clock) {
     }
 
     /** Returns the error for a point after the end of a window. */
-    ArchiveException beyond(Window window, String point, String end) {
+    ArchiveException beyond(RestoreWindow window, String point, String end) {
         return new ArchiveException(catalog.gapAfter(window)
                 .map(gap -> point + " is in the gap " + gap.text())
                 .orElse(point + " is after the newest restorable " + end));
     }
 
-    private long lastSlotBefore(Window window, long millis) throws IOException {
+    private long lastSlotBefore(RestoreWindow window, long millis) throws IOException {
         for (Part.Segment part : window.segments()) {
             if (part.millis() < millis) {
                 continue;

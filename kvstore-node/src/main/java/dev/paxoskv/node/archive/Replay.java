@@ -63,7 +63,7 @@ public final class Replay implements AutoCloseable {
         }
     }
 
-    private Replay(ArchiveFiles files, Window window, Scratch scratch, SnapshotHeader header, long baseMillis) {
+    private Replay(ArchiveFiles files, RestoreWindow window, Scratch scratch, SnapshotHeader header, long baseMillis) {
         this.files = files;
         this.scratch = scratch;
         this.genesis = header.genesis();
@@ -90,7 +90,7 @@ public final class Replay implements AutoCloseable {
     }
 
     /** Starts with the state of a snapshot of a window. */
-    static Replay of(ArchiveFiles files, Window window, Part.Snapshot base, Path workDirectory) throws IOException {
+    static Replay of(ArchiveFiles files, RestoreWindow window, Part.Snapshot base, Path workDirectory) throws IOException {
         Scratch scratch = Scratch.in(workDirectory);
         try {
             return new Replay(files, window, scratch, scratch.load(files, base), base.millis());

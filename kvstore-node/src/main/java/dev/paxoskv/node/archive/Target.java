@@ -9,10 +9,10 @@ import java.util.List;
  *
  * @param revision {@link #ANY} to end at the slot
  */
-record Target(Window window, long slot, long revision) {
+record Target(RestoreWindow window, long slot, long revision) {
     static final long ANY = Long.MAX_VALUE;
 
-    static Target endOf(Window window) {
+    static Target endOf(RestoreWindow window) {
         return new Target(window, window.lastSlot(), ANY);
     }
 

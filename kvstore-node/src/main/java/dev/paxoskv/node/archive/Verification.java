@@ -21,7 +21,7 @@ import java.util.OptionalLong;
 public record Verification(int snapshots, long commands, Duration replayTime, long hashes, List<String> problems) {
     static Verification of(ArchiveFiles files, Catalog catalog, Path workDirectory) throws IOException {
         Run run = new Run(files, workDirectory);
-        for (Window window : catalog.windows()) {
+        for (RestoreWindow window : catalog.windows()) {
             run.verify(window);
         }
         catalog.gaps().stream()
@@ -48,7 +48,7 @@ public record Verification(int snapshots, long commands, Duration replayTime, lo
             this.workDirectory = workDirectory;
         }
 
-        void verify(Window window) throws IOException {
+        void verify(RestoreWindow window) throws IOException {
             List<Part.Snapshot> bases = intact(window.snapshots());
             OptionalLong expected = OptionalLong.empty();
             for (int i = 0; i < bases.size(); i++) {

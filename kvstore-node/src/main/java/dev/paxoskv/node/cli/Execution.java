@@ -1,8 +1,8 @@
 package dev.paxoskv.node.cli;
 
 import dev.paxoskv.node.cli.client.EndpointOptions;
-import dev.paxoskv.node.cli.console.Console;
-import dev.paxoskv.node.cli.console.TextInput;
+import dev.paxoskv.node.cli.common.Console;
+import dev.paxoskv.node.cli.common.TextInput;
 import java.util.List;
 import java.util.Set;
 import picocli.CommandLine;

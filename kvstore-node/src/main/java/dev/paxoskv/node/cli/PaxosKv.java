@@ -3,9 +3,9 @@ package dev.paxoskv.node.cli;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.paxoskv.client.error.PaxosKvException;
-import dev.paxoskv.node.cli.console.CommandFailure;
-import dev.paxoskv.node.cli.console.Console;
-import dev.paxoskv.node.cli.console.ExitCode;
+import dev.paxoskv.node.cli.common.CommandFailure;
+import dev.paxoskv.node.cli.common.Console;
+import dev.paxoskv.node.cli.common.ExitCode;
 import dev.paxoskv.node.cli.usage.CommandWords;
 import dev.paxoskv.node.cli.usage.Quantities;
 import dev.paxoskv.node.cli.usage.UsageErrors;

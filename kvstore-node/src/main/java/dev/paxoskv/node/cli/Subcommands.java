@@ -2,7 +2,7 @@ package dev.paxoskv.node.cli;
 
 import dev.paxoskv.node.cli.archive.ArchiveCommand;
 import dev.paxoskv.node.cli.bench.BenchCommand;
-import dev.paxoskv.node.cli.console.Console;
+import dev.paxoskv.node.cli.common.Console;
 import dev.paxoskv.node.cli.context.ContextCommand;
 import dev.paxoskv.node.cli.insight.DiagnoseCommand;
 import dev.paxoskv.node.cli.insight.HoldersCommand;

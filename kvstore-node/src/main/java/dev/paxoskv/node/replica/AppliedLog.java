@@ -41,7 +41,7 @@ final class AppliedLog {
 
     /** The applier has reached a slot. It says so before readers can see that state. */
     void applied(long slot, long chainHash) {
-        if (slot % Applier.DIGEST_EVERY == 0) {
+        if (slot % ApplyLoop.DIGEST_EVERY == 0) {
             remember(slot, chainHash);
         }
         last = new Applied(slot, chainHash);

@@ -44,7 +44,7 @@ import org.jboss.logging.Logger;
  *
  * <p>Thread-safe; {@link ReplicaThreads} does the work.
  */
-public final class Replica implements KeyValueService, ClusterAdmin, SnapshotService, LogService, InboundHandler {
+public final class Replica implements ReplicatedStore, ClusterAdmin, SnapshotService, LogService, InboundHandler {
     private static final Logger LOG = Logger.getLogger(Replica.class);
 
     /** Why a member with a full volume serves only stale reads. */

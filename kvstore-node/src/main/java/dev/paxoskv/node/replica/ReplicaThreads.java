@@ -64,7 +64,7 @@ final class ReplicaThreads {
     private final ReplicaListener listener;
     private final Phase phase;
     private final Consumer<MemberId> leaveLeadership;
-    private final Applier applier;
+    private final ApplyLoop applier;
     private final CoreLoop core;
     private final DiskWriter disk;
     private final PageServer pages;
@@ -156,7 +156,7 @@ final class ReplicaThreads {
                 options.limits(),
                 installRoom,
                 around.space().memory().limitBytes());
-        this.applier = new Applier(
+        this.applier = new ApplyLoop(
                 storage,
                 machine,
                 chosen,

@@ -46,7 +46,7 @@ final class SnapshotFetcher implements Worker.Task {
     private final PeerNetwork network;
     private final Path directory;
     private final LongSupplier nanoTime;
-    private final Applier applier;
+    private final ApplyLoop applier;
     private final Mailbox<MemberId> mailbox = new Mailbox<>(Integer.MAX_VALUE);
     private final InstallSpaceCheck room;
 
@@ -73,7 +73,7 @@ final class SnapshotFetcher implements Worker.Task {
             Path directory,
             LongSupplier nanoTime,
             InstallSpaceCheck room,
-            Applier applier) {
+            ApplyLoop applier) {
         this.room = room;
         this.genesis = genesis;
         this.network = network;

@@ -1,8 +1,8 @@
 package dev.paxoskv.node.runtime;
 
 import dev.paxoskv.node.paxos.Effect.Role;
-import dev.paxoskv.node.replica.KeyValueService;
-import dev.paxoskv.node.replica.KeyValueService.Consistency;
+import dev.paxoskv.node.replica.ReplicatedStore;
+import dev.paxoskv.node.replica.ReplicatedStore.Consistency;
 import dev.paxoskv.node.statemachine.ReadView;
 import dev.paxoskv.node.statemachine.RevisionTimes;
 import dev.paxoskv.node.statemachine.command.Operation;
@@ -32,7 +32,7 @@ final class AutoCompaction implements AutoCloseable {
     /** A full cluster gets this time to free space after a compaction, and watchers to read its last revision. */
     private static final Duration PATIENCE = Duration.ofSeconds(20);
 
-    private final KeyValueService service;
+    private final ReplicatedStore service;
     private final BooleanSupplier isFull;
     private final NodeStorage storage;
     private final Duration retention;
@@ -59,7 +59,7 @@ final class AutoCompaction implements AutoCloseable {
      * @param millis the wall clock
      */
     AutoCompaction(
-            KeyValueService service,
+            ReplicatedStore service,
             BooleanSupplier isFull,
             NodeStorage storage,
             Duration retention,

@@ -4,8 +4,8 @@ import dev.paxoskv.node.insight.Vitals;
 import dev.paxoskv.node.paxos.Effect.Role;
 import dev.paxoskv.node.paxos.model.Ballot;
 import dev.paxoskv.node.paxos.model.MemberId;
-import dev.paxoskv.node.replica.KeyValueService;
-import dev.paxoskv.node.replica.KeyValueService.Consistency;
+import dev.paxoskv.node.replica.ReplicatedStore;
+import dev.paxoskv.node.replica.ReplicatedStore.Consistency;
 import dev.paxoskv.node.replica.NodeStatus;
 import dev.paxoskv.node.replica.ReplicaListener;
 import dev.paxoskv.node.replica.lease.LeaseKeeper;
@@ -172,7 +172,7 @@ final class NodeMetrics implements StorageListener, TransportListener, ReplicaLi
     }
 
     /** Registers the metrics of the keys, and of the memory for them and the leases. */
-    void data(KeyValueService store, Supplier<DataMemory> memory) {
+    void data(ReplicatedStore store, Supplier<DataMemory> memory) {
         gauge(() -> store, "paxoskv.keys", "Keys", _ -> ofView(store, ReadView::size));
         gauge(() -> store, "paxoskv.read.views", "Views that readers hold", _ -> ofView(store, ReadView::heldViews));
         gauge(memory, "paxoskv.memory.index.bytes", "Heap for the index of all keys", DataMemory::indexBytes);
@@ -181,7 +181,7 @@ final class NodeMetrics implements StorageListener, TransportListener, ReplicaLi
     }
 
     /** Not a number while the state cannot be read. */
-    private static double ofView(KeyValueService store, ToDoubleFunction<ReadView> value) {
+    private static double ofView(ReplicatedStore store, ToDoubleFunction<ReadView> value) {
         return store.read(Consistency.STALE)
                 .thenApply(value::applyAsDouble)
                 .exceptionally(_ -> Double.NaN)

@@ -1,7 +1,7 @@
 package dev.paxoskv.node.runtime;
 
 import dev.paxoskv.node.config.NodeConfig;
-import dev.paxoskv.node.replica.KeyValueService;
+import dev.paxoskv.node.replica.ReplicatedStore;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -25,7 +25,7 @@ final class OpenAccessWarning implements AutoCloseable {
     private final Consumer<String> log;
     private boolean hasWarned;
 
-    OpenAccessWarning(NodeConfig config, KeyValueService service) {
+    OpenAccessWarning(NodeConfig config, ReplicatedStore service) {
         this(config, () -> service.status().isReady(), () -> service.auth().isEnabled(), LOG::warn);
     }
 

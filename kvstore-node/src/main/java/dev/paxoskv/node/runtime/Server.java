@@ -6,7 +6,7 @@ import dev.paxoskv.node.api.sites.KnownHosts;
 import dev.paxoskv.node.config.Address;
 import dev.paxoskv.node.config.NodeConfig;
 import dev.paxoskv.node.memory.MemoryPlan;
-import dev.paxoskv.node.replica.KeyValueService.Consistency;
+import dev.paxoskv.node.replica.ReplicatedStore.Consistency;
 import dev.paxoskv.node.replica.lease.LeaseKeeper;
 import dev.paxoskv.node.replica.peers.TokenUses;
 import dev.paxoskv.node.service.Services;

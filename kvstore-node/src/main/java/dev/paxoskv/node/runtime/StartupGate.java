@@ -10,7 +10,7 @@ import dev.paxoskv.node.paxos.model.MemberId;
 import dev.paxoskv.node.paxos.model.Stamp;
 import dev.paxoskv.node.replica.ClusterAdmin;
 import dev.paxoskv.node.replica.ClusterView;
-import dev.paxoskv.node.replica.KeyValueService;
+import dev.paxoskv.node.replica.ReplicatedStore;
 import dev.paxoskv.node.replica.LogService;
 import dev.paxoskv.node.replica.NodeAdmin;
 import dev.paxoskv.node.replica.NodeStatus;
@@ -38,7 +38,7 @@ import org.jspecify.annotations.Nullable;
  * The store and the cluster for clients, from the start of the process. Rejects requests with the reason until the replica
  * runs.
  */
-public final class StartupGate implements KeyValueService, ClusterAdmin, NodeAdmin, SnapshotService, LogService {
+public final class StartupGate implements ReplicatedStore, ClusterAdmin, NodeAdmin, SnapshotService, LogService {
     /** The status of a node that has not opened its data, or does not take part in its cluster yet. */
     static final String STARTING = "the node is starting";
 

@@ -1,7 +1,7 @@
 package dev.paxoskv.node.service;
 
-import dev.paxoskv.node.replica.KeyValueService;
-import dev.paxoskv.node.replica.KeyValueService.Consistency;
+import dev.paxoskv.node.replica.ReplicatedStore;
+import dev.paxoskv.node.replica.ReplicatedStore.Consistency;
 import dev.paxoskv.node.replica.request.RequestException;
 import dev.paxoskv.node.replica.request.StoreException;
 import dev.paxoskv.node.service.auth.ProtectedAdministrationException;
@@ -32,7 +32,7 @@ import java.util.function.Supplier;
  * canceled with the request. Thread-safe; no call blocks.
  */
 final class Access {
-    private final KeyValueService node;
+    private final ReplicatedStore node;
 
     /** Whether administration needs the certificate of the user root even while authentication is disabled. */
     private final boolean protectsAdministration;
@@ -44,7 +44,7 @@ final class Access {
     /** A hash reads the whole store, and must not delay other reads. */
     private final ReadPool hashes = new ReadPool("client-hash-", 1);
 
-    Access(KeyValueService node, Turns turns, boolean protectsAdministration) {
+    Access(ReplicatedStore node, Turns turns, boolean protectsAdministration) {
         this.turns = turns;
         this.node = node;
         meter = new Meter(node, turns);
@@ -52,7 +52,7 @@ final class Access {
     }
 
     /** The store with all rights. */
-    KeyValueService node() {
+    ReplicatedStore node() {
         return node;
     }
 

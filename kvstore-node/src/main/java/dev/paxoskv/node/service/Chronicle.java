@@ -4,8 +4,8 @@ import dev.paxoskv.node.insight.ClusterStatus;
 import dev.paxoskv.node.insight.Deletion;
 import dev.paxoskv.node.insight.DeletionSeries;
 import dev.paxoskv.node.insight.Timeline;
-import dev.paxoskv.node.replica.KeyValueService;
-import dev.paxoskv.node.replica.KeyValueService.Consistency;
+import dev.paxoskv.node.replica.ReplicatedStore;
+import dev.paxoskv.node.replica.ReplicatedStore.Consistency;
 import dev.paxoskv.node.statemachine.ReadView;
 import dev.paxoskv.node.statemachine.command.Operation;
 import dev.paxoskv.node.statemachine.command.Reply;
@@ -27,7 +27,7 @@ public final class Chronicle {
     /** For this long after its start, it is no event that a node does not reach its cluster. */
     private static final long START_NANOS = TimeUnit.SECONDS.toNanos(30);
 
-    private final KeyValueService node;
+    private final ReplicatedStore node;
     private final Overview overview;
     private final long started = System.nanoTime();
     private final ScheduledExecutorService timer = new ScheduledThreadPoolExecutor(
@@ -41,7 +41,7 @@ public final class Chronicle {
     /** A deletion, with the time at which this node applied it, unless it was catching up. */
     private record Applied(Deletion deletion, OptionalLong millis) {}
 
-    Chronicle(KeyValueService node, Overview overview) {
+    Chronicle(ReplicatedStore node, Overview overview) {
         this.node = node;
         this.overview = overview;
     }

@@ -1,6 +1,6 @@
 package dev.paxoskv.node.service;
 
-import dev.paxoskv.node.replica.KeyValueService.Consistency;
+import dev.paxoskv.node.replica.ReplicatedStore.Consistency;
 import dev.paxoskv.node.service.members.MemberChanges;
 import dev.paxoskv.node.service.members.Membership;
 import dev.paxoskv.node.statemachine.DeniedException;

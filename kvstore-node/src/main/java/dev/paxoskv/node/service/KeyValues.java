@@ -3,7 +3,7 @@ package dev.paxoskv.node.service;
 import dev.paxoskv.node.browse.Folder;
 import dev.paxoskv.node.browse.Grouping;
 import dev.paxoskv.node.browse.Search;
-import dev.paxoskv.node.replica.KeyValueService.Consistency;
+import dev.paxoskv.node.replica.ReplicatedStore.Consistency;
 import dev.paxoskv.node.replica.request.StoreException;
 import dev.paxoskv.node.statemachine.ReadView;
 import dev.paxoskv.node.statemachine.RevisionTimes;

@@ -1,6 +1,6 @@
 package dev.paxoskv.node.service;
 
-import dev.paxoskv.node.replica.KeyValueService.Consistency;
+import dev.paxoskv.node.replica.ReplicatedStore.Consistency;
 import dev.paxoskv.node.replica.lease.LeaseKeeper;
 import dev.paxoskv.node.replica.request.StoreException;
 import dev.paxoskv.node.statemachine.Lease;

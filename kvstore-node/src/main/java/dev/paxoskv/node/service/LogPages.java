@@ -1,6 +1,6 @@
 package dev.paxoskv.node.service;
 
-import dev.paxoskv.node.replica.KeyValueService.Consistency;
+import dev.paxoskv.node.replica.ReplicatedStore.Consistency;
 import dev.paxoskv.node.replica.LogService;
 import java.nio.file.Path;
 import java.time.InstantSource;

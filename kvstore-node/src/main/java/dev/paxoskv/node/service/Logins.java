@@ -1,6 +1,6 @@
 package dev.paxoskv.node.service;
 
-import dev.paxoskv.node.replica.KeyValueService;
+import dev.paxoskv.node.replica.ReplicatedStore;
 import dev.paxoskv.node.service.audit.AuditLog;
 import dev.paxoskv.node.service.audit.AuditedRequest;
 import dev.paxoskv.node.service.auth.Authenticator;
@@ -19,12 +19,12 @@ public final class Logins {
     /** How long a token is valid after it was issued, or used. */
     public static final Duration TOKEN_LIFE = Authenticator.TOKEN_LIFE;
 
-    private final KeyValueService node;
+    private final ReplicatedStore node;
     private final Authenticator authenticator;
     private final NodeTls tls;
     private final AuditLog audit;
 
-    Logins(KeyValueService node, Authenticator authenticator, NodeTls tls, AuditLog audit) {
+    Logins(ReplicatedStore node, Authenticator authenticator, NodeTls tls, AuditLog audit) {
         this.node = node;
         this.authenticator = authenticator;
         this.tls = tls;

@@ -4,7 +4,7 @@ import dev.paxoskv.node.insight.FlowLoad;
 import dev.paxoskv.node.insight.Traffic;
 import dev.paxoskv.node.insight.Usage;
 import dev.paxoskv.node.insight.Vitals;
-import dev.paxoskv.node.replica.KeyValueService;
+import dev.paxoskv.node.replica.ReplicatedStore;
 import dev.paxoskv.node.service.metrics.RequestMetrics.Outcome;
 import dev.paxoskv.node.service.metrics.RequestMetrics.Recorder;
 import dev.paxoskv.node.statemachine.command.KeyValue;
@@ -13,7 +13,7 @@ import dev.paxoskv.node.statemachine.command.Reply;
 import dev.paxoskv.node.statemachine.store.Version;
 import dev.paxoskv.node.statemachine.store.VersionCursor;
 import dev.paxoskv.node.statemachine.store.VersionInfo;
-import dev.paxoskv.node.watch.Change;
+import dev.paxoskv.node.watch.KeyChange;
 import dev.paxoskv.node.watch.WatchRequest;
 import java.util.List;
 import java.util.Locale;
@@ -27,7 +27,7 @@ final class Meter {
     /** The limit for the watchers that a report looks at. */
     private static final int MAX_WATCHERS = 20_000;
 
-    private final KeyValueService node;
+    private final ReplicatedStore node;
     private final Turns turns;
     private final Vitals vitals = new Vitals(System::nanoTime);
     private final Traffic traffic = newTraffic();
@@ -37,7 +37,7 @@ final class Meter {
 
     private final Set<Subscription<?>> streams = ConcurrentHashMap.newKeySet();
 
-    Meter(KeyValueService node, Turns turns) {
+    Meter(ReplicatedStore node, Turns turns) {
         this.node = node;
         this.turns = turns;
     }
@@ -136,9 +136,9 @@ final class Meter {
     }
 
     /** Counts the keys and values of events as read by the client of a stream. The usual case takes no lock. */
-    void delivered(RequestContext stream, WatchRequest watch, List<Change> changes) {
+    void delivered(RequestContext stream, WatchRequest watch, List<KeyChange> changes) {
         long bytes = 0;
-        for (Change change : changes) {
+        for (KeyChange change : changes) {
             KeyValue previous = watch.previous() ? change.previous() : null;
             bytes += change.key().length
                     + change.version().value().length

@@ -14,7 +14,7 @@ import dev.paxoskv.node.insight.Vitals;
 import dev.paxoskv.node.paxos.model.Member;
 import dev.paxoskv.node.replica.ClusterAdmin;
 import dev.paxoskv.node.replica.ClusterView;
-import dev.paxoskv.node.replica.KeyValueService.Consistency;
+import dev.paxoskv.node.replica.ReplicatedStore.Consistency;
 import dev.paxoskv.node.replica.peers.PeerReports;
 import dev.paxoskv.node.replica.request.RequestException;
 import dev.paxoskv.node.statemachine.AuthState;

@@ -2,7 +2,7 @@ package dev.paxoskv.node.service;
 
 import dev.paxoskv.node.input.PointInTime;
 import dev.paxoskv.node.paxos.model.Stamp;
-import dev.paxoskv.node.replica.KeyValueService.Consistency;
+import dev.paxoskv.node.replica.ReplicatedStore.Consistency;
 import dev.paxoskv.node.replica.LogService;
 import dev.paxoskv.node.replica.request.StoreException;
 import dev.paxoskv.node.service.TimeException.Kind;

@@ -1,6 +1,6 @@
 package dev.paxoskv.node.service;
 
-import dev.paxoskv.node.replica.KeyValueService.Consistency;
+import dev.paxoskv.node.replica.ReplicatedStore.Consistency;
 import dev.paxoskv.node.statemachine.Quota;
 import dev.paxoskv.node.statemachine.command.Operation.QuotaOperation;
 import dev.paxoskv.node.statemachine.command.Operation.SetQuota;

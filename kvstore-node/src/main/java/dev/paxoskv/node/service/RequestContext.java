@@ -3,7 +3,7 @@ package dev.paxoskv.node.service;
 import dev.paxoskv.node.fairness.Cost;
 import dev.paxoskv.node.fairness.FlowId;
 import dev.paxoskv.node.insight.Client;
-import dev.paxoskv.node.replica.KeyValueService;
+import dev.paxoskv.node.replica.ReplicatedStore;
 import dev.paxoskv.node.scope.Scope;
 import dev.paxoskv.node.service.audit.AuditedRequest;
 import dev.paxoskv.node.service.metrics.RequestMetrics.Outcome;
@@ -199,7 +199,7 @@ public final class RequestContext {
     }
 
     String stages() {
-        String stages = KeyValueService.stages(awaited);
+        String stages = ReplicatedStore.stages(awaited);
         long millis = waitedNanos / 1_000_000;
         return millis == 0 ? stages : "waited for its turn " + millis + " ms" + (stages.isEmpty() ? "" : ", " + stages);
     }

@@ -1,7 +1,7 @@
 package dev.paxoskv.node.service;
 
 import dev.paxoskv.node.input.PointInTime;
-import dev.paxoskv.node.replica.KeyValueService.Consistency;
+import dev.paxoskv.node.replica.ReplicatedStore.Consistency;
 import dev.paxoskv.node.replica.request.StoreException;
 import dev.paxoskv.node.revert.Batches;
 import dev.paxoskv.node.revert.Comparison;

@@ -1,7 +1,7 @@
 package dev.paxoskv.node.service;
 
 import dev.paxoskv.node.replica.ClusterAdmin;
-import dev.paxoskv.node.replica.KeyValueService;
+import dev.paxoskv.node.replica.ReplicatedStore;
 import dev.paxoskv.node.replica.LogService;
 import dev.paxoskv.node.replica.NodeAdmin;
 import dev.paxoskv.node.replica.NodeStatus;
@@ -35,7 +35,7 @@ public final class Services implements AutoCloseable {
 
     /** The parts of a node below the services. */
     public record Backend(
-            KeyValueService store,
+            ReplicatedStore store,
             SnapshotService snapshots,
             LogService log,
             ClusterAdmin cluster,

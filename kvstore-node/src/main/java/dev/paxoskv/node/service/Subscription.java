@@ -5,10 +5,10 @@ import dev.paxoskv.node.fairness.Lane;
 import dev.paxoskv.node.fairness.Work;
 import dev.paxoskv.node.insight.Usage;
 import dev.paxoskv.node.statemachine.command.ErrorCode;
-import dev.paxoskv.node.watch.Change;
+import dev.paxoskv.node.watch.KeyChange;
 import dev.paxoskv.node.watch.Item;
 import dev.paxoskv.node.watch.LargeRevision;
-import dev.paxoskv.node.watch.Outbox;
+import dev.paxoskv.node.watch.WatchOutbox;
 import dev.paxoskv.node.watch.ProgressRequest;
 import dev.paxoskv.node.watch.WatchRequest;
 import dev.paxoskv.node.watch.Watcher;
@@ -43,7 +43,7 @@ public final class Subscription<M> implements AutoCloseable {
     private final Meter meter;
     private final Executor thread;
     private final Client<M> client;
-    private final Outbox<M> outbox;
+    private final WatchOutbox<M> outbox;
     private final Set<Watcher> watchers = ConcurrentHashMap.newKeySet();
 
     /** A revision that is being sent in parts. Nothing else is sent meanwhile. */
@@ -70,10 +70,10 @@ public final class Subscription<M> implements AutoCloseable {
         default void message(M message) {}
 
         /** The changes of whole revisions, and a revision that the store had reached then. */
-        void events(Watcher watcher, List<Change> changes, long revision);
+        void events(Watcher watcher, List<KeyChange> changes, long revision);
 
         /** A part of a large revision. The last one may be empty. */
-        void part(Watcher watcher, List<Change> changes, long revision, boolean last);
+        void part(Watcher watcher, List<KeyChange> changes, long revision, boolean last);
 
         /** The answer to {@link Subscription#report}: the watchers have all events up to the revision; 0 if one lags. */
         default void progress(long id, long revision) {}
@@ -278,7 +278,7 @@ public final class Subscription<M> implements AutoCloseable {
         of.read(changes -> thread.execute(() -> sendPart(of, changes)), () -> thread.execute(this::stop));
     }
 
-    private void sendPart(LargeRevision of, List<Change> changes) {
+    private void sendPart(LargeRevision of, List<KeyChange> changes) {
         reading = false;
         if (!closed) {
             boolean last = of.isFinished();

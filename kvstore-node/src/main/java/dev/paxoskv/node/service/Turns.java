@@ -9,7 +9,7 @@ import dev.paxoskv.node.fairness.Waits;
 import dev.paxoskv.node.fairness.Work;
 import dev.paxoskv.node.insight.FlowLoad;
 import dev.paxoskv.node.paxos.model.Ballot;
-import dev.paxoskv.node.replica.KeyValueService;
+import dev.paxoskv.node.replica.ReplicatedStore;
 import dev.paxoskv.node.replica.ReplicaOptions;
 import dev.paxoskv.node.replica.request.Failures;
 import dev.paxoskv.node.replica.request.RequestException;
@@ -43,7 +43,7 @@ public final class Turns {
     private static final long TICK_MILLIS = 10;
     private static final int REPORTED_FLOWS = 100;
 
-    private final KeyValueService node;
+    private final ReplicatedStore node;
     private final LongSupplier clock;
     private final Executor nextTick;
     private final Scheduler<Turn> scheduler;
@@ -67,7 +67,7 @@ public final class Turns {
     }
 
     /** Creates the scheduler for a replica with these options. */
-    public Turns(KeyValueService node, ReplicaOptions options) {
+    public Turns(ReplicatedStore node, ReplicaOptions options) {
         this(
                 node,
                 options,
@@ -77,7 +77,7 @@ public final class Turns {
     }
 
     /** Each tick wakes a thread. Only the limits of classes need fine steps; other ticks end long waits. */
-    private static long tickMillis(KeyValueService node) {
+    private static long tickMillis(ReplicatedStore node) {
         ReadView state = node.applied();
         return state == null || state.classes().all().isEmpty() ? 10 * TICK_MILLIS : TICK_MILLIS;
     }
@@ -87,7 +87,7 @@ public final class Turns {
      *
      * @param nextTick runs a task after a few milliseconds
      */
-    public Turns(KeyValueService node, ReplicaOptions options, LongSupplier clock, Executor nextTick) {
+    public Turns(ReplicatedStore node, ReplicaOptions options, LongSupplier clock, Executor nextTick) {
         this.node = node;
         this.clock = clock;
         this.nextTick = nextTick;

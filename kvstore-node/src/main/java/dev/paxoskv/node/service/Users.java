@@ -1,7 +1,7 @@
 package dev.paxoskv.node.service;
 
 import dev.paxoskv.client.internal.wire.AuthWire;
-import dev.paxoskv.node.replica.KeyValueService.Consistency;
+import dev.paxoskv.node.replica.ReplicatedStore.Consistency;
 import dev.paxoskv.node.replica.request.StoreException;
 import dev.paxoskv.node.service.auth.Authenticator;
 import dev.paxoskv.node.service.auth.EtcdPassword;

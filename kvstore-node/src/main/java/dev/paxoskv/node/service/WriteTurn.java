@@ -3,7 +3,7 @@ package dev.paxoskv.node.service;
 import dev.paxoskv.node.fairness.Cost;
 import dev.paxoskv.node.fairness.Lane;
 import dev.paxoskv.node.fairness.Work;
-import dev.paxoskv.node.replica.KeyValueService;
+import dev.paxoskv.node.replica.ReplicatedStore;
 import dev.paxoskv.node.statemachine.ReadView;
 import dev.paxoskv.node.statemachine.command.Compare;
 import dev.paxoskv.node.statemachine.command.Operation;
@@ -35,7 +35,7 @@ final class WriteTurn extends Turn implements BiConsumer<@Nullable Reply, @Nulla
     /** The charge for ranges that the index cannot count. */
     private static final long UNKNOWN_KEYS = 256;
 
-    private final KeyValueService node;
+    private final ReplicatedStore node;
     private final Operation command;
     private final CompletableFuture<Reply> answer = new CompletableFuture<>();
 
@@ -45,14 +45,14 @@ final class WriteTurn extends Turn implements BiConsumer<@Nullable Reply, @Nulla
             RequestContext request,
             @Nullable RequestClass rule,
             long cost,
-            KeyValueService node,
+            ReplicatedStore node,
             Operation command) {
         super(turns, work, request, rule, cost);
         this.node = node;
         this.command = command;
     }
 
-    static CompletableFuture<Reply> take(Turns turns, KeyValueService node, RequestContext request, Operation command) {
+    static CompletableFuture<Reply> take(Turns turns, ReplicatedStore node, RequestContext request, Operation command) {
         Operation operation = unwrapped(command);
         long bytes = Cost.bytes(operation);
         long cost = Cost.of(bytes, Cost.hasRange(operation) ? keys(node.applied(), operation) : 0);
@@ -79,7 +79,7 @@ final class WriteTurn extends Turn implements BiConsumer<@Nullable Reply, @Nulla
     }
 
     /** Whether an operation administers the cluster, or ends a lease or a claim to a lock. */
-    private static boolean isUrgent(KeyValueService node, Operation operation) {
+    private static boolean isUrgent(ReplicatedStore node, Operation operation) {
         return switch (operation) {
             case TxnOperation change -> releasedClaim(node.applied(), change) != null;
             case TokenWrite _, GrantLease _ -> false;

@@ -20,26 +20,26 @@ final class Backlog {
 
     private final AtomicLong bytes = new AtomicLong();
     private final AtomicLong lastCheck = new AtomicLong(System.nanoTime() - CHECK_NANOS);
-    private final Collection<Outbox<?>> clients;
+    private final Collection<WatchOutbox<?>> clients;
     private final LongSupplier limit;
 
-    Backlog(Collection<Outbox<?>> clients, LongSupplier limit) {
+    Backlog(Collection<WatchOutbox<?>> clients, LongSupplier limit) {
         this.clients = clients;
         this.limit = limit;
     }
 
-    void add(List<Change> changes) {
+    void add(List<KeyChange> changes) {
         bytes.addAndGet(entryBytes(changes));
-        for (Change change : changes) {
+        for (KeyChange change : changes) {
             if (change.hold()) {
                 bytes.addAndGet(change.bytes());
             }
         }
     }
 
-    void remove(List<Change> changes) {
+    void remove(List<KeyChange> changes) {
         bytes.addAndGet(-entryBytes(changes));
-        for (Change change : changes) {
+        for (KeyChange change : changes) {
             if (change.release()) {
                 bytes.addAndGet(-change.bytes());
             }
@@ -47,7 +47,7 @@ final class Backlog {
     }
 
     /** The memory that an outbox needs for itself, even if it shares all changes with others. */
-    private static long entryBytes(List<Change> changes) {
+    private static long entryBytes(List<KeyChange> changes) {
         return ENTRY_BYTES + (long) Integer.BYTES * changes.size();
     }
 
@@ -66,11 +66,11 @@ final class Backlog {
         if (!isFull() || now - last < CHECK_NANOS || !lastCheck.compareAndSet(last, now)) {
             return;
         }
-        List<Outbox<?>> stalled = clients.stream()
+        List<WatchOutbox<?>> stalled = clients.stream()
                 .filter(client -> client.hasEvents() && now - client.lastRead() > PATIENCE_NANOS)
                 .sorted(Comparator.comparingLong(client -> client.lastRead() - now))
                 .toList();
-        for (Outbox<?> client : stalled) {
+        for (WatchOutbox<?> client : stalled) {
             if (isFull()) {
                 client.overflow();
             }

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class DeletionWait {
     private final CompletableFuture<Long> deleted = new CompletableFuture<>();
-    private volatile @Nullable Outbox<Void> outbox;
+    private volatile @Nullable WatchOutbox<Void> outbox;
 
     private DeletionWait() {}
 
@@ -33,7 +33,7 @@ public final class DeletionWait {
     /** Starts to wait. It counts as one client of the watches, with a watcher for each key. */
     public static CompletableFuture<Long> of(Watches watches, List<byte[]> keys, long fromRevision) {
         DeletionWait deletion = new DeletionWait();
-        Outbox<Void> outbox = watches.open(deletion::drain);
+        WatchOutbox<Void> outbox = watches.open(deletion::drain);
         deletion.outbox = outbox;
         List<Watcher> watchers = new ArrayList<>();
         for (byte[] key : keys) {
@@ -48,7 +48,7 @@ public final class DeletionWait {
     }
 
     private void drain() {
-        Outbox<Void> from = outbox;
+        WatchOutbox<Void> from = outbox;
         if (from == null) {
             return;
         }

@@ -79,7 +79,7 @@ final class Distribution {
         private final ReadView view;
         private final VersionCursor cursor;
         private final long revision;
-        private @Nullable Change change;
+        private @Nullable KeyChange change;
 
         Match(ReadView view, VersionCursor cursor, long revision) {
             this.view = view;
@@ -96,9 +96,9 @@ final class Distribution {
                 concerned.add(watcher); // to be removed
                 return;
             }
-            Change wanted = change;
+            KeyChange wanted = change;
             if (wanted == null) {
-                wanted = new Change(cursor.key(), cursor.version());
+                wanted = new KeyChange(cursor.key(), cursor.version());
                 change = wanted;
             }
             int sizeBefore = wanted.collectedBytes();
@@ -149,7 +149,7 @@ final class Distribution {
      */
     void deliver(long reached, Consumer<Watcher> behind, ObjLongConsumer<Watcher> inParts) {
         for (Watcher watcher : concerned) {
-            List<Change> changes = watcher.takeCollected();
+            List<KeyChange> changes = watcher.takeCollected();
             if (watcher.isClosed()) {
                 watchers.remove(watcher);
             } else if (!changes.isEmpty() && !offer(watcher, changes, reached)) {
@@ -167,7 +167,7 @@ final class Distribution {
         large.clear();
     }
 
-    private static boolean offer(Watcher watcher, List<Change> changes, long reached) {
+    private static boolean offer(Watcher watcher, List<KeyChange> changes, long reached) {
         long revision = reached == 0 ? changes.getLast().version().modRevision() : reached;
         return watcher.outbox().offer(watcher, changes, revision);
     }

@@ -3,7 +3,7 @@ package dev.paxoskv.node.watch;
 import java.util.List;
 
 /**
- * An item for a client, in the order of its {@link Outbox}.
+ * An item for a client, in the order of its {@link WatchOutbox}.
  *
  * @param <M> the messages that the client's interface adds itself
  */
@@ -15,7 +15,7 @@ public sealed interface Item<M> {
      * @param changes in the order in which they were made; at least one
      * @param revision a revision that the store had reached then
      */
-    record Events<M>(Watcher watcher, List<Change> changes, long revision) implements Item<M> {}
+    record Events<M>(Watcher watcher, List<KeyChange> changes, long revision) implements Item<M> {}
 
     /** A revision that comes in parts. Nothing else may be sent before its last part. */
     record Large<M>(LargeRevision revision) implements Item<M> {}

@@ -46,9 +46,9 @@ public final class LargeRevision {
      * @param receiver receives the changes; the last part may be empty
      * @param failed called if the revision can no longer be read
      */
-    public void read(Consumer<List<Change>> receiver, Runnable failed) {
+    public void read(Consumer<List<KeyChange>> receiver, Runnable failed) {
         reader.submit(() -> {
-            List<Change> part;
+            List<KeyChange> part;
             try {
                 part = nextPart(reader.view());
             } catch (RuntimeException unreadable) {
@@ -63,11 +63,11 @@ public final class LargeRevision {
         });
     }
 
-    private List<Change> nextPart(ReadView view) {
+    private List<KeyChange> nextPart(ReadView view) {
         if (revision < view.compactRevision()) {
             throw new IllegalStateException("revision " + revision + " was compacted");
         }
-        List<Change> part = new ArrayList<>();
+        List<KeyChange> part = new ArrayList<>();
         long bytes = 0;
         try (ReadView.Hold _ = view.hold()) {
             VersionCursor changes = view.changes(revision, nextSubRevision);
@@ -78,7 +78,7 @@ public final class LargeRevision {
                 }
                 nextSubRevision++;
                 if (watcher.request().includes(changes.key(), changes.info().version() == 0)) {
-                    Change change = new Change(changes.key(), changes.version());
+                    KeyChange change = new KeyChange(changes.key(), changes.version());
                     change.readPrevious(watcher.request(), view);
                     part.add(change);
                     bytes += change.bytes();

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Watcher {
     private final WatchRequest request;
-    private final Outbox<?> outbox;
+    private final WatchOutbox<?> outbox;
     private final Principal reader;
     private final long id;
     private final OpenWatchers open;
@@ -38,7 +38,7 @@ public final class Watcher {
     /** Whether the feed has it. */
     volatile boolean inFeed;
 
-    private List<Change> collected = new ArrayList<>();
+    private List<KeyChange> collected = new ArrayList<>();
 
     /** The revision of the last collected change, the start of its changes, and their size. */
     private long revision;
@@ -55,7 +55,7 @@ public final class Watcher {
      * @param reader the principal that receives the events
      * @param open counts the open watchers, this one included
      */
-    Watcher(WatchRequest request, Principal reader, Outbox<?> outbox, long id, OpenWatchers open) {
+    Watcher(WatchRequest request, Principal reader, WatchOutbox<?> outbox, long id, OpenWatchers open) {
         this.open = open;
         this.request = request;
         this.reader = reader;
@@ -75,7 +75,7 @@ public final class Watcher {
         return id;
     }
 
-    Outbox<?> outbox() {
+    WatchOutbox<?> outbox() {
         return outbox;
     }
 
@@ -143,7 +143,7 @@ public final class Watcher {
     }
 
     /** Its stream has sent these changes. */
-    public void sent(List<Change> changes) {
+    public void sent(List<KeyChange> changes) {
         sent = changes.getLast().version().modRevision();
     }
 
@@ -157,7 +157,7 @@ public final class Watcher {
     }
 
     /** Adds a change of the current revisions. Returns whether it is the first one. */
-    boolean collect(Change change) {
+    boolean collect(KeyChange change) {
         long changed = change.version().modRevision();
         if (changed != revision) {
             revision = changed;
@@ -181,9 +181,9 @@ public final class Watcher {
      * @return the size of the changes that no other watcher has collected
      */
     long skipRevision() {
-        List<Change> dropped = collected.subList(revisionStart, collected.size());
+        List<KeyChange> dropped = collected.subList(revisionStart, collected.size());
         long bytes = 0;
-        for (Change change : dropped) {
+        for (KeyChange change : dropped) {
             int before = change.collectedBytes();
             change.skipped();
             bytes += before - change.collectedBytes();
@@ -194,8 +194,8 @@ public final class Watcher {
     }
 
     /** Returns the collected changes, and starts a new collection. */
-    List<Change> takeCollected() {
-        List<Change> taken = collected;
+    List<KeyChange> takeCollected() {
+        List<KeyChange> taken = collected;
         collected = new ArrayList<>();
         revision = 0;
         skipped = 0;

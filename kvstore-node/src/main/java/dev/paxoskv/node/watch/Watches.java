@@ -19,7 +19,7 @@ import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The watchers of a node. Each client has an {@link Outbox}, and any number of watchers that fill it.
+ * The watchers of a node. Each client has an {@link WatchOutbox}, and any number of watchers that fill it.
  *
  * <p>A watcher gets every change that it wants, from its first revision on, once and in order. The changes of a revision
  * arrive together. Two threads read the changes from the state store: one passes on the newest changes, the other serves
@@ -33,7 +33,7 @@ public final class Watches implements AutoCloseable {
     private final Supplier<ReadView> newest;
     private final Feed feed;
     private final CatchUp catchUp;
-    private final Set<Outbox<?>> clients = ConcurrentHashMap.newKeySet();
+    private final Set<WatchOutbox<?>> clients = ConcurrentHashMap.newKeySet();
     private final Counts counts = new Counts();
     private final Backlog backlog;
     private final OpenWatchers watchers = new OpenWatchers();
@@ -94,8 +94,8 @@ public final class Watches implements AutoCloseable {
      *
      * @param wake called when there is something to take, on any thread; must not block
      */
-    public <M> Outbox<M> open(Runnable wake) {
-        Outbox<M> outbox = new Outbox<>(wake, catchUp::add, counts, backlog);
+    public <M> WatchOutbox<M> open(Runnable wake) {
+        WatchOutbox<M> outbox = new WatchOutbox<>(wake, catchUp::add, counts, backlog);
         clients.add(outbox);
         if (closed || clients.size() > MOST_CLIENTS) {
             outbox.end();
@@ -104,13 +104,13 @@ public final class Watches implements AutoCloseable {
     }
 
     /** The client has disconnected. Its watchers must be {@linkplain #cancel canceled} too. */
-    public void close(Outbox<?> outbox) {
+    public void close(WatchOutbox<?> outbox) {
         clients.remove(outbox);
         outbox.close();
     }
 
     /** Starts a watcher for the node itself. */
-    public Watcher watch(WatchRequest request, Outbox<?> outbox, long id) {
+    public Watcher watch(WatchRequest request, WatchOutbox<?> outbox, long id) {
         return watch(request, Principal.NODE, outbox, id);
     }
 
@@ -121,7 +121,7 @@ public final class Watches implements AutoCloseable {
      * @param reader the principal that receives the events
      * @param id the number that the client has for it
      */
-    public Watcher watch(WatchRequest request, Principal reader, Outbox<?> outbox, long id) {
+    public Watcher watch(WatchRequest request, Principal reader, WatchOutbox<?> outbox, long id) {
         boolean tooMany = !watchers.add(request, MemoryPlan.ofProcess().watcherBytes());
         Watcher watcher = new Watcher(request, reader, outbox, id, watchers);
         if (tooMany) {
@@ -153,7 +153,7 @@ public final class Watches implements AutoCloseable {
      *
      * @param taken an item that has left the outbox, but was not sent
      */
-    public <M> Map<Watcher, Long> resumePoints(Collection<Watcher> all, Outbox<M> outbox, @Nullable Item<M> taken) {
+    public <M> Map<Watcher, Long> resumePoints(Collection<Watcher> all, WatchOutbox<M> outbox, @Nullable Item<M> taken) {
         // in this order, because the feed fills outboxes and drops watchers before it advances
         long reached = feed.passedOn();
         Map<Watcher, Long> points = new HashMap<>();
@@ -233,14 +233,14 @@ public final class Watches implements AutoCloseable {
     /** Clients start again after the last event that they received. */
     private void failed(Throwable defect) {
         LOG.error("internal error in the watch threads; all clients must reconnect", defect);
-        clients.forEach(Outbox::end);
+        clients.forEach(WatchOutbox::end);
     }
 
     /** Ends all watchers: their clients can continue at another node. */
     @Override
     public void close() {
         closed = true;
-        clients.forEach(Outbox::end);
+        clients.forEach(WatchOutbox::end);
         feed.stop();
         catchUp.stop();
     }

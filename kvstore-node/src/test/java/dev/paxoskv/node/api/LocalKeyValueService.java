@@ -10,7 +10,7 @@ import dev.paxoskv.node.paxos.model.Genesis;
 import dev.paxoskv.node.paxos.model.Member;
 import dev.paxoskv.node.paxos.model.MemberId;
 import dev.paxoskv.node.paxos.model.Stamp;
-import dev.paxoskv.node.replica.KeyValueService;
+import dev.paxoskv.node.replica.ReplicatedStore;
 import dev.paxoskv.node.replica.LogService;
 import dev.paxoskv.node.replica.NodeStatus;
 import dev.paxoskv.node.replica.SnapshotHandle;
@@ -45,7 +45,7 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /** A store in one process: the real state machine, with a lock instead of a log. Tests can make its requests fail. */
-public final class LocalKeyValueService implements KeyValueService, SnapshotService, LogService {
+public final class LocalKeyValueService implements ReplicatedStore, SnapshotService, LogService {
 
     public static final MemberId MEMBER = new MemberId(0x00c0ffee00000001L);
     public static final ClusterId CLUSTER = new ClusterId(0xfeed000000000002L);

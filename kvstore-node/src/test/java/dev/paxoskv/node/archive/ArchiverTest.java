@@ -55,7 +55,7 @@ class ArchiverTest {
         assertThat(Archiving.open(store).verify(work).problems()).isEmpty();
         assertThat(Catalog.of(files).windows())
                 .singleElement()
-                .extracting(Window::firstSlot)
+                .extracting(RestoreWindow::firstSlot)
                 .isEqualTo(1L);
 
         store.delete(oldest);

@@ -78,7 +78,7 @@ public final class Archiving implements Archiver.Events {
     public static SortedMap<Long, Long> stateHashes(ArchiveStore store, Path work) throws IOException {
         Archive archive = Archiving.open(store);
         SortedMap<Long, Long> hashes = new TreeMap<>();
-        for (Window window : archive.catalog().windows()) {
+        for (RestoreWindow window : archive.catalog().windows()) {
             TreeSet<Long> bases = new TreeSet<>(
                     window.snapshots().stream().map(Part.Snapshot::slot).toList());
             for (long base : bases) {

@@ -1,6 +1,6 @@
 package dev.paxoskv.node.cli;
 
-import dev.paxoskv.node.cli.console.Console;
+import dev.paxoskv.node.cli.common.Console;
 import picocli.CommandLine.ParseResult;
 
 /** Parses command lines without running them. */

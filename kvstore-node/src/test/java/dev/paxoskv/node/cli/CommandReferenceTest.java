@@ -2,7 +2,7 @@ package dev.paxoskv.node.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.paxoskv.node.cli.console.Console;
+import dev.paxoskv.node.cli.common.Console;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.paxoskv.node.cli.CommandLineRun;
-import dev.paxoskv.node.cli.client.Json;
+import dev.paxoskv.node.cli.client.OutputJson;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -94,7 +94,7 @@ class KubernetesUndoIT {
     }
 
     private static String configMap(String name) {
-        ObjectNode map = Json.object();
+        ObjectNode map = OutputJson.object();
         map.putObject("metadata").put("name", name);
         map.putObject("data").put("name", name);
         return map.toString();

@@ -8,7 +8,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.paxoskv.node.cli.CommandLineRun;
 import dev.paxoskv.node.released.Release;
-import dev.paxoskv.node.replica.KeyValueService;
+import dev.paxoskv.node.replica.ReplicatedStore;
 import dev.paxoskv.node.replica.NodeStatus;
 import dev.paxoskv.node.service.auth.Authenticator;
 import dev.paxoskv.node.statemachine.AuthState;
@@ -180,7 +180,7 @@ class ReleasedDataTest {
     }
 
     /** A store that only has this state. */
-    private record ViewOnly(ReadView view) implements KeyValueService {
+    private record ViewOnly(ReadView view) implements ReplicatedStore {
         @Override
         public CompletableFuture<ReadView> read(Consistency consistency, Principal reader) {
             return CompletableFuture.completedFuture(view.as(reader));

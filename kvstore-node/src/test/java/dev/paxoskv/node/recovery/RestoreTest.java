@@ -14,7 +14,7 @@ import dev.paxoskv.node.storage.HeldDirectory;
 import dev.paxoskv.node.storage.StorageException;
 import dev.paxoskv.node.storage.StorageOptions;
 import dev.paxoskv.node.watch.Item;
-import dev.paxoskv.node.watch.Outbox;
+import dev.paxoskv.node.watch.WatchOutbox;
 import dev.paxoskv.node.watch.SteppedWatches;
 import dev.paxoskv.node.watch.WatchRequest;
 import dev.paxoskv.node.watch.Watches;
@@ -84,7 +84,7 @@ class RestoreTest {
                 assertThat(node.read().revision()).isEqualTo(next);
                 assertThat(node.read().get(Cluster.key(7)))
                         .isEqualTo(backup.view().get(Cluster.key(7)));
-                Outbox<Void> oldClient = watches.open(() -> {});
+                WatchOutbox<Void> oldClient = watches.open(() -> {});
                 watches.watch(WatchRequest.ofKey(Cluster.key(7), next - 1), oldClient, 1);
                 SteppedWatches.step(watches);
                 assertThat(oldClient.take())

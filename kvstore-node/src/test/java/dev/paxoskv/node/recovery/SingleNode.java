@@ -2,7 +2,7 @@ package dev.paxoskv.node.recovery;
 
 import dev.paxoskv.node.paxos.message.Envelope;
 import dev.paxoskv.node.paxos.model.MemberId;
-import dev.paxoskv.node.replica.KeyValueService.Consistency;
+import dev.paxoskv.node.replica.ReplicatedStore.Consistency;
 import dev.paxoskv.node.replica.LogService;
 import dev.paxoskv.node.replica.Replica;
 import dev.paxoskv.node.replica.ReplicaDependencies;

@@ -1,7 +1,7 @@
 package dev.paxoskv.node.released;
 
 import dev.paxoskv.node.cli.PaxosKv;
-import dev.paxoskv.node.cli.console.Console;
+import dev.paxoskv.node.cli.common.Console;
 import dev.paxoskv.node.config.NodeSettings;
 import io.smallrye.config.ConfigMappings;
 import io.smallrye.config.ConfigMappings.ConfigClass;

@@ -8,7 +8,7 @@ import dev.paxoskv.node.codec.LogPage;
 import dev.paxoskv.node.codec.MalformedException;
 import dev.paxoskv.node.codec.OperationCodec;
 import dev.paxoskv.node.paxos.model.Entry;
-import dev.paxoskv.node.replica.KeyValueService.Consistency;
+import dev.paxoskv.node.replica.ReplicatedStore.Consistency;
 import dev.paxoskv.node.statemachine.StateMachine;
 import dev.paxoskv.node.statemachine.command.Limits;
 import dev.paxoskv.node.statemachine.command.Operation;

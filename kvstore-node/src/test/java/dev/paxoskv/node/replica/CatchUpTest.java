@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 
 import dev.paxoskv.node.cluster.Await;
 import dev.paxoskv.node.paxos.model.Ballot;
-import dev.paxoskv.node.replica.KeyValueService.Consistency;
+import dev.paxoskv.node.replica.ReplicatedStore.Consistency;
 import dev.paxoskv.node.snapshot.Frame;
 import dev.paxoskv.node.snapshot.SnapshotReader;
 import dev.paxoskv.node.snapshot.SnapshotSink;

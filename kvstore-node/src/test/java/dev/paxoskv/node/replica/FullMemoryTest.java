@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.paxoskv.node.cluster.Await;
-import dev.paxoskv.node.replica.KeyValueService.Consistency;
+import dev.paxoskv.node.replica.ReplicatedStore.Consistency;
 import dev.paxoskv.node.replica.space.SpaceLimits;
 import dev.paxoskv.node.replica.space.SpaceStatus.State;
 import dev.paxoskv.node.statemachine.LeaseTable;

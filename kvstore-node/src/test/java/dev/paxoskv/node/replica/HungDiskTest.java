@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.paxoskv.node.cluster.Await;
 import dev.paxoskv.node.paxos.Effect.Role;
 import dev.paxoskv.node.paxos.Tuning;
-import dev.paxoskv.node.replica.KeyValueService.Consistency;
+import dev.paxoskv.node.replica.ReplicatedStore.Consistency;
 import dev.paxoskv.node.replica.request.Failures;
 import dev.paxoskv.node.simulation.Tier;
 import dev.paxoskv.node.statemachine.command.Limits;

@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 import dev.paxoskv.node.cluster.Await;
 import dev.paxoskv.node.paxos.Effect.Role;
 import dev.paxoskv.node.paxos.Tuning;
-import dev.paxoskv.node.replica.KeyValueService.Consistency;
+import dev.paxoskv.node.replica.ReplicatedStore.Consistency;
 import dev.paxoskv.node.replica.request.RequestException;
 import dev.paxoskv.node.replica.request.RequestException.Kind;
 import dev.paxoskv.node.statemachine.ReadView;

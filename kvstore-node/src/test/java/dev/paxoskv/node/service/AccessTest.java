@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.paxoskv.node.api.LocalKeyValueService;
-import dev.paxoskv.node.replica.KeyValueService.Consistency;
+import dev.paxoskv.node.replica.ReplicatedStore.Consistency;
 import dev.paxoskv.node.replica.ReplicaOptions;
 import dev.paxoskv.node.replica.request.RequestException;
 import dev.paxoskv.node.service.auth.ProtectedAdministrationException;

@@ -6,7 +6,7 @@ import dev.paxoskv.node.api.LocalKeyValueService;
 import dev.paxoskv.node.api.limits.Congestion;
 import dev.paxoskv.node.cluster.Await;
 import dev.paxoskv.node.insight.FlowLoad;
-import dev.paxoskv.node.replica.KeyValueService;
+import dev.paxoskv.node.replica.ReplicatedStore;
 import dev.paxoskv.node.replica.ReplicaOptions;
 import dev.paxoskv.node.replica.lease.LeaseKeeper;
 import dev.paxoskv.node.replica.peers.RenewalBackup;
@@ -19,7 +19,7 @@ import dev.paxoskv.node.statemachine.command.Operation.DeleteRange;
 import dev.paxoskv.node.statemachine.command.Principal;
 import dev.paxoskv.node.statemachine.command.Reply;
 import dev.paxoskv.node.statemachine.command.RequestClass;
-import dev.paxoskv.node.watch.Change;
+import dev.paxoskv.node.watch.KeyChange;
 import dev.paxoskv.node.watch.WatchRequest;
 import dev.paxoskv.node.watch.Watcher;
 import io.netty.channel.embedded.EmbeddedChannel;
@@ -262,7 +262,7 @@ class TurnsTest {
             deferred.add(waits);
             return waits;
         });
-        var list = access.readLong(slow, KeyValueService.Consistency.STALE, _ -> "keys");
+        var list = access.readLong(slow, ReplicatedStore.Consistency.STALE, _ -> "keys");
         assertThat(deferred.take()).isTrue();
         assertThat(list).isNotDone();
 
@@ -345,19 +345,19 @@ class TurnsTest {
         turns.write(request("", 1), put(prefix, 10_000)).join();
     }
 
-    private record Received(List<Change> changes, int room) implements Subscription.Client<Void> {
+    private record Received(List<KeyChange> changes, int room) implements Subscription.Client<Void> {
         @Override
         public boolean isReady() {
             return changes.size() < room;
         }
 
         @Override
-        public void events(Watcher watcher, List<Change> more, long revision) {
+        public void events(Watcher watcher, List<KeyChange> more, long revision) {
             changes.addAll(more);
         }
 
         @Override
-        public void part(Watcher watcher, List<Change> more, long revision, boolean last) {}
+        public void part(Watcher watcher, List<KeyChange> more, long revision, boolean last) {}
 
         @Override
         public void canceled(Watcher watcher, long compactRevision, String reason) {}
@@ -385,7 +385,7 @@ class TurnsTest {
                 .range(
                         request("", port),
                         Operation.Range.of(bytes(key)),
-                        KeyValueService.Consistency.STALE,
+                        ReplicatedStore.Consistency.STALE,
                         Reply.RangeReply::count);
     }
 

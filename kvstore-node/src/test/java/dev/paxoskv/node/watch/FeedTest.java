@@ -42,7 +42,7 @@ class FeedTest {
         for (int i = 1; i <= writes; i++) {
             apply(i, Operation.Put.of(key, new byte[100_000]));
         }
-        Outbox<String> outbox = watches.open(() -> {});
+        WatchOutbox<String> outbox = watches.open(() -> {});
         watches.watch(new WatchRequest(key, Keys.successor(key), 3, true, true, true, false), outbox, 1);
         List<Long> previous = new ArrayList<>();
         for (int round = 0; round < writes; round++) {
@@ -59,7 +59,7 @@ class FeedTest {
     @Test
     void aResumePointNeverPassesAnEventThatWasNotSent() {
         apply(0, new Operation.OpenSession(1, 1));
-        Outbox<String> outbox = watches.open(() -> {});
+        WatchOutbox<String> outbox = watches.open(() -> {});
         Watcher quiet = watches.watch(WatchRequest.ofKey(new byte[] {'q'}, 2), outbox, 1);
         Watcher woken = watches.watch(WatchRequest.ofKey(new byte[] {'w'}, 2), outbox, 2);
         Watcher future = watches.watch(WatchRequest.ofKey(new byte[] {'q'}, 99), outbox, 3);
@@ -85,9 +85,9 @@ class FeedTest {
     }
 
     /** Adds the revision of the previous version of each event; 0 if there is none. */
-    private static void takePrevious(Outbox<String> outbox, List<Long> revisions) {
+    private static void takePrevious(WatchOutbox<String> outbox, List<Long> revisions) {
         for (Item<String> item = outbox.take(); item != null; item = outbox.take()) {
-            for (Change change : ((Item.Events<String>) item).changes()) {
+            for (KeyChange change : ((Item.Events<String>) item).changes()) {
                 KeyValue previous = change.previous();
                 revisions.add(previous == null ? 0 : previous.modRevision());
             }
@@ -118,7 +118,7 @@ class FeedTest {
     @Test
     void sharedChangesCountForEachOutboxUntilItIsClosed() {
         apply(0, new Operation.OpenSession(1, 1));
-        List<Outbox<String>> outboxes = new ArrayList<>();
+        List<WatchOutbox<String>> outboxes = new ArrayList<>();
         for (int i = 0; i < 100; i++) {
             outboxes.add(watches.open(() -> {}));
             watches.watch(WatchRequest.ofKey(new byte[] {'a'}, 2), outboxes.getLast(), 1);

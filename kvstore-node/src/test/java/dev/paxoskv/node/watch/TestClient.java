@@ -11,7 +11,7 @@ import java.util.concurrent.TimeUnit;
 final class TestClient {
     private final Watches watches;
     private final LinkedBlockingQueue<String> received = new LinkedBlockingQueue<>();
-    private final Outbox<String> outbox;
+    private final WatchOutbox<String> outbox;
     private WatchRequest request = WatchRequest.ofKey(new byte[1], 1);
     private boolean reading = true;
 
@@ -77,7 +77,7 @@ final class TestClient {
                 () -> received.add("failed"));
     }
 
-    static String text(Change change) {
+    static String text(KeyChange change) {
         String key = new String(change.key(), UTF_8);
         return change.version().modRevision() + " " + key
                 + (change.version().isTombstone()

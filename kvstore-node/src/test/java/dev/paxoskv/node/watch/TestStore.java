@@ -80,7 +80,7 @@ final class TestStore {
     }
 
     /** A change, and its event in the format of {@link TestClient}. */
-    record Event(Change change, String text) {
+    record Event(KeyChange change, String text) {
         private boolean isFor(WatchRequest request) {
             return change.version().modRevision() >= request.revision()
                     && Keys.compare(change.key(), request.from()) >= 0
@@ -101,7 +101,7 @@ final class TestStore {
         List<Event> events = new ArrayList<>();
         VersionCursor changes = machine.view().changes(1, 0);
         while (changes.next()) {
-            Change change = new Change(changes.key(), changes.version());
+            KeyChange change = new KeyChange(changes.key(), changes.version());
             events.add(new Event(change, TestClient.text(change)));
         }
         return events;

@@ -44,7 +44,7 @@ class WatcherIndexTest {
         Watcher watcher = new Watcher(
                 request,
                 Principal.NODE,
-                new Outbox<>(() -> {}, _ -> {}, new Counts(), new Backlog(List.of(), () -> 0)),
+                new WatchOutbox<>(() -> {}, _ -> {}, new Counts(), new Backlog(List.of(), () -> 0)),
                 0,
                 new OpenWatchers());
         index.add(watcher);

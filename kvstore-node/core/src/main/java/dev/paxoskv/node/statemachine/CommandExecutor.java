@@ -1,6 +1,6 @@
 package dev.paxoskv.node.statemachine;
 
-import dev.paxoskv.node.statemachine.command.Budget;
+import dev.paxoskv.node.statemachine.command.CommandBudget;
 import dev.paxoskv.node.statemachine.command.ErrorCode;
 import dev.paxoskv.node.statemachine.command.KeyValue;
 import dev.paxoskv.node.statemachine.command.Limits;
@@ -53,7 +53,7 @@ final class CommandExecutor implements TxnPlan.Executor {
     private final ClassTable classes;
     private final Limits limits;
     private int featureLevel;
-    private Budget budget;
+    private CommandBudget budget;
 
     CommandExecutor(
             StateStore store,

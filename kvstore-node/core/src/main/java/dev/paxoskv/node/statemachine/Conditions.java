@@ -1,6 +1,6 @@
 package dev.paxoskv.node.statemachine;
 
-import dev.paxoskv.node.statemachine.command.Budget;
+import dev.paxoskv.node.statemachine.command.CommandBudget;
 import dev.paxoskv.node.statemachine.command.Compare;
 import dev.paxoskv.node.statemachine.store.KeyRange;
 import dev.paxoskv.node.statemachine.store.StateView;
@@ -13,10 +13,10 @@ import java.util.List;
 final class Conditions {
 
     private final StateView view;
-    private final Budget budget;
+    private final CommandBudget budget;
     private boolean exhausted;
 
-    Conditions(StateView view, Budget budget) {
+    Conditions(StateView view, CommandBudget budget) {
         this.view = view;
         this.budget = budget;
     }

@@ -1,6 +1,6 @@
 package dev.paxoskv.node.statemachine;
 
-import dev.paxoskv.node.statemachine.command.Budget;
+import dev.paxoskv.node.statemachine.command.CommandBudget;
 import dev.paxoskv.node.statemachine.command.ErrorCode;
 import dev.paxoskv.node.statemachine.command.KeyValue;
 import dev.paxoskv.node.statemachine.command.Operation.Bounds;
@@ -34,7 +34,7 @@ final class RangeReader {
     private final StateView view;
     private final long revision;
     private final long compactRevision;
-    private final Budget budget;
+    private final CommandBudget budget;
 
     /**
      * Creates a reader of the current state of {@code view}.
@@ -42,7 +42,7 @@ final class RangeReader {
      * @param revision the current revision
      * @param compactRevision the lowest revision that can be read, if anything was compacted
      */
-    RangeReader(StateView view, long revision, long compactRevision, Budget budget) {
+    RangeReader(StateView view, long revision, long compactRevision, CommandBudget budget) {
         this.view = view;
         this.revision = revision;
         this.compactRevision = compactRevision;

@@ -1,6 +1,6 @@
 package dev.paxoskv.node.statemachine;
 
-import dev.paxoskv.node.statemachine.command.Budget;
+import dev.paxoskv.node.statemachine.command.CommandBudget;
 import dev.paxoskv.node.statemachine.command.ErrorCode;
 import dev.paxoskv.node.statemachine.command.Operation.DeleteRange;
 import dev.paxoskv.node.statemachine.command.Operation.Put;
@@ -37,7 +37,7 @@ record TxnPlan(boolean succeeded, List<TxnOperation> branch, List<TxnPlan> inner
     }
 
     /** Returns the plan of a transaction, or null if its conditions examine too many keys or bytes. */
-    static @Nullable TxnPlan of(StateView view, Txn txn, Budget budget) {
+    static @Nullable TxnPlan of(StateView view, Txn txn, CommandBudget budget) {
         Conditions conditions = new Conditions(view, budget);
         TxnPlan plan = of(conditions, txn);
         return conditions.exhausted() ? null : plan;

@@ -1,6 +1,6 @@
 package dev.paxoskv.node.statemachine;
 
-import dev.paxoskv.node.statemachine.command.Budget;
+import dev.paxoskv.node.statemachine.command.CommandBudget;
 import dev.paxoskv.node.statemachine.command.ErrorCode;
 import dev.paxoskv.node.statemachine.command.Operation.DeleteRange;
 import dev.paxoskv.node.statemachine.command.Operation.Put;
@@ -15,10 +15,10 @@ final class TxnReader implements TxnPlan.Executor {
     private final StateView view;
     private final long revision;
     private final long compactRevision;
-    private final Budget budget;
+    private final CommandBudget budget;
     private final RangeReader ranges;
 
-    TxnReader(StateView view, long revision, long compactRevision, Budget budget) {
+    TxnReader(StateView view, long revision, long compactRevision, CommandBudget budget) {
         this.view = view;
         this.revision = revision;
         this.compactRevision = compactRevision;

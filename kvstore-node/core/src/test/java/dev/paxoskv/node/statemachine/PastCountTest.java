@@ -2,7 +2,7 @@ package dev.paxoskv.node.statemachine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.paxoskv.node.statemachine.command.Budget;
+import dev.paxoskv.node.statemachine.command.CommandBudget;
 import dev.paxoskv.node.statemachine.command.ErrorCode;
 import dev.paxoskv.node.statemachine.command.Operation.Range;
 import dev.paxoskv.node.statemachine.command.Reply;
@@ -50,7 +50,7 @@ class PastCountTest {
     }
 
     private Reply read(Range range, long keys) {
-        Budget budget = new Budget(Long.MAX_VALUE, keys, Long.MAX_VALUE, 0, 0);
+        CommandBudget budget = new CommandBudget(Long.MAX_VALUE, keys, Long.MAX_VALUE, 0, 0);
         return new RangeReader(observed(machine.store(), false), revision, Revisions.NEVER, budget).read(range, true);
     }
 

@@ -8,7 +8,7 @@ import dev.paxoskv.node.service.RequestContext;
 import dev.paxoskv.node.service.Services;
 import dev.paxoskv.node.service.Subscription;
 import dev.paxoskv.node.statemachine.command.KeyValue;
-import dev.paxoskv.node.watch.Change;
+import dev.paxoskv.node.watch.KeyChange;
 import dev.paxoskv.node.watch.Watcher;
 import io.grpc.stub.ServerCallStreamObserver;
 import java.util.List;
@@ -89,13 +89,13 @@ final class ElectionObserver implements Subscription.Client<Void> {
     }
 
     @Override
-    public void events(Watcher watcher, List<Change> events, long revision) {
+    public void events(Watcher watcher, List<KeyChange> events, long revision) {
         changed = true;
         look();
     }
 
     @Override
-    public void part(Watcher watcher, List<Change> events, long revision, boolean last) {
+    public void part(Watcher watcher, List<KeyChange> events, long revision, boolean last) {
         events(watcher, events, revision);
     }
 

@@ -13,7 +13,7 @@ import dev.paxoskv.etcd.RangeStreamResponse;
 import dev.paxoskv.etcd.TxnRequest;
 import dev.paxoskv.etcd.TxnResponse;
 import dev.paxoskv.node.api.etcd.limits.CallLimits;
-import dev.paxoskv.node.replica.KeyValueService.Consistency;
+import dev.paxoskv.node.replica.ReplicatedStore.Consistency;
 import dev.paxoskv.node.service.KeyValues;
 import dev.paxoskv.node.service.Maintenance;
 import dev.paxoskv.node.service.RequestContext;

@@ -5,7 +5,7 @@ import dev.paxoskv.etcd.Event;
 import dev.paxoskv.etcd.WatchCreateRequest;
 import dev.paxoskv.node.statemachine.command.ErrorCode;
 import dev.paxoskv.node.statemachine.command.KeyValue;
-import dev.paxoskv.node.watch.Change;
+import dev.paxoskv.node.watch.KeyChange;
 import dev.paxoskv.node.watch.WatchRequest;
 import java.util.List;
 
@@ -47,11 +47,11 @@ final class WatchMessages {
     }
 
     /** Returns the event, which is created once for all watchers. */
-    static Event event(Change change, boolean withPrevious) {
+    static Event event(KeyChange change, boolean withPrevious) {
         return change.message(withPrevious, Event.class, each -> make(each, withPrevious));
     }
 
-    private static Event make(Change change, boolean withPrevious) {
+    private static Event make(KeyChange change, boolean withPrevious) {
         Event.Builder event = Event.newBuilder();
         var version = change.version();
         if (version.isTombstone()) {

@@ -9,7 +9,7 @@ import dev.paxoskv.node.scope.Budget;
 import dev.paxoskv.node.scope.Scope;
 import dev.paxoskv.node.service.Subscription;
 import dev.paxoskv.node.statemachine.command.ErrorCode;
-import dev.paxoskv.node.watch.Change;
+import dev.paxoskv.node.watch.KeyChange;
 import dev.paxoskv.node.watch.Watcher;
 import io.grpc.Status;
 import io.grpc.stub.ServerCallStreamObserver;
@@ -244,11 +244,11 @@ final class WatchStream implements StreamObserver<WatchRequest>, Subscription.Cl
     }
 
     @Override
-    public void events(Watcher watcher, List<Change> changes, long revision) {
+    public void events(Watcher watcher, List<KeyChange> changes, long revision) {
         quiet.replace(watcher, false);
         WatchResponse.Builder response = response(revision, watcher.id());
         long bytes = 0;
-        for (Change change : changes) {
+        for (KeyChange change : changes) {
             Event event = WatchMessages.event(change, watcher.request().previous());
             if (watcher.request().fragments() && bytes > 0 && bytes + event.getSerializedSize() > FRAGMENT_BYTES) {
                 observer.onNext(response.clone().setFragment(true).build());
@@ -264,9 +264,9 @@ final class WatchStream implements StreamObserver<WatchRequest>, Subscription.Cl
     }
 
     @Override
-    public void part(Watcher watcher, List<Change> changes, long revision, boolean last) {
+    public void part(Watcher watcher, List<KeyChange> changes, long revision, boolean last) {
         WatchResponse.Builder response = response(revision, watcher.id());
-        for (Change change : changes) {
+        for (KeyChange change : changes) {
             response.addEvents(WatchMessages.event(change, watcher.request().previous()));
         }
         sendsFragments = true;

@@ -3,12 +3,12 @@ package dev.paxoskv.node.cli.archive;
 import dev.paxoskv.node.archive.Archive;
 import dev.paxoskv.node.archive.ArchiveException;
 import dev.paxoskv.node.archive.ArchiveStore;
-import dev.paxoskv.node.cli.console.Causes;
-import dev.paxoskv.node.cli.console.CommandFailure;
-import dev.paxoskv.node.cli.console.Console;
-import dev.paxoskv.node.cli.console.ExitCode;
+import dev.paxoskv.node.cli.common.Causes;
+import dev.paxoskv.node.cli.common.CommandFailure;
+import dev.paxoskv.node.cli.common.Console;
+import dev.paxoskv.node.cli.common.ExitCode;
 import dev.paxoskv.node.cli.encryption.EncryptionOption;
-import dev.paxoskv.node.cli.encryption.Keys;
+import dev.paxoskv.node.cli.encryption.KeyRing;
 import dev.paxoskv.node.cli.location.ArchiveLocation;
 import dev.paxoskv.node.cli.offline.RestoreOptions;
 import dev.paxoskv.node.input.PointInTime;
@@ -59,7 +59,7 @@ public final class ArchiveInput {
     }
 
     /** The same for a command with other options. */
-    public static void use(Console console, ArchiveLocation location, Keys keys, Optional<ClusterId> wanted, Use use) {
+    public static void use(Console console, ArchiveLocation location, KeyRing keys, Optional<ClusterId> wanted, Use use) {
         try (ArchiveStore store = location.openToRead(keys)) {
             try {
                 use.of(Archive.open(store, wanted, warning -> console.err().println("warning: " + warning)));

@@ -6,11 +6,11 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.paxoskv.node.archive.ChangeLog;
 import dev.paxoskv.node.archive.Gap;
 import dev.paxoskv.node.archive.Part;
-import dev.paxoskv.node.cli.client.Json;
+import dev.paxoskv.node.cli.client.OutputJson;
 import dev.paxoskv.node.cli.client.OneLine;
-import dev.paxoskv.node.cli.console.Console;
-import dev.paxoskv.node.cli.console.ExitCode;
-import dev.paxoskv.node.cli.console.Output;
+import dev.paxoskv.node.cli.common.Console;
+import dev.paxoskv.node.cli.common.ExitCode;
+import dev.paxoskv.node.cli.common.Output;
 import dev.paxoskv.node.input.PointInTime;
 import dev.paxoskv.node.input.Times;
 import dev.paxoskv.node.statemachine.command.Operation;
@@ -164,7 +164,7 @@ final class ArchiveLogCommand implements Callable<Integer> {
     }
 
     private static ObjectNode json(long millis, long revision, String user) {
-        ObjectNode json = Json.object()
+        ObjectNode json = OutputJson.object()
                 .put("time", TIME.format(Instant.ofEpochMilli(millis)))
                 .put("revision", Long.toString(revision));
         return user.isEmpty() ? json : json.put("user", user);
@@ -174,9 +174,9 @@ final class ArchiveLogCommand implements Callable<Integer> {
         Version version = change.version();
         ObjectNode json = json(change.millis(), version.modRevision(), change.user());
         json.put("request", change.request()).put("type", version.isTombstone() ? "delete" : "put");
-        Json.putBytes(json, "key", change.key());
+        OutputJson.putBytes(json, "key", change.key());
         if (!version.isTombstone()) {
-            Json.putBytes(json, "value", version.value());
+            OutputJson.putBytes(json, "value", version.value());
         }
         return json;
     }

@@ -2,9 +2,9 @@ package dev.paxoskv.node.cli.archive;
 
 import dev.paxoskv.node.archive.Archive;
 import dev.paxoskv.node.archive.Replay;
-import dev.paxoskv.node.cli.console.CommandFailure;
-import dev.paxoskv.node.cli.console.Console;
-import dev.paxoskv.node.cli.console.ExitCode;
+import dev.paxoskv.node.cli.common.CommandFailure;
+import dev.paxoskv.node.cli.common.Console;
+import dev.paxoskv.node.cli.common.ExitCode;
 import dev.paxoskv.node.cli.offline.RestoreOptions;
 import dev.paxoskv.node.cli.snapshot.SnapshotProgress;
 import dev.paxoskv.node.input.PointInTime;

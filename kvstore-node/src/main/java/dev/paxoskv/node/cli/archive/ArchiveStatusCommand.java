@@ -5,11 +5,11 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.paxoskv.node.archive.Archive;
 import dev.paxoskv.node.archive.Catalog;
 import dev.paxoskv.node.archive.Part;
-import dev.paxoskv.node.archive.Window;
-import dev.paxoskv.node.cli.client.Json;
-import dev.paxoskv.node.cli.console.Console;
-import dev.paxoskv.node.cli.console.ExitCode;
-import dev.paxoskv.node.cli.console.Output;
+import dev.paxoskv.node.archive.RestoreWindow;
+import dev.paxoskv.node.cli.client.OutputJson;
+import dev.paxoskv.node.cli.common.Console;
+import dev.paxoskv.node.cli.common.ExitCode;
+import dev.paxoskv.node.cli.common.Output;
 import dev.paxoskv.node.cli.snapshot.SnapshotReport;
 import dev.paxoskv.node.input.Times;
 import java.util.ArrayList;
@@ -60,7 +60,7 @@ final class ArchiveStatusCommand implements Callable<Integer> {
         Catalog catalog = archive.catalog();
         List<String> lines = new ArrayList<>(List.of("cluster     " + archive.cluster()));
         for (int i = 0; i < catalog.windows().size(); i++) {
-            Window window = catalog.windows().get(i);
+            RestoreWindow window = catalog.windows().get(i);
             lines.add("restorable  from " + Times.local(window.fromMillis()) + " (revision " + window.firstRevision()
                     + ") to " + Times.withAge(window.toMillis()));
             if (i < catalog.gaps().size()) {
@@ -83,7 +83,7 @@ final class ArchiveStatusCommand implements Callable<Integer> {
 
     private static ObjectNode json(Archive archive) {
         Catalog catalog = archive.catalog();
-        ObjectNode json = Json.object().put("cluster_id", archive.cluster().toString());
+        ObjectNode json = OutputJson.object().put("cluster_id", archive.cluster().toString());
         span(json, catalog.windows().getFirst(), catalog.windows().getLast())
                 .put("gaps", catalog.gaps().size())
                 .put("bytes", Long.toString(catalog.bytes()))
@@ -93,7 +93,7 @@ final class ArchiveStatusCommand implements Callable<Integer> {
                 .put("start_missing", catalog.missingBase().isPresent());
         ArrayNode windows = json.putArray("windows");
         for (int i = 0; i < catalog.windows().size(); i++) {
-            Window window = catalog.windows().get(i);
+            RestoreWindow window = catalog.windows().get(i);
             ObjectNode item = span(windows.addObject(), window, window);
             if (i < catalog.gaps().size()) {
                 item.put("gap_after", catalog.gaps().get(i).cause().name().toLowerCase(Locale.ROOT));
@@ -108,7 +108,7 @@ final class ArchiveStatusCommand implements Callable<Integer> {
         return json;
     }
 
-    private static ObjectNode span(ObjectNode json, Window first, Window last) {
+    private static ObjectNode span(ObjectNode json, RestoreWindow first, RestoreWindow last) {
         return json.put("earliest_time", ArchiveInput.time(first.fromMillis()))
                 .put("latest_time", ArchiveInput.time(last.toMillis()))
                 .put("first_revision", Long.toString(first.firstRevision()))

@@ -3,11 +3,11 @@ package dev.paxoskv.node.cli.archive;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.paxoskv.node.archive.Archive;
 import dev.paxoskv.node.archive.Verification;
-import dev.paxoskv.node.cli.client.Json;
-import dev.paxoskv.node.cli.console.CommandFailure;
-import dev.paxoskv.node.cli.console.Console;
-import dev.paxoskv.node.cli.console.ExitCode;
-import dev.paxoskv.node.cli.console.Output;
+import dev.paxoskv.node.cli.client.OutputJson;
+import dev.paxoskv.node.cli.common.CommandFailure;
+import dev.paxoskv.node.cli.common.Console;
+import dev.paxoskv.node.cli.common.ExitCode;
+import dev.paxoskv.node.cli.common.Output;
 import dev.paxoskv.node.input.Times;
 import java.util.ArrayList;
 import java.util.List;
@@ -74,7 +74,7 @@ final class ArchiveVerifyCommand implements Callable<Integer> {
     }
 
     private static ObjectNode json(Archive archive, Verification result) {
-        ObjectNode json = Json.object()
+        ObjectNode json = OutputJson.object()
                 .put("cluster_id", archive.cluster().toString())
                 .put("latest_time", ArchiveInput.time(archive.catalog().endMillis()))
                 .put("snapshots", result.snapshots())

@@ -1,8 +1,8 @@
 package dev.paxoskv.node.cli.archive;
 
 import dev.paxoskv.node.archive.Archive;
-import dev.paxoskv.node.cli.console.CommandFailure;
-import dev.paxoskv.node.cli.console.ExitCode;
+import dev.paxoskv.node.cli.common.CommandFailure;
+import dev.paxoskv.node.cli.common.ExitCode;
 import dev.paxoskv.node.cli.usage.Quantities;
 import dev.paxoskv.node.input.Times;
 import java.time.Duration;

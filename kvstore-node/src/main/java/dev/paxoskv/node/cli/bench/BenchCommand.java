@@ -2,12 +2,12 @@ package dev.paxoskv.node.cli.bench;
 
 import dev.paxoskv.client.internal.http.Endpoints;
 import dev.paxoskv.node.cli.client.DefaultScheme;
-import dev.paxoskv.node.cli.console.CommandFailure;
-import dev.paxoskv.node.cli.console.Console;
-import dev.paxoskv.node.cli.console.ExitCode;
-import dev.paxoskv.node.cli.console.Output;
-import dev.paxoskv.node.cli.console.Settings;
-import dev.paxoskv.node.cli.console.TlsClientOptions;
+import dev.paxoskv.node.cli.common.CommandFailure;
+import dev.paxoskv.node.cli.common.Console;
+import dev.paxoskv.node.cli.common.ExitCode;
+import dev.paxoskv.node.cli.common.Output;
+import dev.paxoskv.node.cli.common.Settings;
+import dev.paxoskv.node.cli.common.TlsClientOptions;
 import dev.paxoskv.node.cli.usage.Quantities;
 import dev.paxoskv.node.tls.ClientTls;
 import java.io.IOException;

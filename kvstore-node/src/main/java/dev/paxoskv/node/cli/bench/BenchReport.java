@@ -2,7 +2,7 @@ package dev.paxoskv.node.cli.bench;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.paxoskv.node.cli.client.Json;
+import dev.paxoskv.node.cli.client.OutputJson;
 import java.util.Formatter;
 import java.util.Locale;
 
@@ -59,7 +59,7 @@ final class BenchReport {
 
     ObjectNode json() {
         BenchPlan plan = result.plan();
-        ObjectNode json = Json.object();
+        ObjectNode json = OutputJson.object();
         json.put("target", plan.target().toString());
         json.put("workload", workload());
         json.put("clients", plan.clients());

@@ -1,7 +1,7 @@
 package dev.paxoskv.node.cli.bench;
 
-import dev.paxoskv.node.cli.console.CommandFailure;
-import dev.paxoskv.node.cli.console.ExitCode;
+import dev.paxoskv.node.cli.common.CommandFailure;
+import dev.paxoskv.node.cli.common.ExitCode;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.time.Duration;
@@ -36,7 +36,7 @@ final class BenchRun {
     BenchResult run() throws InterruptedException, IOException {
         ScheduledExecutorService scheduler = Executors.newSingleThreadScheduledExecutor(
                 Thread.ofPlatform().daemon().name("bench-clients").factory());
-        try (Target target = plan.target().open(plan)) {
+        try (BenchTarget target = plan.target().open(plan)) {
             if (plan.load()) {
                 writeKeys(target, scheduler);
             }
@@ -46,8 +46,8 @@ final class BenchRun {
         }
     }
 
-    private void writeKeys(Target target, ScheduledExecutorService scheduler) throws InterruptedException {
-        Work work = Work.writeEachKey(plan, space, target);
+    private void writeKeys(BenchTarget target, ScheduledExecutorService scheduler) throws InterruptedException {
+        BenchWork work = BenchWork.writeEachKey(plan, space, target);
         LoadClients clients =
                 new LoadClients(plan.clients(), work, new Pace(0, System.nanoTime()), measurements, scheduler);
         Histogram written = emptyHistogram();
@@ -66,10 +66,10 @@ final class BenchRun {
         }
     }
 
-    private BenchResult warmUpAndMeasure(Target target, ScheduledExecutorService scheduler)
+    private BenchResult warmUpAndMeasure(BenchTarget target, ScheduledExecutorService scheduler)
             throws InterruptedException, IOException {
         Pace pace = new Pace(plan.rate(), System.nanoTime());
-        Work work = Work.random(plan, space, target);
+        BenchWork work = BenchWork.random(plan, space, target);
         if (plan.workload() == Workload.LEASE_GRANT && plan.warmUp().isZero()) {
             work = work.limitedTo(plan.operations()); // the leases stay, so their number must be exact
         }

@@ -13,29 +13,29 @@ final class EtcdJsonDialect implements HttpDialect {
     private static final int OK = 200;
 
     @Override
-    public Request request(Operation operation) {
+    public Request request(BenchOperation operation) {
         return switch (operation) {
-            case Operation.Put(byte[] key, byte[] value) ->
+            case BenchOperation.Put(byte[] key, byte[] value) ->
                 post("/v3/kv/put", "{\"key\":\"" + text(key) + "\",\"value\":\"" + text(value) + "\"}");
-            case Operation.Get(byte[] key, boolean serializable) ->
+            case BenchOperation.Get(byte[] key, boolean serializable) ->
                 post(
                         "/v3/kv/range",
                         "{\"key\":\"" + text(key) + "\"" + (serializable ? ",\"serializable\":true}" : "}"));
-            case Operation.CompareAndSet _,
-                    Operation.Range _,
-                    Operation.Page _,
-                    Operation.Notify _,
-                    Operation.GrantLease _,
-                    Operation.LeaseStep _ -> throw HttpDialect.unsupported(operation);
+            case BenchOperation.CompareAndSet _,
+                    BenchOperation.Range _,
+                    BenchOperation.Page _,
+                    BenchOperation.Notify _,
+                    BenchOperation.GrantLease _,
+                    BenchOperation.LeaseStep _ -> throw HttpDialect.unsupported(operation);
         };
     }
 
     @Override
-    public @Nullable String errorIn(Operation operation, int status, Buffer body) {
+    public @Nullable String errorIn(BenchOperation operation, int status, Buffer body) {
         if (status != OK) {
             return "HTTP " + status;
         }
-        return operation instanceof Operation.Put || body.toString(US_ASCII).contains("\"kvs\"")
+        return operation instanceof BenchOperation.Put || body.toString(US_ASCII).contains("\"kvs\"")
                 ? null
                 : "key is missing";
     }

@@ -18,7 +18,7 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /** etcd's API over a few gRPC connections. Their threads run the completions. */
-final class EtcdTarget implements Target {
+final class EtcdTarget implements BenchTarget {
     private final List<ManagedChannel> channels = new ArrayList<>();
     private final EventLoopGroup threads;
     private final EtcdCalls calls;
@@ -51,20 +51,20 @@ final class EtcdTarget implements Target {
     }
 
     @Override
-    public void send(int client, Operation operation, Completion completion) {
+    public void send(int client, BenchOperation operation, Completion completion) {
         Channel channel = channels.get(client % channels.size());
         switch (operation) {
-            case Operation.Put(byte[] key, byte[] value) -> put(channel, bytes(key), bytes(value), completion);
-            case Operation.Get(byte[] key, boolean serializable) -> {
+            case BenchOperation.Put(byte[] key, byte[] value) -> put(channel, bytes(key), bytes(value), completion);
+            case BenchOperation.Get(byte[] key, boolean serializable) -> {
                 RangeRequest request = RangeRequest.newBuilder()
                         .setKey(bytes(key))
                         .setSerializable(serializable)
                         .build();
                 range(channel, request, 1, completion);
             }
-            case Operation.CompareAndSet(byte[] key, byte[] value) ->
+            case BenchOperation.CompareAndSet(byte[] key, byte[] value) ->
                 compareAndSet(channel, bytes(key), bytes(value), completion);
-            case Operation.Range(byte[] from, byte[] to, int limit) -> {
+            case BenchOperation.Range(byte[] from, byte[] to, int limit) -> {
                 RangeRequest request = RangeRequest.newBuilder()
                         .setKey(bytes(from))
                         .setRangeEnd(bytes(to))
@@ -72,12 +72,12 @@ final class EtcdTarget implements Target {
                         .build();
                 range(channel, request, limit, completion);
             }
-            case Operation.Page(byte[] from, byte[] to, int limit) ->
+            case BenchOperation.Page(byte[] from, byte[] to, int limit) ->
                 page(channel, bytes(from), bytes(to), limit, completion);
-            case Operation.Notify(byte[] value) ->
+            case BenchOperation.Notify(byte[] value) ->
                 put(channel, WatcherGroup.key(client), bytes(value), watchers.begin(client, completion));
-            case Operation.GrantLease() -> leases.grant(channel, completion);
-            case Operation.LeaseStep() -> leases.step(client, channel, completion);
+            case BenchOperation.GrantLease() -> leases.grant(channel, completion);
+            case BenchOperation.LeaseStep() -> leases.step(client, channel, completion);
         }
     }
 

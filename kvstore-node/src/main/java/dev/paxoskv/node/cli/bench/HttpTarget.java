@@ -20,7 +20,7 @@ import java.util.concurrent.TimeoutException;
 import javax.net.ssl.SSLException;
 
 /** An HTTP/1.1 interface, with one persistent connection per client and few event loop threads. */
-final class HttpTarget implements Target {
+final class HttpTarget implements BenchTarget {
     private final BenchPlan plan;
     private final HttpDialect dialect;
     private final Vertx vertx;
@@ -53,7 +53,7 @@ final class HttpTarget implements Target {
     }
 
     @Override
-    public void send(int client, Operation operation, Completion completion) {
+    public void send(int client, BenchOperation operation, Completion completion) {
         HttpDialect.Request request = dialect.request(operation);
         http.request(options(plan.endpointOf(client), request))
                 .compose(prepared -> transmit(prepared, request.body()))

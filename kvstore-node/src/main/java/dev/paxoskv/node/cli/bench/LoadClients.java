@@ -14,14 +14,14 @@ import org.jspecify.annotations.Nullable;
 final class LoadClients {
     private static final Duration PAUSE_AFTER_ERROR = Duration.ofMillis(20);
 
-    private final Work work;
+    private final BenchWork work;
     private final Pace pace;
     private final Measurements measurements;
     private final ScheduledExecutorService scheduler;
     private final CountDownLatch running;
     private volatile boolean stopping;
 
-    LoadClients(int clients, Work work, Pace pace, Measurements measurements, ScheduledExecutorService scheduler) {
+    LoadClients(int clients, BenchWork work, Pace pace, Measurements measurements, ScheduledExecutorService scheduler) {
         this.work = work;
         this.pace = pace;
         this.measurements = measurements;

@@ -14,17 +14,17 @@ final class RestDialect implements HttpDialect {
     private static final int NO_CONTENT = 204;
 
     @Override
-    public Request request(Operation operation) {
+    public Request request(BenchOperation operation) {
         return switch (operation) {
-            case Operation.Put(byte[] key, byte[] value) -> new Request(HttpMethod.PUT, uri(key), Buffer.buffer(value));
-            case Operation.Get(byte[] key, boolean serializable) ->
+            case BenchOperation.Put(byte[] key, byte[] value) -> new Request(HttpMethod.PUT, uri(key), Buffer.buffer(value));
+            case BenchOperation.Get(byte[] key, boolean serializable) ->
                 new Request(HttpMethod.GET, uri(key) + (serializable ? "?consistency=stale" : ""), Buffer.buffer());
-            case Operation.CompareAndSet _,
-                    Operation.Range _,
-                    Operation.Page _,
-                    Operation.Notify _,
-                    Operation.GrantLease _,
-                    Operation.LeaseStep _ -> throw HttpDialect.unsupported(operation);
+            case BenchOperation.CompareAndSet _,
+                    BenchOperation.Range _,
+                    BenchOperation.Page _,
+                    BenchOperation.Notify _,
+                    BenchOperation.GrantLease _,
+                    BenchOperation.LeaseStep _ -> throw HttpDialect.unsupported(operation);
         };
     }
 
@@ -33,7 +33,7 @@ final class RestDialect implements HttpDialect {
     }
 
     @Override
-    public @Nullable String errorIn(Operation operation, int status, Buffer body) {
+    public @Nullable String errorIn(BenchOperation operation, int status, Buffer body) {
         return status == OK || status == CREATED || status == NO_CONTENT ? null : "HTTP " + status;
     }
 }

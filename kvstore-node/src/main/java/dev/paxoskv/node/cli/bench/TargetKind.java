@@ -19,7 +19,7 @@ enum TargetKind {
         };
     }
 
-    Target open(BenchPlan plan) {
+    BenchTarget open(BenchPlan plan) {
         return switch (this) {
             case ETCD -> new EtcdTarget(plan);
             case REST -> new HttpTarget(plan, new RestDialect());

@@ -30,31 +30,31 @@ enum Workload {
     private static final int KEYS_PER_RANGE = 100;
     private static final int OPERATIONS_PER_PUT = 100;
 
-    Operation next(SplittableRandom random, KeySpace space) {
+    BenchOperation next(SplittableRandom random, KeySpace space) {
         return switch (this) {
-            case PUT -> new Operation.Put(space.randomKey(random), space.randomValue(random));
-            case GET -> new Operation.Get(space.randomKey(random), false);
+            case PUT -> new BenchOperation.Put(space.randomKey(random), space.randomValue(random));
+            case GET -> new BenchOperation.Get(space.randomKey(random), false);
             case MIX -> (random.nextInt(10) < PUTS_OF_TEN ? PUT : GET).next(random, space);
-            case SERIALIZABLE_GET -> new Operation.Get(space.randomKey(random), true);
-            case COMPARE_AND_SET -> new Operation.CompareAndSet(space.randomKey(random), space.randomValue(random));
+            case SERIALIZABLE_GET -> new BenchOperation.Get(space.randomKey(random), true);
+            case COMPARE_AND_SET -> new BenchOperation.CompareAndSet(space.randomKey(random), space.randomValue(random));
             case RANGE -> range(random, space);
             case PAGE -> random.nextInt(OPERATIONS_PER_PUT) == 0 ? PUT.next(random, space) : page(random, space);
-            case WATCH -> new Operation.Notify(space.randomValue(random));
-            case LEASE -> new Operation.LeaseStep();
-            case LEASE_GRANT -> new Operation.GrantLease();
+            case WATCH -> new BenchOperation.Notify(space.randomValue(random));
+            case LEASE -> new BenchOperation.LeaseStep();
+            case LEASE_GRANT -> new BenchOperation.GrantLease();
         };
     }
 
-    private static Operation range(SplittableRandom random, KeySpace space) {
+    private static BenchOperation range(SplittableRandom random, KeySpace space) {
         int limit = Math.min(KEYS_PER_RANGE, space.size());
         int first = random.nextInt(space.size() - limit + 1);
-        return new Operation.Range(space.key(first), space.key(first + limit), limit);
+        return new BenchOperation.Range(space.key(first), space.key(first + limit), limit);
     }
 
-    private static Operation page(SplittableRandom random, KeySpace space) {
+    private static BenchOperation page(SplittableRandom random, KeySpace space) {
         int limit = Math.min(KEYS_PER_RANGE, space.size());
         int first = random.nextInt(space.size() - limit + 1);
-        return new Operation.Page(space.key(first), space.key(space.size()), limit);
+        return new BenchOperation.Page(space.key(first), space.key(space.size()), limit);
     }
 
     /** Whether the keys must exist before the run. */

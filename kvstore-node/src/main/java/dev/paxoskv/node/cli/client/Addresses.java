@@ -2,8 +2,8 @@ package dev.paxoskv.node.cli.client;
 
 import dev.paxoskv.client.internal.http.Endpoints;
 import dev.paxoskv.client.internal.http.Terms;
-import dev.paxoskv.node.cli.console.CommandFailure;
-import dev.paxoskv.node.cli.console.ExitCode;
+import dev.paxoskv.node.cli.common.CommandFailure;
+import dev.paxoskv.node.cli.common.ExitCode;
 import java.net.URI;
 import java.util.List;
 import java.util.function.BooleanSupplier;

@@ -9,8 +9,8 @@ import dev.paxoskv.client.internal.http.Problem;
 import dev.paxoskv.client.internal.http.RestClient;
 import dev.paxoskv.client.internal.wire.TxnBody;
 import dev.paxoskv.client.model.TxnResult;
-import dev.paxoskv.node.cli.console.CommandFailure;
-import dev.paxoskv.node.cli.console.Console;
+import dev.paxoskv.node.cli.common.CommandFailure;
+import dev.paxoskv.node.cli.common.Console;
 import java.time.Duration;
 
 /** Sends the transactions of a long job, and tells the user while it waits for the cluster. */

@@ -1,6 +1,6 @@
 package dev.paxoskv.node.cli.client;
 
-import dev.paxoskv.node.cli.console.Console;
+import dev.paxoskv.node.cli.common.Console;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Mixin;
 

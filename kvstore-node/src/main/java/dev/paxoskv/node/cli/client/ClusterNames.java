@@ -7,7 +7,7 @@ import dev.paxoskv.client.error.PaxosKvException;
 import dev.paxoskv.client.model.Bytes;
 import dev.paxoskv.client.model.Entry;
 import dev.paxoskv.client.model.MemberInfo;
-import dev.paxoskv.node.cli.console.CommandFailure;
+import dev.paxoskv.node.cli.common.CommandFailure;
 import java.util.List;
 
 /** Names in the cluster, for completion. Without a cluster there are none. */

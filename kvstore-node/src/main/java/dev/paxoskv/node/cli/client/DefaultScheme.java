@@ -4,8 +4,8 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import dev.paxoskv.client.internal.http.Endpoints;
 import dev.paxoskv.client.internal.http.Http;
-import dev.paxoskv.node.cli.console.Settings;
-import dev.paxoskv.node.cli.console.TlsClientOptions;
+import dev.paxoskv.node.cli.common.Settings;
+import dev.paxoskv.node.cli.common.TlsClientOptions;
 import java.io.IOException;
 import java.net.Socket;
 import java.net.URI;

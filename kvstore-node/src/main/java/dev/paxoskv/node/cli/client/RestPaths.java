@@ -1,8 +1,8 @@
 package dev.paxoskv.node.cli.client;
 
 import dev.paxoskv.client.internal.http.Call;
-import dev.paxoskv.node.cli.console.CommandFailure;
-import dev.paxoskv.node.cli.console.ExitCode;
+import dev.paxoskv.node.cli.common.CommandFailure;
+import dev.paxoskv.node.cli.common.ExitCode;
 
 /** The paths of REST v1 that commands call without the public API of the client. */
 public final class RestPaths {

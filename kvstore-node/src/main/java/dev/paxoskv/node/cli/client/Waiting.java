@@ -1,8 +1,8 @@
 package dev.paxoskv.node.cli.client;
 
-import dev.paxoskv.node.cli.console.CommandFailure;
-import dev.paxoskv.node.cli.console.Console;
-import dev.paxoskv.node.cli.console.ExitCode;
+import dev.paxoskv.node.cli.common.CommandFailure;
+import dev.paxoskv.node.cli.common.Console;
+import dev.paxoskv.node.cli.common.ExitCode;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 

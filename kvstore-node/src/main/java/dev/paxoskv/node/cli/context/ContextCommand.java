@@ -1,8 +1,8 @@
 package dev.paxoskv.node.cli.context;
 
-import dev.paxoskv.node.cli.console.Console;
-import dev.paxoskv.node.cli.console.Contexts;
-import dev.paxoskv.node.cli.console.ExitCode;
+import dev.paxoskv.node.cli.common.Console;
+import dev.paxoskv.node.cli.common.Contexts;
+import dev.paxoskv.node.cli.common.ExitCode;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;

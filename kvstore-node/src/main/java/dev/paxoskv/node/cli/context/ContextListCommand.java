@@ -3,12 +3,12 @@ package dev.paxoskv.node.cli.context;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.paxoskv.node.cli.client.Json;
-import dev.paxoskv.node.cli.console.Console;
-import dev.paxoskv.node.cli.console.Contexts;
-import dev.paxoskv.node.cli.console.ExitCode;
-import dev.paxoskv.node.cli.console.Output;
-import dev.paxoskv.node.cli.console.TextTable;
+import dev.paxoskv.node.cli.client.OutputJson;
+import dev.paxoskv.node.cli.common.Console;
+import dev.paxoskv.node.cli.common.Contexts;
+import dev.paxoskv.node.cli.common.ExitCode;
+import dev.paxoskv.node.cli.common.Output;
+import dev.paxoskv.node.cli.common.TextTable;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -63,7 +63,7 @@ public final class ContextListCommand implements Callable<Integer> {
     }
 
     private JsonNode json() {
-        ArrayNode all = Json.object().arrayNode();
+        ArrayNode all = OutputJson.object().arrayNode();
         for (String name : contexts.names()) {
             ObjectNode context = all.addObject().put("name", name).put("current", isCurrent(name));
             contexts.settings(name).forEach(context::put);

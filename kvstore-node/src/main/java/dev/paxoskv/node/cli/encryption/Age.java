@@ -41,7 +41,7 @@ public final class Age {
     private Age() {}
 
     /** Returns a stream that encrypts with the last key. Closing it completes the data, and leaves {@code out} open. */
-    public static OutputStream encrypt(Keys keys, OutputStream out) throws IOException {
+    public static OutputStream encrypt(KeyRing keys, OutputStream out) throws IOException {
         Key key = keys.all().getLast();
         try {
             return Channels.newOutputStream(new StandardEncryptingChannelFactory()
@@ -60,7 +60,7 @@ public final class Age {
      * @throws KeyMismatchException if its key is missing; or if there are keys and it is not encrypted, since anyone can
      *     write such a file
      */
-    public static InputStream decrypt(Keys keys, InputStream file, Function<String, RuntimeException> damage)
+    public static InputStream decrypt(KeyRing keys, InputStream file, Function<String, RuntimeException> damage)
             throws IOException {
         try {
             PushbackInputStream in = new PushbackInputStream(file, PEEKED_BYTES);
@@ -93,7 +93,7 @@ public final class Age {
     }
 
     private static ReadableByteChannel open(
-            Keys keys, InputStream in, Optional<String> id, Function<String, RuntimeException> damage)
+            KeyRing keys, InputStream in, Optional<String> id, Function<String, RuntimeException> damage)
             throws IOException {
         List<Key> named = keys.all().stream()
                 .filter(key -> id.equals(Optional.of(key.id())))

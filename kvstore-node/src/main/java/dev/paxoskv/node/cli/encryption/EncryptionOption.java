@@ -1,10 +1,10 @@
 package dev.paxoskv.node.cli.encryption;
 
 import dev.paxoskv.client.internal.input.Spelling;
-import dev.paxoskv.node.cli.console.Causes;
-import dev.paxoskv.node.cli.console.CommandFailure;
-import dev.paxoskv.node.cli.console.Console;
-import dev.paxoskv.node.cli.console.ExitCode;
+import dev.paxoskv.node.cli.common.Causes;
+import dev.paxoskv.node.cli.common.CommandFailure;
+import dev.paxoskv.node.cli.common.Console;
+import dev.paxoskv.node.cli.common.ExitCode;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -23,16 +23,16 @@ public final class EncryptionOption {
                     + " keygen'. Default: $PAXOSKV_ENCRYPTION_KEY_FILE.")
     private @Nullable String file;
 
-    private @Nullable Keys keys;
+    private @Nullable KeyRing keys;
 
     /** Reads the file once, because it may be a pipe. An invalid one ends the command. */
-    public Keys keys() {
+    public KeyRing keys() {
         if (keys == null) {
             String name = file != null
                     ? file
                     : System.getenv().getOrDefault(VARIABLE, "").strip();
             try {
-                keys = file == null && name.isEmpty() ? Keys.NONE : Keys.read(Path.of(name));
+                keys = file == null && name.isEmpty() ? KeyRing.NONE : KeyRing.read(Path.of(name));
             } catch (IOException e) {
                 throw new CommandFailure(ExitCode.USAGE, Causes.of(e));
             }
@@ -41,7 +41,7 @@ public final class EncryptionOption {
     }
 
     /** The same for a command that writes. It warns if a variable was probably meant to turn encryption on. */
-    public Keys keysToWrite(Console console) {
+    public KeyRing keysToWrite(Console console) {
         if (keys().isEmpty()) {
             similarVariables(System.getenv().keySet())
                     .forEach(name -> console.err()

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.paxoskv.node.cli.console.JsonText;
+import dev.paxoskv.node.cli.common.JsonInput;
 import dev.paxoskv.node.cli.imports.JsonSource.Item;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -34,7 +34,7 @@ public final class ExportReader {
     private final Options options;
     private final ObjLongConsumer<ImportEntry> receiver;
     private final LineFormats lineFormats;
-    private final Entries entries = new Entries();
+    private final ExportEntries entries = new ExportEntries();
     private final List<ImportEntry> withoutValue = new ArrayList<>();
     private final List<Long> theirPositions = new ArrayList<>();
     private long bytesWithoutValue;
@@ -85,7 +85,7 @@ public final class ExportReader {
             requireJson(start);
         }
         long skipped = lines ? skipLines(text) : 0;
-        try (JsonParser parser = JsonText.parser(text)) {
+        try (JsonParser parser = JsonInput.parser(text)) {
             read(new JsonSource(parser, name, skipped), lines, etcd);
         }
         if (!withoutValue.isEmpty()) {
@@ -110,7 +110,7 @@ public final class ExportReader {
             }
         } catch (JsonProcessingException e) {
             long line = json.skippedLines() + json.parser().currentLocation().getLineNr();
-            throw new InvalidExportException(name + ", line " + line + ": " + JsonText.cause(e));
+            throw new InvalidExportException(name + ", line " + line + ": " + JsonInput.cause(e));
         }
     }
 
@@ -202,10 +202,10 @@ public final class ExportReader {
             if (isEnd(item)) {
                 continue;
             }
-            ExportFormat format = options.format() != null ? options.format() : Entries.formatOf(item);
+            ExportFormat format = options.format() != null ? options.format() : ExportEntries.formatOf(item);
             if (options.format() == null
                     && (format == ExportFormat.PAXOSKV
-                            || (format == ExportFormat.ETCD && number == 0 && !Entries.mayBeEncoded(item)))
+                            || (format == ExportFormat.ETCD && number == 0 && !ExportEntries.mayBeEncoded(item)))
                     && item.fields().has("value")) {
                 throw item.invalid("without Consul's field \"flags\", the value can be text or base64; add --format"
                         + " paxoskv for text, or --format consul");

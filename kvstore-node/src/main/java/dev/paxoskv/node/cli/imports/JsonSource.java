@@ -50,7 +50,7 @@ record JsonSource(JsonParser parser, String name, long skippedLines) {
             String field = parser.currentName();
             parser.nextToken();
             JsonNode value = value();
-            if (!Entries.isKnown(field)) {
+            if (!ExportEntries.isKnown(field)) {
                 if (item.fields().size() < MOST_IGNORED) {
                     item.fields().putNull(field);
                 }

@@ -42,7 +42,7 @@ final class LineFormats {
     }
 
     void add(Item item, long position) throws InvalidExportException {
-        if (reading != Reading.UNDECIDED || (waiting.isEmpty() && !Entries.hasForeignField(item))) {
+        if (reading != Reading.UNDECIDED || (waiting.isEmpty() && !ExportEntries.hasForeignField(item))) {
             pass(item, position);
             return;
         }
@@ -51,7 +51,7 @@ final class LineFormats {
                 .properties()
                 .forEach(field -> waitingChars +=
                         field.getKey().length() + field.getValue().asText().length());
-        if (waiting.size() == 1 && !Entries.mayBeEncoded(item)) {
+        if (waiting.size() == 1 && !ExportEntries.mayBeEncoded(item)) {
             decide(Reading.TEXT);
         } else if (waiting.size() > MOST_WAITING || waitingChars > MOST_WAITING_CHARS) {
             if (!partial) {
@@ -91,6 +91,6 @@ final class LineFormats {
     }
 
     private void pass(Item item, long position) throws InvalidExportException {
-        receiver.accept(item, reading == Reading.BY_FIELDS ? Entries.formatOf(item) : ExportFormat.PAXOSKV, position);
+        receiver.accept(item, reading == Reading.BY_FIELDS ? ExportEntries.formatOf(item) : ExportFormat.PAXOSKV, position);
     }
 }

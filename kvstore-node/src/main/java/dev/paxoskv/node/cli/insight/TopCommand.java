@@ -8,12 +8,12 @@ import dev.paxoskv.client.internal.wire.Rates;
 import dev.paxoskv.client.internal.wire.StatusReport;
 import dev.paxoskv.client.internal.wire.UsageWire;
 import dev.paxoskv.node.cli.client.ClientCommand;
-import dev.paxoskv.node.cli.client.Json;
+import dev.paxoskv.node.cli.client.OutputJson;
 import dev.paxoskv.node.cli.client.Received;
-import dev.paxoskv.node.cli.console.CommandFailure;
-import dev.paxoskv.node.cli.console.Console;
-import dev.paxoskv.node.cli.console.ExitCode;
-import dev.paxoskv.node.cli.console.Output;
+import dev.paxoskv.node.cli.common.CommandFailure;
+import dev.paxoskv.node.cli.common.Console;
+import dev.paxoskv.node.cli.common.ExitCode;
+import dev.paxoskv.node.cli.common.Output;
 import dev.paxoskv.node.cli.usage.Quantities;
 import java.io.File;
 import java.io.IOException;
@@ -178,7 +178,7 @@ public final class TopCommand extends ClientCommand {
             sizes = Received.of(client.send(query("/api/v1/usage/sizes")), UsageWire.Sizes.class);
             sizesDue = System.nanoTime() + pauseAfterSizes(System.nanoTime() - start);
         }
-        ObjectNode report = Json.object();
+        ObjectNode report = OutputJson.object();
         report.set("status", status.json());
         report.set("usage", usage.json());
         report.set("sizes", sizes.json());

@@ -3,7 +3,7 @@ package dev.paxoskv.node.cli.insight;
 import dev.paxoskv.client.internal.wire.Rates;
 import dev.paxoskv.client.internal.wire.StatusReport;
 import dev.paxoskv.client.internal.wire.UsageWire;
-import dev.paxoskv.node.cli.console.TextTable;
+import dev.paxoskv.node.cli.common.TextTable;
 import dev.paxoskv.node.input.Times;
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -6,11 +6,11 @@ import dev.paxoskv.client.internal.http.RestClient;
 import dev.paxoskv.client.internal.wire.AuthWire;
 import dev.paxoskv.client.model.RoleInfo;
 import dev.paxoskv.node.cli.client.ClientCommand;
-import dev.paxoskv.node.cli.client.Json;
+import dev.paxoskv.node.cli.client.OutputJson;
 import dev.paxoskv.node.cli.client.Received;
-import dev.paxoskv.node.cli.console.Console;
-import dev.paxoskv.node.cli.console.ExitCode;
-import dev.paxoskv.node.cli.console.Output;
+import dev.paxoskv.node.cli.common.Console;
+import dev.paxoskv.node.cli.common.ExitCode;
+import dev.paxoskv.node.cli.common.Output;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -42,7 +42,7 @@ public final class WhoamiCommand extends ClientCommand {
     }
 
     private static String describe(AuthWire.Me me) {
-        ArrayNode roles = Json.object().arrayNode();
+        ArrayNode roles = OutputJson.object().arrayNode();
         me.roles().forEach(roles::add);
         List<String> lines = new ArrayList<>();
         lines.add(

@@ -2,9 +2,9 @@ package dev.paxoskv.node.cli.keys;
 
 import dev.paxoskv.client.PaxosKvClient;
 import dev.paxoskv.node.cli.client.ClientCommand;
-import dev.paxoskv.node.cli.console.CommandFailure;
-import dev.paxoskv.node.cli.console.Console;
-import dev.paxoskv.node.cli.console.ExitCode;
+import dev.paxoskv.node.cli.common.CommandFailure;
+import dev.paxoskv.node.cli.common.Console;
+import dev.paxoskv.node.cli.common.ExitCode;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 

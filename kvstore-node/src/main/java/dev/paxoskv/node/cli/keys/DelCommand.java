@@ -6,13 +6,13 @@ import dev.paxoskv.client.internal.http.Call;
 import dev.paxoskv.client.internal.http.RestClient;
 import dev.paxoskv.client.model.DeleteResult;
 import dev.paxoskv.node.cli.client.ClientCommand;
-import dev.paxoskv.node.cli.client.Json;
+import dev.paxoskv.node.cli.client.OutputJson;
 import dev.paxoskv.node.cli.client.Received;
 import dev.paxoskv.node.cli.client.RestPaths;
-import dev.paxoskv.node.cli.console.CommandFailure;
-import dev.paxoskv.node.cli.console.Console;
-import dev.paxoskv.node.cli.console.ExitCode;
-import dev.paxoskv.node.cli.console.Output;
+import dev.paxoskv.node.cli.common.CommandFailure;
+import dev.paxoskv.node.cli.common.Console;
+import dev.paxoskv.node.cli.common.ExitCode;
+import dev.paxoskv.node.cli.common.Output;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -84,6 +84,6 @@ public final class DelCommand extends ClientCommand {
                 console,
                 "deleted at revision " + deletedAt,
                 deletedAt,
-                () -> Json.object().put("key", key).put("revision", deletedAt));
+                () -> OutputJson.object().put("key", key).put("revision", deletedAt));
     }
 }

@@ -6,14 +6,14 @@ import dev.paxoskv.client.internal.http.RestClient;
 import dev.paxoskv.client.internal.wire.KeyCount;
 import dev.paxoskv.client.model.Entry;
 import dev.paxoskv.node.cli.client.ClientCommand;
-import dev.paxoskv.node.cli.client.Json;
+import dev.paxoskv.node.cli.client.OutputJson;
 import dev.paxoskv.node.cli.client.RestPaths;
-import dev.paxoskv.node.cli.console.Causes;
-import dev.paxoskv.node.cli.console.CommandFailure;
-import dev.paxoskv.node.cli.console.Console;
-import dev.paxoskv.node.cli.console.ExitCode;
-import dev.paxoskv.node.cli.console.ProgressBar;
-import dev.paxoskv.node.cli.console.SnapshotOutput;
+import dev.paxoskv.node.cli.common.Causes;
+import dev.paxoskv.node.cli.common.CommandFailure;
+import dev.paxoskv.node.cli.common.Console;
+import dev.paxoskv.node.cli.common.ExitCode;
+import dev.paxoskv.node.cli.common.ProgressBar;
+import dev.paxoskv.node.cli.common.SnapshotOutput;
 import dev.paxoskv.node.cli.location.SnapshotLocation;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
@@ -46,7 +46,7 @@ import picocli.CommandLine.Parameters;
         })
 public final class ExportCommand extends ClientCommand {
     @Mixin
-    private ReadOptions read = new ReadOptions();
+    private ReadFlags read = new ReadFlags();
 
     @Option(names = "--prefix", paramLabel = "TEXT", description = "Export only keys with this prefix.")
     private @Nullable String prefix;
@@ -104,7 +104,7 @@ public final class ExportCommand extends ClientCommand {
         if (hasFailed(out)) {
             return; // the missing last line shows that the export is not complete
         }
-        write(out, Json.object().put("end", true).put("keys", exported));
+        write(out, OutputJson.object().put("end", true).put("keys", exported));
     }
 
     /** Streams that print remember failures instead of throwing exceptions. */
@@ -113,15 +113,15 @@ public final class ExportCommand extends ClientCommand {
     }
 
     private static ObjectNode entry(Entry item) {
-        ObjectNode entry = Json.object();
-        Json.putBytes(entry, "key", item.key().toByteArray());
-        Json.putBytes(entry, "value", item.value().toByteArray());
+        ObjectNode entry = OutputJson.object();
+        OutputJson.putBytes(entry, "key", item.key().toByteArray());
+        OutputJson.putBytes(entry, "value", item.value().toByteArray());
         return entry;
     }
 
     private static void write(OutputStream out, ObjectNode line) {
         try {
-            out.write((Json.print(line) + "\n").getBytes(StandardCharsets.UTF_8));
+            out.write((OutputJson.print(line) + "\n").getBytes(StandardCharsets.UTF_8));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -5,13 +5,13 @@ import dev.paxoskv.client.internal.http.RestClient;
 import dev.paxoskv.client.model.Bytes;
 import dev.paxoskv.client.model.Entry;
 import dev.paxoskv.node.cli.client.ClientCommand;
-import dev.paxoskv.node.cli.client.Json;
+import dev.paxoskv.node.cli.client.OutputJson;
 import dev.paxoskv.node.cli.client.OneLine;
 import dev.paxoskv.node.cli.client.Received;
 import dev.paxoskv.node.cli.client.RestPaths;
-import dev.paxoskv.node.cli.console.Console;
-import dev.paxoskv.node.cli.console.ExitCode;
-import dev.paxoskv.node.cli.console.Output;
+import dev.paxoskv.node.cli.common.Console;
+import dev.paxoskv.node.cli.common.ExitCode;
+import dev.paxoskv.node.cli.common.Output;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -32,7 +32,7 @@ import picocli.CommandLine.Parameters;
         })
 public final class GetCommand extends ClientCommand {
     @Mixin
-    private ReadOptions read = new ReadOptions();
+    private ReadFlags read = new ReadFlags();
 
     @Parameters(paramLabel = "KEY")
     private String key = "";
@@ -85,6 +85,6 @@ public final class GetCommand extends ClientCommand {
 
     private Received<Entry> described(Answer answer) {
         Entry entry = answer.entry(Bytes.of(key));
-        return new Received<>(entry, Json.of(entry).put("revision", answer.header("X-KV-Revision")));
+        return new Received<>(entry, OutputJson.of(entry).put("revision", answer.header("X-KV-Revision")));
     }
 }

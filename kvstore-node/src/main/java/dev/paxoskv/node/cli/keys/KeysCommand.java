@@ -9,10 +9,10 @@ import dev.paxoskv.node.cli.client.ClientCommand;
 import dev.paxoskv.node.cli.client.OneLine;
 import dev.paxoskv.node.cli.client.Received;
 import dev.paxoskv.node.cli.client.RestPaths;
-import dev.paxoskv.node.cli.console.CommandFailure;
-import dev.paxoskv.node.cli.console.Console;
-import dev.paxoskv.node.cli.console.ExitCode;
-import dev.paxoskv.node.cli.console.Output;
+import dev.paxoskv.node.cli.common.CommandFailure;
+import dev.paxoskv.node.cli.common.Console;
+import dev.paxoskv.node.cli.common.ExitCode;
+import dev.paxoskv.node.cli.common.Output;
 import dev.paxoskv.node.cli.keys.KeyPages.Row;
 import dev.paxoskv.node.cli.keys.KeyPages.Rows;
 import dev.paxoskv.node.cli.usage.PrefixOption;
@@ -44,7 +44,7 @@ import picocli.CommandLine.Parameters;
         })
 public final class KeysCommand extends ClientCommand {
     @Mixin
-    private ReadOptions read = new ReadOptions();
+    private ReadFlags read = new ReadFlags();
 
     @Option(
             names = "--prefix",

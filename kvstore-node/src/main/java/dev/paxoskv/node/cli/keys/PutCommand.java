@@ -6,13 +6,13 @@ import dev.paxoskv.client.internal.http.Answer;
 import dev.paxoskv.client.internal.http.Call;
 import dev.paxoskv.client.internal.http.RestClient;
 import dev.paxoskv.node.cli.client.ClientCommand;
-import dev.paxoskv.node.cli.client.Json;
+import dev.paxoskv.node.cli.client.OutputJson;
 import dev.paxoskv.node.cli.client.RestPaths;
-import dev.paxoskv.node.cli.console.Causes;
-import dev.paxoskv.node.cli.console.CommandFailure;
-import dev.paxoskv.node.cli.console.Console;
-import dev.paxoskv.node.cli.console.ExitCode;
-import dev.paxoskv.node.cli.console.Output;
+import dev.paxoskv.node.cli.common.Causes;
+import dev.paxoskv.node.cli.common.CommandFailure;
+import dev.paxoskv.node.cli.common.Console;
+import dev.paxoskv.node.cli.common.ExitCode;
+import dev.paxoskv.node.cli.common.Output;
 import dev.paxoskv.node.cli.usage.Quantities;
 import java.io.IOException;
 import java.io.InputStream;
@@ -81,7 +81,7 @@ public final class PutCommand extends ClientCommand {
                 console,
                 "written at revision " + revision,
                 revision,
-                () -> Json.object()
+                () -> OutputJson.object()
                         .put("key", key)
                         .put("mod_revision", revision)
                         .put("version", answer.header("X-KV-Version")));

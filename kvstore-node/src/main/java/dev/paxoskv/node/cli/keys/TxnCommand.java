@@ -12,11 +12,11 @@ import dev.paxoskv.client.model.TxnResult;
 import dev.paxoskv.node.cli.client.ClientCommand;
 import dev.paxoskv.node.cli.client.Received;
 import dev.paxoskv.node.cli.client.RestPaths;
-import dev.paxoskv.node.cli.console.CommandFailure;
-import dev.paxoskv.node.cli.console.Console;
-import dev.paxoskv.node.cli.console.ExitCode;
-import dev.paxoskv.node.cli.console.JsonText;
-import dev.paxoskv.node.cli.console.TextInput;
+import dev.paxoskv.node.cli.common.CommandFailure;
+import dev.paxoskv.node.cli.common.Console;
+import dev.paxoskv.node.cli.common.ExitCode;
+import dev.paxoskv.node.cli.common.JsonInput;
+import dev.paxoskv.node.cli.common.TextInput;
 import java.io.IOException;
 import java.io.StringReader;
 import picocli.CommandLine.Command;
@@ -68,7 +68,7 @@ public final class TxnCommand extends ClientCommand {
         if (text.isBlank()) {
             throw new CommandFailure(ExitCode.ERROR, input.name() + " is empty; expected a transaction in JSON");
         }
-        try (JsonParser parser = JsonText.parser(new StringReader(text))) {
+        try (JsonParser parser = JsonInput.parser(new StringReader(text))) {
             String defect = defect(parser);
             if (!defect.isEmpty()) {
                 int line = parser.currentLocation().getLineNr();
@@ -88,7 +88,7 @@ public final class TxnCommand extends ClientCommand {
                 if (ended) {
                     return "something else follows the transaction";
                 }
-                String defect = token == JsonToken.VALUE_STRING ? JsonText.defectOf(parser.getText()) : "";
+                String defect = token == JsonToken.VALUE_STRING ? JsonInput.defectOf(parser.getText()) : "";
                 if (!defect.isEmpty()) {
                     return "a string " + defect;
                 }
@@ -96,7 +96,7 @@ public final class TxnCommand extends ClientCommand {
             }
             return "";
         } catch (JsonProcessingException e) {
-            return JsonText.cause(e);
+            return JsonInput.cause(e);
         }
     }
 }

@@ -5,18 +5,18 @@ import dev.paxoskv.client.internal.http.Answer;
 import dev.paxoskv.client.internal.http.Call;
 import dev.paxoskv.client.internal.http.EventStream;
 import dev.paxoskv.client.internal.http.RestClient;
-import dev.paxoskv.client.model.RevisionTime;
+import dev.paxoskv.client.internal.wire.RevisionTime;
 import dev.paxoskv.client.model.WatchEvent;
 import dev.paxoskv.node.cli.client.ClientCommand;
-import dev.paxoskv.node.cli.client.Json;
+import dev.paxoskv.node.cli.client.OutputJson;
 import dev.paxoskv.node.cli.client.OneLine;
 import dev.paxoskv.node.cli.client.Received;
 import dev.paxoskv.node.cli.client.RestPaths;
 import dev.paxoskv.node.cli.client.Waiting;
-import dev.paxoskv.node.cli.console.CommandFailure;
-import dev.paxoskv.node.cli.console.Console;
-import dev.paxoskv.node.cli.console.ExitCode;
-import dev.paxoskv.node.cli.console.Output;
+import dev.paxoskv.node.cli.common.CommandFailure;
+import dev.paxoskv.node.cli.common.Console;
+import dev.paxoskv.node.cli.common.ExitCode;
+import dev.paxoskv.node.cli.common.Output;
 import dev.paxoskv.node.cli.usage.PrefixOption;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
@@ -119,6 +119,6 @@ public final class WatchCommand extends ClientCommand {
     }
 
     private static ObjectNode withRevision(WatchEvent event, ObjectNode change) {
-        return Json.of(new RevisionTime(event.revision(), event.time())).setAll(change);
+        return OutputJson.of(new RevisionTime(event.revision(), event.time())).setAll(change);
     }
 }

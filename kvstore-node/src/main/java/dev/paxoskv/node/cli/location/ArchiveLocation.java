@@ -1,7 +1,7 @@
 package dev.paxoskv.node.cli.location;
 
 import dev.paxoskv.node.archive.ArchiveStore;
-import dev.paxoskv.node.cli.encryption.Keys;
+import dev.paxoskv.node.cli.encryption.KeyRing;
 import dev.paxoskv.node.cli.s3.Bucket;
 import dev.paxoskv.node.cli.s3.BucketStore;
 import java.nio.file.Path;
@@ -37,12 +37,12 @@ public sealed interface ArchiveLocation {
     ArchiveStore open();
 
     /** The same, decrypted. */
-    default ArchiveStore openToRead(Keys keys) {
+    default ArchiveStore openToRead(KeyRing keys) {
         return new EncryptedStore(open(), keys, false);
     }
 
     /** The same for an archiver, which fails before it changes an archive that the keys do not match. */
-    default ArchiveStore openToWrite(Keys keys) {
+    default ArchiveStore openToWrite(KeyRing keys) {
         return new EncryptedStore(open(), keys, true);
     }
 

@@ -1,6 +1,6 @@
 package dev.paxoskv.node.cli.location;
 
-import dev.paxoskv.node.cli.console.SnapshotOutput;
+import dev.paxoskv.node.cli.common.SnapshotOutput;
 import dev.paxoskv.node.cli.s3.BucketObject;
 import java.io.IOException;
 import java.io.InputStream;

@@ -1,8 +1,8 @@
 package dev.paxoskv.node.cli.location;
 
-import dev.paxoskv.node.cli.console.SnapshotOutput;
+import dev.paxoskv.node.cli.common.SnapshotOutput;
 import dev.paxoskv.node.cli.encryption.Age;
-import dev.paxoskv.node.cli.encryption.Keys;
+import dev.paxoskv.node.cli.encryption.KeyRing;
 import java.io.IOException;
 import java.io.OutputStream;
 import org.jspecify.annotations.Nullable;
@@ -10,10 +10,10 @@ import org.jspecify.annotations.Nullable;
 /** Encrypts a snapshot before it reaches a disk or a bucket. A check gets the bytes as they are stored. */
 final class EncryptedOutput extends SnapshotOutput {
     private final SnapshotOutput stored;
-    private final Keys keys;
+    private final KeyRing keys;
     private @Nullable OutputStream plain;
 
-    EncryptedOutput(SnapshotOutput stored, Keys keys) {
+    EncryptedOutput(SnapshotOutput stored, KeyRing keys) {
         this.stored = stored;
         this.keys = keys;
     }

@@ -2,12 +2,12 @@ package dev.paxoskv.node.cli.location;
 
 import dev.paxoskv.node.archive.ArchiveStore;
 import dev.paxoskv.node.archive.DamagedFileException;
-import dev.paxoskv.node.cli.console.CommandFailure;
-import dev.paxoskv.node.cli.console.ExitCode;
+import dev.paxoskv.node.cli.common.CommandFailure;
+import dev.paxoskv.node.cli.common.ExitCode;
 import dev.paxoskv.node.cli.encryption.Age;
 import dev.paxoskv.node.cli.encryption.KeyMismatchException;
 import dev.paxoskv.node.cli.encryption.KeyMismatchException.Kind;
-import dev.paxoskv.node.cli.encryption.Keys;
+import dev.paxoskv.node.cli.encryption.KeyRing;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -34,9 +34,9 @@ final class EncryptedStore implements ArchiveStore {
     private final ArchiveStore stored;
     private final boolean isWriter;
     private final Set<String> matchingClusters = new HashSet<>();
-    private Keys keys;
+    private KeyRing keys;
 
-    EncryptedStore(ArchiveStore stored, Keys keys, boolean isWriter) {
+    EncryptedStore(ArchiveStore stored, KeyRing keys, boolean isWriter) {
         this.stored = stored;
         this.keys = keys;
         this.isWriter = isWriter;
@@ -50,11 +50,11 @@ final class EncryptedStore implements ArchiveStore {
         return ENCRYPTED.stream().anyMatch(directory -> name.startsWith(cluster(name) + "/" + directory + "/"));
     }
 
-    private synchronized Keys checkedKeys(String name) throws IOException {
+    private synchronized KeyRing checkedKeys(String name) throws IOException {
         if (!isWriter) {
             return keys;
         }
-        Keys current = keys.current();
+        KeyRing current = keys.current();
         if (!current.equals(keys)) {
             keys = current;
             matchingClusters.clear();
@@ -80,7 +80,7 @@ final class EncryptedStore implements ArchiveStore {
     }
 
     /** Tries the keys on the ends of an archive. A plain file among encrypted ones is damage, and no mismatch. */
-    private Optional<KeyMismatchException> mismatch(Keys tried, String cluster) throws IOException {
+    private Optional<KeyMismatchException> mismatch(KeyRing tried, String cluster) throws IOException {
         Optional<KeyMismatchException> unencrypted = Optional.empty();
         boolean anyMatches = false;
         for (String name : ends(cluster)) {
@@ -116,13 +116,13 @@ final class EncryptedStore implements ArchiveStore {
         return ends;
     }
 
-    private InputStream open(Keys used, String name) throws IOException {
+    private InputStream open(KeyRing used, String name) throws IOException {
         return Age.decrypt(used, stored.read(name), reason -> new DamagedFileException(name, reason));
     }
 
     @Override
     public InputStream read(String name) throws IOException {
-        Keys used = checkedKeys(name);
+        KeyRing used = checkedKeys(name);
         try {
             return hasData(name) ? open(used, name) : stored.read(name);
         } catch (KeyMismatchException e) {
@@ -136,7 +136,7 @@ final class EncryptedStore implements ArchiveStore {
 
     @Override
     public void put(String name, byte[] content) throws IOException {
-        Keys used = checkedKeys(name);
+        KeyRing used = checkedKeys(name);
         if (used.isEmpty() || !hasData(name)) {
             stored.put(name, content);
             return;
@@ -148,11 +148,11 @@ final class EncryptedStore implements ArchiveStore {
 
     @Override
     public void write(String name, Content content) throws IOException {
-        Keys used = checkedKeys(name);
+        KeyRing used = checkedKeys(name);
         stored.write(name, used.isEmpty() || !hasData(name) ? content : out -> encrypt(used, content, out));
     }
 
-    private static void encrypt(Keys used, Content content, OutputStream out) throws IOException {
+    private static void encrypt(KeyRing used, Content content, OutputStream out) throws IOException {
         OutputStream plain = Age.encrypt(used, out);
         content.writeTo(plain);
         plain.close(); // only complete content gets a last chunk

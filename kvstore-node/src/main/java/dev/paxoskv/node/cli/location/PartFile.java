@@ -1,8 +1,8 @@
 package dev.paxoskv.node.cli.location;
 
-import dev.paxoskv.node.cli.console.CommandFailure;
-import dev.paxoskv.node.cli.console.ExitCode;
-import dev.paxoskv.node.cli.console.SnapshotOutput;
+import dev.paxoskv.node.cli.common.CommandFailure;
+import dev.paxoskv.node.cli.common.ExitCode;
+import dev.paxoskv.node.cli.common.SnapshotOutput;
 import dev.paxoskv.node.storage.PrivateFiles;
 import java.io.IOException;
 import java.io.InputStream;

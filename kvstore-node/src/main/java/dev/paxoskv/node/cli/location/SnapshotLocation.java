@@ -1,10 +1,10 @@
 package dev.paxoskv.node.cli.location;
 
-import dev.paxoskv.node.cli.console.CommandFailure;
-import dev.paxoskv.node.cli.console.ExitCode;
-import dev.paxoskv.node.cli.console.SnapshotOutput;
+import dev.paxoskv.node.cli.common.CommandFailure;
+import dev.paxoskv.node.cli.common.ExitCode;
+import dev.paxoskv.node.cli.common.SnapshotOutput;
 import dev.paxoskv.node.cli.encryption.Age;
-import dev.paxoskv.node.cli.encryption.Keys;
+import dev.paxoskv.node.cli.encryption.KeyRing;
 import dev.paxoskv.node.cli.s3.BucketObject;
 import dev.paxoskv.node.snapshot.SnapshotException;
 import java.io.IOException;
@@ -56,7 +56,7 @@ public sealed interface SnapshotLocation permits LocalFile, BucketSnapshot {
     SnapshotOutput write(boolean parents) throws IOException;
 
     /** The same, encrypted if there are keys. */
-    default SnapshotOutput write(boolean parents, Keys keys) throws IOException {
+    default SnapshotOutput write(boolean parents, KeyRing keys) throws IOException {
         return keys.isEmpty() ? write(parents) : new EncryptedOutput(write(parents), keys);
     }
 
@@ -64,7 +64,7 @@ public sealed interface SnapshotLocation permits LocalFile, BucketSnapshot {
     InputStream read() throws IOException;
 
     /** The same, decrypted. Damage is a {@link SnapshotException}. */
-    default InputStream read(Keys keys) throws IOException {
+    default InputStream read(KeyRing keys) throws IOException {
         return Age.decrypt(keys, read(), SnapshotException::new);
     }
 

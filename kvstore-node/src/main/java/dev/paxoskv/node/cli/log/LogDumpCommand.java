@@ -1,8 +1,8 @@
 package dev.paxoskv.node.cli.log;
 
-import dev.paxoskv.node.cli.console.CommandFailure;
-import dev.paxoskv.node.cli.console.Console;
-import dev.paxoskv.node.cli.console.ExitCode;
+import dev.paxoskv.node.cli.common.CommandFailure;
+import dev.paxoskv.node.cli.common.Console;
+import dev.paxoskv.node.cli.common.ExitCode;
 import dev.paxoskv.node.paxos.model.AcceptedEntry;
 import dev.paxoskv.node.storage.OfflineLog;
 import dev.paxoskv.node.storage.StorageEngines;

@@ -2,12 +2,12 @@ package dev.paxoskv.node.cli.login;
 
 import dev.paxoskv.client.internal.http.Login;
 import dev.paxoskv.client.internal.http.UserPassword;
-import dev.paxoskv.node.cli.console.CommandFailure;
-import dev.paxoskv.node.cli.console.Console;
-import dev.paxoskv.node.cli.console.ExitCode;
-import dev.paxoskv.node.cli.console.Passwords;
-import dev.paxoskv.node.cli.console.Settings;
-import dev.paxoskv.node.cli.console.TextInput;
+import dev.paxoskv.node.cli.common.CommandFailure;
+import dev.paxoskv.node.cli.common.Console;
+import dev.paxoskv.node.cli.common.ExitCode;
+import dev.paxoskv.node.cli.common.PasswordPrompt;
+import dev.paxoskv.node.cli.common.Settings;
+import dev.paxoskv.node.cli.common.TextInput;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
@@ -57,7 +57,7 @@ public final class LoginOptions {
     private String lastToken = "";
 
     public LoginOptions() {
-        this(prompt -> Passwords.ask(prompt, "--password-file FILE or PAXOSKV_PASSWORD"));
+        this(prompt -> PasswordPrompt.ask(prompt, "--password-file FILE or PAXOSKV_PASSWORD"));
     }
 
     /** Options with another way to ask for a password; it gets the prompt. */

@@ -1,10 +1,10 @@
 package dev.paxoskv.node.cli.login;
 
-import dev.paxoskv.node.cli.console.CommandFailure;
-import dev.paxoskv.node.cli.console.Console;
-import dev.paxoskv.node.cli.console.ExitCode;
-import dev.paxoskv.node.cli.console.Passwords;
-import dev.paxoskv.node.cli.console.TextInput;
+import dev.paxoskv.node.cli.common.CommandFailure;
+import dev.paxoskv.node.cli.common.Console;
+import dev.paxoskv.node.cli.common.ExitCode;
+import dev.paxoskv.node.cli.common.PasswordPrompt;
+import dev.paxoskv.node.cli.common.TextInput;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
@@ -31,7 +31,7 @@ public final class NewPasswordOptions {
     private final UnaryOperator<String> terminal;
 
     public NewPasswordOptions() {
-        this(prompt -> Passwords.ask(prompt, "--new-password-file FILE"));
+        this(prompt -> PasswordPrompt.ask(prompt, "--new-password-file FILE"));
     }
 
     /** Options with another way to ask for a password; it gets the prompt. */

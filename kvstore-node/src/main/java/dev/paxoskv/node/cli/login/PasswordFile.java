@@ -1,8 +1,8 @@
 package dev.paxoskv.node.cli.login;
 
-import dev.paxoskv.node.cli.console.CommandFailure;
-import dev.paxoskv.node.cli.console.ExitCode;
-import dev.paxoskv.node.cli.console.TextInput;
+import dev.paxoskv.node.cli.common.CommandFailure;
+import dev.paxoskv.node.cli.common.ExitCode;
+import dev.paxoskv.node.cli.common.TextInput;
 import java.util.List;
 
 /** Reads a password from a file or from standard input: one line. Spaces belong to it, line ends do not. */

@@ -1,8 +1,8 @@
 package dev.paxoskv.node.cli.members;
 
-import dev.paxoskv.node.cli.console.CommandFailure;
-import dev.paxoskv.node.cli.console.ExitCode;
-import dev.paxoskv.node.cli.console.Output;
+import dev.paxoskv.node.cli.common.CommandFailure;
+import dev.paxoskv.node.cli.common.ExitCode;
+import dev.paxoskv.node.cli.common.Output;
 import dev.paxoskv.node.cli.usage.Quantities;
 import java.time.Duration;
 import picocli.CommandLine.Mixin;

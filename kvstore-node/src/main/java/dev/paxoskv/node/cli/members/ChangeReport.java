@@ -1,9 +1,9 @@
 package dev.paxoskv.node.cli.members;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.paxoskv.node.cli.client.Json;
-import dev.paxoskv.node.cli.console.Console;
-import dev.paxoskv.node.cli.console.Output;
+import dev.paxoskv.node.cli.client.OutputJson;
+import dev.paxoskv.node.cli.common.Console;
+import dev.paxoskv.node.cli.common.Output;
 
 /** The result of a change of the cluster. */
 record ChangeReport(Console console, Output output) {
@@ -15,7 +15,7 @@ record ChangeReport(Console console, Output output) {
         print(
                 called + verb + ", epoch " + epoch,
                 id,
-                Json.object()
+                OutputJson.object()
                         .put("member_id", id)
                         .put("name", name)
                         .put("role", role)
@@ -27,7 +27,7 @@ record ChangeReport(Console console, Output output) {
         print(
                 name + " (" + id + ") is the leader now",
                 id,
-                Json.object().put("member_id", id).put("name", name).put("role", "leader"));
+                OutputJson.object().put("member_id", id).put("name", name).put("role", "leader"));
     }
 
     private void print(String text, String id, ObjectNode json) {

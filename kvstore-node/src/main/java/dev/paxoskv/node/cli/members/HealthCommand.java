@@ -6,14 +6,14 @@ import dev.paxoskv.client.internal.http.Answer;
 import dev.paxoskv.client.internal.http.Call;
 import dev.paxoskv.client.internal.http.Problem;
 import dev.paxoskv.node.cli.client.ClientCommand;
-import dev.paxoskv.node.cli.client.Json;
+import dev.paxoskv.node.cli.client.OutputJson;
 import dev.paxoskv.node.cli.client.RestPaths;
-import dev.paxoskv.node.cli.console.Causes;
-import dev.paxoskv.node.cli.console.CommandFailure;
-import dev.paxoskv.node.cli.console.Console;
-import dev.paxoskv.node.cli.console.ExitCode;
-import dev.paxoskv.node.cli.console.Output;
-import dev.paxoskv.node.cli.console.TextTable;
+import dev.paxoskv.node.cli.common.Causes;
+import dev.paxoskv.node.cli.common.CommandFailure;
+import dev.paxoskv.node.cli.common.Console;
+import dev.paxoskv.node.cli.common.ExitCode;
+import dev.paxoskv.node.cli.common.Output;
+import dev.paxoskv.node.cli.common.TextTable;
 import java.io.IOException;
 import java.net.URI;
 import java.util.List;
@@ -98,7 +98,7 @@ public final class HealthCommand extends ClientCommand {
     }
 
     private static ArrayNode json(List<Health> all) {
-        ArrayNode array = Json.object().arrayNode();
+        ArrayNode array = OutputJson.object().arrayNode();
         for (Health health : all) {
             var json = array.addObject()
                     .put("endpoint", health.endpoint().toString())

@@ -6,7 +6,7 @@ import dev.paxoskv.client.internal.http.Answer;
 import dev.paxoskv.client.internal.http.RestClient;
 import dev.paxoskv.client.model.MemberInfo;
 import dev.paxoskv.node.cli.client.EndpointOptions;
-import dev.paxoskv.node.cli.console.CommandFailure;
+import dev.paxoskv.node.cli.common.CommandFailure;
 import java.io.IOException;
 import java.net.URI;
 import java.util.Optional;

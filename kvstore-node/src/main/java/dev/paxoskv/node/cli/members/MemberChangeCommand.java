@@ -1,8 +1,8 @@
 package dev.paxoskv.node.cli.members;
 
 import dev.paxoskv.node.cli.client.ClientCommand;
-import dev.paxoskv.node.cli.console.Console;
-import dev.paxoskv.node.cli.console.ExitCode;
+import dev.paxoskv.node.cli.common.Console;
+import dev.paxoskv.node.cli.common.ExitCode;
 import dev.paxoskv.node.cli.members.ClusterChanges.Change;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;

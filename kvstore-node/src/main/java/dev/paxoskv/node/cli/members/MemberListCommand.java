@@ -4,11 +4,11 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.paxoskv.client.internal.http.RestClient;
 import dev.paxoskv.client.model.MemberInfo;
 import dev.paxoskv.node.cli.client.ClientCommand;
-import dev.paxoskv.node.cli.client.Json;
-import dev.paxoskv.node.cli.console.Console;
-import dev.paxoskv.node.cli.console.ExitCode;
-import dev.paxoskv.node.cli.console.Output;
-import dev.paxoskv.node.cli.console.TextTable;
+import dev.paxoskv.node.cli.client.OutputJson;
+import dev.paxoskv.node.cli.common.Console;
+import dev.paxoskv.node.cli.common.ExitCode;
+import dev.paxoskv.node.cli.common.Output;
+import dev.paxoskv.node.cli.common.TextTable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
@@ -75,7 +75,7 @@ public final class MemberListCommand extends ClientCommand {
 
     /** The output has these parts of the answer, unchanged. */
     private static ObjectNode json(ClusterInfo cluster) {
-        ObjectNode json = Json.object();
+        ObjectNode json = OutputJson.object();
         for (String field : new String[] {
             "cluster_id", "config_epoch", "config_committed", "settled", "feature_level", "leader", "members", "removed"
         }) {

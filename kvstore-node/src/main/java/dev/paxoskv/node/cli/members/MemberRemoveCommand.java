@@ -3,7 +3,7 @@ package dev.paxoskv.node.cli.members;
 import dev.paxoskv.client.internal.http.Call;
 import dev.paxoskv.client.model.MemberInfo;
 import dev.paxoskv.node.cli.client.RestPaths;
-import dev.paxoskv.node.cli.console.Console;
+import dev.paxoskv.node.cli.common.Console;
 import dev.paxoskv.node.cli.members.ClusterChanges.Change;
 import picocli.CommandLine.Command;
 

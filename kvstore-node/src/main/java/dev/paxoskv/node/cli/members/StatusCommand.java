@@ -9,13 +9,13 @@ import dev.paxoskv.client.internal.wire.Wire;
 import dev.paxoskv.client.model.Cluster;
 import dev.paxoskv.client.model.MemberInfo;
 import dev.paxoskv.node.cli.client.ClientCommand;
-import dev.paxoskv.node.cli.client.Json;
-import dev.paxoskv.node.cli.console.Causes;
-import dev.paxoskv.node.cli.console.CommandFailure;
-import dev.paxoskv.node.cli.console.Console;
-import dev.paxoskv.node.cli.console.ExitCode;
-import dev.paxoskv.node.cli.console.Output;
-import dev.paxoskv.node.cli.console.TextTable;
+import dev.paxoskv.node.cli.client.OutputJson;
+import dev.paxoskv.node.cli.common.Causes;
+import dev.paxoskv.node.cli.common.CommandFailure;
+import dev.paxoskv.node.cli.common.Console;
+import dev.paxoskv.node.cli.common.ExitCode;
+import dev.paxoskv.node.cli.common.Output;
+import dev.paxoskv.node.cli.common.TextTable;
 import java.io.IOException;
 import java.net.URI;
 import java.util.Comparator;
@@ -160,7 +160,7 @@ public final class StatusCommand extends ClientCommand {
     }
 
     private static ArrayNode array(List<EndpointStatus> all) {
-        ArrayNode array = Json.object().arrayNode();
+        ArrayNode array = OutputJson.object().arrayNode();
         all.forEach(status -> array.add(status.toJson()));
         return array;
     }
@@ -168,7 +168,7 @@ public final class StatusCommand extends ClientCommand {
     /** The response of one endpoint, or the reason why there is none; {@code info} is empty then. */
     record EndpointStatus(URI endpoint, ClusterInfo info, String error) {
         static EndpointStatus failed(URI endpoint, String error) {
-            ObjectNode empty = Json.object();
+            ObjectNode empty = OutputJson.object();
             return new EndpointStatus(endpoint, new ClusterInfo(Wire.read(empty, Cluster.class), empty), error);
         }
 
@@ -226,7 +226,7 @@ public final class StatusCommand extends ClientCommand {
         }
 
         ObjectNode toJson() {
-            ObjectNode json = Json.object();
+            ObjectNode json = OutputJson.object();
             json.put("endpoint", endpoint.toString());
             if (error.isEmpty()) {
                 json.set("cluster", info.json());

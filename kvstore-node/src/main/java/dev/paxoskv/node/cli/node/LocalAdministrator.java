@@ -7,8 +7,8 @@ import dev.paxoskv.client.internal.http.Call;
 import dev.paxoskv.client.internal.http.Http;
 import dev.paxoskv.client.internal.http.HttpReply;
 import dev.paxoskv.client.internal.wire.AuthWire;
-import dev.paxoskv.node.cli.console.CommandFailure;
-import dev.paxoskv.node.cli.console.ExitCode;
+import dev.paxoskv.node.cli.common.CommandFailure;
+import dev.paxoskv.node.cli.common.ExitCode;
 import java.io.IOException;
 import java.net.URI;
 

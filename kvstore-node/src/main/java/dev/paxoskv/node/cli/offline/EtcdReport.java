@@ -1,10 +1,10 @@
 package dev.paxoskv.node.cli.offline;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.paxoskv.node.cli.client.Json;
-import dev.paxoskv.node.cli.console.Console;
-import dev.paxoskv.node.cli.console.Output;
-import dev.paxoskv.node.cli.console.TextTable;
+import dev.paxoskv.node.cli.client.OutputJson;
+import dev.paxoskv.node.cli.common.Console;
+import dev.paxoskv.node.cli.common.Output;
+import dev.paxoskv.node.cli.common.TextTable;
 import dev.paxoskv.node.cli.snapshot.SnapshotReport;
 import dev.paxoskv.node.snapshot.etcd.EtcdSummary;
 
@@ -39,7 +39,7 @@ record EtcdReport(EtcdSummary snapshot) {
 
     /** The object that programs get; 64-bit numbers as text. */
     static ObjectNode json(EtcdSummary snapshot) {
-        return Json.object()
+        return OutputJson.object()
                 .put("format", "etcd")
                 .put("revision", Long.toString(snapshot.revision()))
                 .put("compact_revision", Long.toString(snapshot.compactRevision()))

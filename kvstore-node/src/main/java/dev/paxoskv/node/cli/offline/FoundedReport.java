@@ -2,8 +2,8 @@ package dev.paxoskv.node.cli.offline;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.paxoskv.client.internal.wire.CommandWire;
-import dev.paxoskv.node.cli.console.Console;
-import dev.paxoskv.node.cli.console.Output;
+import dev.paxoskv.node.cli.common.Console;
+import dev.paxoskv.node.cli.common.Output;
 import dev.paxoskv.node.recovery.AlreadyCreated;
 import dev.paxoskv.node.recovery.Created;
 import dev.paxoskv.node.recovery.Origin;

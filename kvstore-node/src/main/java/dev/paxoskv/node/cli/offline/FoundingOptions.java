@@ -1,9 +1,9 @@
 package dev.paxoskv.node.cli.offline;
 
-import dev.paxoskv.node.cli.console.CommandFailure;
-import dev.paxoskv.node.cli.console.Console;
-import dev.paxoskv.node.cli.console.ExitCode;
-import dev.paxoskv.node.cli.console.Output;
+import dev.paxoskv.node.cli.common.CommandFailure;
+import dev.paxoskv.node.cli.common.Console;
+import dev.paxoskv.node.cli.common.ExitCode;
+import dev.paxoskv.node.cli.common.Output;
 import dev.paxoskv.node.config.Address;
 import dev.paxoskv.node.config.ConfigException;
 import dev.paxoskv.node.paxos.model.ClusterId;

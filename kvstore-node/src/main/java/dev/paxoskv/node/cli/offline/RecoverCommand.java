@@ -2,11 +2,11 @@ package dev.paxoskv.node.cli.offline;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.paxoskv.client.internal.wire.CommandWire;
-import dev.paxoskv.node.cli.client.Json;
-import dev.paxoskv.node.cli.console.Causes;
-import dev.paxoskv.node.cli.console.CommandFailure;
-import dev.paxoskv.node.cli.console.Console;
-import dev.paxoskv.node.cli.console.ExitCode;
+import dev.paxoskv.node.cli.client.OutputJson;
+import dev.paxoskv.node.cli.common.Causes;
+import dev.paxoskv.node.cli.common.CommandFailure;
+import dev.paxoskv.node.cli.common.Console;
+import dev.paxoskv.node.cli.common.ExitCode;
 import dev.paxoskv.node.paxos.model.ClusterId;
 import dev.paxoskv.node.recovery.AlreadyCreated;
 import dev.paxoskv.node.recovery.QuorumLoss;
@@ -120,7 +120,7 @@ public final class RecoverCommand implements Callable<Integer> {
                 survivor.isEmpty(), survivor.map(RecoverCommand::content).orElse(null)));
         if (resultFile != null) {
             try {
-                Files.writeString(resultFile, Json.print(json) + "\n");
+                Files.writeString(resultFile, OutputJson.print(json) + "\n");
             } catch (IOException e) {
                 throw new CommandFailure(ExitCode.ERROR, "cannot write " + resultFile + ": " + Causes.of(e));
             }

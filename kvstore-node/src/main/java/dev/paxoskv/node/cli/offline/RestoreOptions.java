@@ -1,10 +1,10 @@
 package dev.paxoskv.node.cli.offline;
 
-import dev.paxoskv.node.cli.client.Json;
-import dev.paxoskv.node.cli.console.Causes;
-import dev.paxoskv.node.cli.console.CommandFailure;
-import dev.paxoskv.node.cli.console.Console;
-import dev.paxoskv.node.cli.console.ExitCode;
+import dev.paxoskv.node.cli.client.OutputJson;
+import dev.paxoskv.node.cli.common.Causes;
+import dev.paxoskv.node.cli.common.CommandFailure;
+import dev.paxoskv.node.cli.common.Console;
+import dev.paxoskv.node.cli.common.ExitCode;
 import dev.paxoskv.node.paxos.model.ClusterId;
 import dev.paxoskv.node.recovery.FirstMember;
 import dev.paxoskv.node.recovery.Restore;
@@ -125,7 +125,7 @@ public final class RestoreOptions {
     private void writeResult(Console console, RestoreResult restored) {
         if (resultFile != null) {
             try {
-                Files.writeString(resultFile, Json.print(FoundedReport.json(restored)) + "\n");
+                Files.writeString(resultFile, OutputJson.print(FoundedReport.json(restored)) + "\n");
             } catch (IOException e) {
                 console.err().println("cannot write the result to " + resultFile + ": " + Causes.of(e));
             }

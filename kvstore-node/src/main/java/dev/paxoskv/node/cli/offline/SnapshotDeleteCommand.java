@@ -1,9 +1,9 @@
 package dev.paxoskv.node.cli.offline;
 
-import dev.paxoskv.node.cli.console.Causes;
-import dev.paxoskv.node.cli.console.CommandFailure;
-import dev.paxoskv.node.cli.console.Console;
-import dev.paxoskv.node.cli.console.ExitCode;
+import dev.paxoskv.node.cli.common.Causes;
+import dev.paxoskv.node.cli.common.CommandFailure;
+import dev.paxoskv.node.cli.common.Console;
+import dev.paxoskv.node.cli.common.ExitCode;
 import dev.paxoskv.node.cli.location.SnapshotLocation;
 import java.io.IOException;
 import java.util.Objects;

@@ -1,11 +1,11 @@
 package dev.paxoskv.node.cli.offline;
 
-import dev.paxoskv.node.cli.console.Causes;
-import dev.paxoskv.node.cli.console.CommandFailure;
-import dev.paxoskv.node.cli.console.Console;
-import dev.paxoskv.node.cli.console.ExitCode;
+import dev.paxoskv.node.cli.common.Causes;
+import dev.paxoskv.node.cli.common.CommandFailure;
+import dev.paxoskv.node.cli.common.Console;
+import dev.paxoskv.node.cli.common.ExitCode;
 import dev.paxoskv.node.cli.encryption.KeyMismatchException;
-import dev.paxoskv.node.cli.encryption.Keys;
+import dev.paxoskv.node.cli.encryption.KeyRing;
 import dev.paxoskv.node.cli.location.SnapshotLocation;
 import dev.paxoskv.node.cli.snapshot.SnapshotProgress;
 import dev.paxoskv.node.input.Times;
@@ -33,7 +33,7 @@ final class SnapshotInput {
     }
 
     /** The file if it is a snapshot of etcd. Only local files can be one, and only without encryption. */
-    static Optional<Path> etcd(SnapshotLocation file, Keys keys) {
+    static Optional<Path> etcd(SnapshotLocation file, KeyRing keys) {
         return file.path().filter(path -> {
             try {
                 return keys.isEmpty() && EtcdSnapshot.isOne(path);
@@ -44,7 +44,7 @@ final class SnapshotInput {
     }
 
     /** Reads the snapshot to its end, and reports the progress. */
-    static SnapshotFile.Verified read(SnapshotLocation file, Keys keys, SnapshotSink sink, Console console) {
+    static SnapshotFile.Verified read(SnapshotLocation file, KeyRing keys, SnapshotSink sink, Console console) {
         return use(file.toString(), () -> {
             try (InputStream in = new BufferedInputStream(file.read(keys), BUFFER_BYTES)) {
                 return SnapshotFile.read(in, new SnapshotProgress(console, sink));
@@ -53,7 +53,7 @@ final class SnapshotInput {
     }
 
     /** Opens the snapshot for a restore, and says how old it is. */
-    static void restore(SnapshotLocation file, Keys keys, RestoreOptions.Reader reader, Console console) {
+    static void restore(SnapshotLocation file, KeyRing keys, RestoreOptions.Reader reader, Console console) {
         use(file.toString(), () -> {
             try (InputStream in = new BufferedInputStream(file.read(keys), BUFFER_BYTES)) {
                 reader.read(sink -> {
@@ -72,7 +72,7 @@ final class SnapshotInput {
     /** Says which snapshot a file is. This needs no key. */
     static String describe(SnapshotLocation file) {
         return use(file.toString(), () -> {
-            try (InputStream in = file.read(Keys.NONE)) {
+            try (InputStream in = file.read(KeyRing.NONE)) {
                 SnapshotHeader header = SnapshotFile.header(in);
                 return "a snapshot of cluster " + header.genesis().cluster() + " at revision " + header.revision();
             } catch (KeyMismatchException encrypted) {

@@ -2,12 +2,12 @@ package dev.paxoskv.node.cli.offline;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.paxoskv.node.cli.console.Causes;
-import dev.paxoskv.node.cli.console.CommandFailure;
-import dev.paxoskv.node.cli.console.Console;
-import dev.paxoskv.node.cli.console.ExitCode;
-import dev.paxoskv.node.cli.console.SnapshotOutput;
-import dev.paxoskv.node.cli.encryption.Keys;
+import dev.paxoskv.node.cli.common.Causes;
+import dev.paxoskv.node.cli.common.CommandFailure;
+import dev.paxoskv.node.cli.common.Console;
+import dev.paxoskv.node.cli.common.ExitCode;
+import dev.paxoskv.node.cli.common.SnapshotOutput;
+import dev.paxoskv.node.cli.encryption.KeyRing;
 import dev.paxoskv.node.cli.location.SnapshotLocation;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -56,7 +56,7 @@ final class SnapshotKeygenCommand implements Callable<Integer> {
             if (!rotate && Files.exists(target)) {
                 throw new CommandFailure(ExitCode.ERROR, target + " exists; use --rotate to add a key to it");
             }
-            Keys keys = (rotate ? Keys.read(target) : Keys.NONE).withNewKey(Instant.now());
+            KeyRing keys = (rotate ? KeyRing.read(target) : KeyRing.NONE).withNewKey(Instant.now());
             out.restart();
             out.write(keys.text().getBytes(UTF_8));
             complete(out, target);

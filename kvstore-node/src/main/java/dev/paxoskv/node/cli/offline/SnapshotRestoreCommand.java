@@ -1,7 +1,7 @@
 package dev.paxoskv.node.cli.offline;
 
-import dev.paxoskv.node.cli.console.Console;
-import dev.paxoskv.node.cli.console.ExitCode;
+import dev.paxoskv.node.cli.common.Console;
+import dev.paxoskv.node.cli.common.ExitCode;
 import dev.paxoskv.node.cli.encryption.EncryptionOption;
 import dev.paxoskv.node.cli.location.SnapshotLocation;
 import java.util.Objects;

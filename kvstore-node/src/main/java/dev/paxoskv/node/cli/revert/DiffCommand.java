@@ -2,12 +2,12 @@ package dev.paxoskv.node.cli.revert;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.paxoskv.node.cli.client.ClientCommand;
-import dev.paxoskv.node.cli.client.Json;
+import dev.paxoskv.node.cli.client.OutputJson;
 import dev.paxoskv.node.cli.client.OneLine;
-import dev.paxoskv.node.cli.client.Points;
-import dev.paxoskv.node.cli.console.Console;
-import dev.paxoskv.node.cli.console.ExitCode;
-import dev.paxoskv.node.cli.console.Output;
+import dev.paxoskv.node.cli.client.PointArguments;
+import dev.paxoskv.node.cli.common.Console;
+import dev.paxoskv.node.cli.common.ExitCode;
+import dev.paxoskv.node.cli.common.Output;
 import dev.paxoskv.node.input.PointInTime;
 import dev.paxoskv.node.revert.Difference;
 import dev.paxoskv.node.statemachine.command.KeyValue;
@@ -35,8 +35,8 @@ public final class DiffCommand extends ClientCommand {
     @Option(
             names = "--from",
             paramLabel = "POINT",
-            converter = Points.Converter.class,
-            description = "The state to compare with: " + Points.FORMS + ".")
+            converter = PointArguments.Converter.class,
+            description = "The state to compare with: " + PointArguments.FORMS + ".")
     private @Nullable PointInTime from;
 
     @Mixin
@@ -63,8 +63,8 @@ public final class DiffCommand extends ClientCommand {
 
     private void print(Difference difference) {
         String kind = difference.kind().name().toLowerCase(Locale.ROOT);
-        ObjectNode json = Json.object().put("change", kind);
-        Json.putBytes(json, "key", difference.key());
+        ObjectNode json = OutputJson.object().put("change", kind);
+        OutputJson.putBytes(json, "key", difference.key());
         String before = describe(json, "before", difference.before());
         String after = describe(json, "after", difference.after());
         String line = kind + "\t" + OneLine.of(difference.key());
@@ -77,7 +77,7 @@ public final class DiffCommand extends ClientCommand {
             return "-";
         }
         ObjectNode state = json.putObject(name);
-        Json.putBytes(state, "value", entry.value());
+        OutputJson.putBytes(state, "value", entry.value());
         state.put("mod_revision", Long.toString(entry.modRevision()));
         if (entry.lease() != 0) {
             state.put("lease", "%016x".formatted(entry.lease()));

@@ -6,8 +6,8 @@ import dev.paxoskv.node.archive.Archive;
 import dev.paxoskv.node.archive.ArchiveException;
 import dev.paxoskv.node.archive.DamagedFileException;
 import dev.paxoskv.node.archive.Replay;
-import dev.paxoskv.node.cli.client.Points;
-import dev.paxoskv.node.cli.console.Console;
+import dev.paxoskv.node.cli.client.PointArguments;
+import dev.paxoskv.node.cli.common.Console;
 import dev.paxoskv.node.cli.revert.ClusterKeys.NoHistoryException;
 import dev.paxoskv.node.input.PointInTime;
 import dev.paxoskv.node.input.Times;
@@ -145,7 +145,7 @@ final class Differences {
                         + ", or is already undone");
             }
         } else {
-            description = Points.describe(point, revision) + (point instanceof PointInTime.Revision ? ", " + when : "");
+            description = PointArguments.describe(point, revision) + (point instanceof PointInTime.Revision ? ", " + when : "");
         }
     }
 
@@ -161,11 +161,11 @@ final class Differences {
     }
 
     private Iterator<KeyValue> keys(ReadView state) {
-        return new Pages<>(selection.start(), start -> {
+        return new PagedKeys<>(selection.start(), start -> {
             RangeReply page =
                     (RangeReply) state.page(Range.of(start, selection.end()).withLimit(KEYS_AT_ONCE));
             List<KeyValue> keys = page.kvs();
-            return new Pages.Page<>(
+            return new PagedKeys.Page<>(
                     keys, page.more() ? Keys.successor(keys.getLast().key()) : null);
         });
     }

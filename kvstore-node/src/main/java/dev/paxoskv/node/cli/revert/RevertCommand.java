@@ -3,12 +3,12 @@ package dev.paxoskv.node.cli.revert;
 import dev.paxoskv.client.error.PaxosKvException;
 import dev.paxoskv.node.cli.client.ClientCommand;
 import dev.paxoskv.node.cli.client.OneLine;
-import dev.paxoskv.node.cli.client.Points;
-import dev.paxoskv.node.cli.console.Causes;
-import dev.paxoskv.node.cli.console.CommandFailure;
-import dev.paxoskv.node.cli.console.Console;
-import dev.paxoskv.node.cli.console.ExitCode;
-import dev.paxoskv.node.cli.console.ProgressBar;
+import dev.paxoskv.node.cli.client.PointArguments;
+import dev.paxoskv.node.cli.common.Causes;
+import dev.paxoskv.node.cli.common.CommandFailure;
+import dev.paxoskv.node.cli.common.Console;
+import dev.paxoskv.node.cli.common.ExitCode;
+import dev.paxoskv.node.cli.common.ProgressBar;
 import dev.paxoskv.node.input.PointInTime;
 import dev.paxoskv.node.revert.Batches;
 import dev.paxoskv.node.revert.Difference;
@@ -58,8 +58,8 @@ public final class RevertCommand extends ClientCommand {
     @Option(
             names = "--to",
             paramLabel = "POINT",
-            converter = Points.Converter.class,
-            description = "The state to go back to: " + Points.FORMS + ".")
+            converter = PointArguments.Converter.class,
+            description = "The state to go back to: " + PointArguments.FORMS + ".")
     private @Nullable PointInTime to;
 
     @Mixin

@@ -2,8 +2,8 @@ package dev.paxoskv.node.cli.revert;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.paxoskv.node.cli.console.CommandFailure;
-import dev.paxoskv.node.cli.console.ExitCode;
+import dev.paxoskv.node.cli.common.CommandFailure;
+import dev.paxoskv.node.cli.common.ExitCode;
 import dev.paxoskv.node.input.PointInTime;
 import dev.paxoskv.node.revert.Selection;
 import java.util.Objects;

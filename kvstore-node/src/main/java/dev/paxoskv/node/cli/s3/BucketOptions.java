@@ -1,7 +1,7 @@
 package dev.paxoskv.node.cli.s3;
 
-import dev.paxoskv.node.cli.console.CommandFailure;
-import dev.paxoskv.node.cli.console.ExitCode;
+import dev.paxoskv.node.cli.common.CommandFailure;
+import dev.paxoskv.node.cli.common.ExitCode;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.nio.file.Path;

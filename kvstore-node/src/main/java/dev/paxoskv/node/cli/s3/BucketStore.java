@@ -1,7 +1,7 @@
 package dev.paxoskv.node.cli.s3;
 
 import dev.paxoskv.node.archive.ArchiveStore;
-import dev.paxoskv.node.cli.console.SnapshotOutput;
+import dev.paxoskv.node.cli.common.SnapshotOutput;
 import java.io.IOException;
 import java.io.InputStream;
 import java.time.Instant;

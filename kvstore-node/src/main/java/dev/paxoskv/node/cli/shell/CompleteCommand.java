@@ -1,8 +1,8 @@
 package dev.paxoskv.node.cli.shell;
 
 import dev.paxoskv.node.cli.client.EndpointOptions;
-import dev.paxoskv.node.cli.console.Console;
-import dev.paxoskv.node.cli.console.ExitCode;
+import dev.paxoskv.node.cli.common.Console;
+import dev.paxoskv.node.cli.common.ExitCode;
 import dev.paxoskv.node.cli.shell.Completer.Candidate;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -46,7 +46,7 @@ public final class CompleteCommand implements Callable<Integer> {
 
     /** Bash splits words at colons too, and replaces only the last part. */
     private void completeForBash(String typed, String replaced) {
-        List<String> all = Words.typed(typed);
+        List<String> all = ShellWords.typed(typed);
         String word = all.getLast();
         int kept = word.endsWith(replaced) ? word.length() - replaced.length() : 0;
         for (Candidate candidate : completer.complete(all.subList(1, all.size()))) {
@@ -55,7 +55,7 @@ public final class CompleteCommand implements Callable<Integer> {
                     .println(
                             files
                                     ? candidate.value()
-                                    : Words.quote(candidate.value().substring(kept)));
+                                    : ShellWords.quote(candidate.value().substring(kept)));
         }
     }
 }

@@ -2,8 +2,8 @@ package dev.paxoskv.node.cli.shell;
 
 import dev.paxoskv.node.cli.client.ClusterNames;
 import dev.paxoskv.node.cli.client.EndpointOptions;
-import dev.paxoskv.node.cli.console.CommandFailure;
-import dev.paxoskv.node.cli.console.Contexts;
+import dev.paxoskv.node.cli.common.CommandFailure;
+import dev.paxoskv.node.cli.common.Contexts;
 import dev.paxoskv.node.cli.usage.CommandWords;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -1,7 +1,7 @@
 package dev.paxoskv.node.cli.shell;
 
-import dev.paxoskv.node.cli.console.Console;
-import dev.paxoskv.node.cli.console.ExitCode;
+import dev.paxoskv.node.cli.common.Console;
+import dev.paxoskv.node.cli.common.ExitCode;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.Locale;

@@ -79,7 +79,7 @@ final class Prompt implements Closeable {
     }
 
     private void complete(ParsedLine line, List<Candidate> candidates) {
-        List<String> words = Words.typed(line.line().substring(0, line.cursor()));
+        List<String> words = ShellWords.typed(line.line().substring(0, line.cursor()));
         for (Completer.Candidate found : completer.complete(words)) {
             if (found.equals(Completer.FILES)) {
                 candidates.addAll(files(words.getLast()));

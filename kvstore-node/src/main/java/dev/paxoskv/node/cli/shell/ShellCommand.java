@@ -3,10 +3,10 @@ package dev.paxoskv.node.cli.shell;
 import dev.paxoskv.client.internal.input.TextReader;
 import dev.paxoskv.node.cli.client.ClientCommand;
 import dev.paxoskv.node.cli.client.EndpointOptions;
-import dev.paxoskv.node.cli.console.CommandFailure;
-import dev.paxoskv.node.cli.console.Console;
-import dev.paxoskv.node.cli.console.ExitCode;
-import dev.paxoskv.node.cli.console.TextInput;
+import dev.paxoskv.node.cli.common.CommandFailure;
+import dev.paxoskv.node.cli.common.Console;
+import dev.paxoskv.node.cli.common.ExitCode;
+import dev.paxoskv.node.cli.common.TextInput;
 import dev.paxoskv.node.cli.usage.CommandWords;
 import java.io.FilterInputStream;
 import java.io.IOException;
@@ -92,11 +92,11 @@ public final class ShellCommand extends ClientCommand {
         if (line.stripLeading().startsWith("#")) {
             return ExitCode.OK;
         }
-        if (Words.hasOpenQuote(line)) {
+        if (ShellWords.hasOpenQuote(line)) {
             console.err().println("paxoskv: a quote is not closed: " + line);
             return ExitCode.USAGE;
         }
-        List<String> words = Words.split(line);
+        List<String> words = ShellWords.split(line);
         if (!words.isEmpty() && words.getFirst().equals("paxoskv")) {
             words = words.subList(1, words.size());
         }

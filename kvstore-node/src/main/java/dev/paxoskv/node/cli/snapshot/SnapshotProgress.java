@@ -1,7 +1,7 @@
 package dev.paxoskv.node.cli.snapshot;
 
-import dev.paxoskv.node.cli.console.Console;
-import dev.paxoskv.node.cli.console.ProgressBar;
+import dev.paxoskv.node.cli.common.Console;
+import dev.paxoskv.node.cli.common.ProgressBar;
 import dev.paxoskv.node.snapshot.SnapshotHeader;
 import dev.paxoskv.node.snapshot.SnapshotSink;
 import dev.paxoskv.node.statemachine.store.Version;

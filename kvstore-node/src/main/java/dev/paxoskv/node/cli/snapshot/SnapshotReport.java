@@ -2,9 +2,9 @@ package dev.paxoskv.node.cli.snapshot;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.paxoskv.client.internal.wire.CommandWire;
-import dev.paxoskv.node.cli.console.Console;
-import dev.paxoskv.node.cli.console.Output;
-import dev.paxoskv.node.cli.console.TextTable;
+import dev.paxoskv.node.cli.common.Console;
+import dev.paxoskv.node.cli.common.Output;
+import dev.paxoskv.node.cli.common.TextTable;
 import dev.paxoskv.node.input.Times;
 import dev.paxoskv.node.snapshot.SnapshotFile;
 import dev.paxoskv.node.snapshot.SnapshotHeader;

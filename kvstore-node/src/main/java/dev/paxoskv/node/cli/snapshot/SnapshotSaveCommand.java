@@ -1,13 +1,13 @@
 package dev.paxoskv.node.cli.snapshot;
 
 import dev.paxoskv.node.cli.client.ClientCommand;
-import dev.paxoskv.node.cli.client.Json;
-import dev.paxoskv.node.cli.console.Causes;
-import dev.paxoskv.node.cli.console.CommandFailure;
-import dev.paxoskv.node.cli.console.Console;
-import dev.paxoskv.node.cli.console.ExitCode;
-import dev.paxoskv.node.cli.console.Output;
-import dev.paxoskv.node.cli.console.SnapshotOutput;
+import dev.paxoskv.node.cli.client.OutputJson;
+import dev.paxoskv.node.cli.common.Causes;
+import dev.paxoskv.node.cli.common.CommandFailure;
+import dev.paxoskv.node.cli.common.Console;
+import dev.paxoskv.node.cli.common.ExitCode;
+import dev.paxoskv.node.cli.common.Output;
+import dev.paxoskv.node.cli.common.SnapshotOutput;
 import dev.paxoskv.node.cli.encryption.Age;
 import dev.paxoskv.node.cli.encryption.EncryptionOption;
 import dev.paxoskv.node.cli.encryption.KeyMismatchException;
@@ -130,7 +130,7 @@ public final class SnapshotSaveCommand extends ClientCommand {
             return;
         }
         try {
-            Files.writeString(resultFile, Json.print(report.json()) + "\n");
+            Files.writeString(resultFile, OutputJson.print(report.json()) + "\n");
         } catch (IOException e) {
             console.err().println("cannot write the result to " + resultFile + ": " + Causes.of(e));
         }

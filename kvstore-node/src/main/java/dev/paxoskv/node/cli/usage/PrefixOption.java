@@ -1,7 +1,7 @@
 package dev.paxoskv.node.cli.usage;
 
-import dev.paxoskv.node.cli.console.CommandFailure;
-import dev.paxoskv.node.cli.console.ExitCode;
+import dev.paxoskv.node.cli.common.CommandFailure;
+import dev.paxoskv.node.cli.common.ExitCode;
 import org.jspecify.annotations.Nullable;
 
 /** Gives {@code --prefix TEXT} its second form, {@code KEY --prefix}, which {@code get}, {@code del} and etcdctl have. */

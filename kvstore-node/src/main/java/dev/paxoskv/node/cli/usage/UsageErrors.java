@@ -1,7 +1,7 @@
 package dev.paxoskv.node.cli.usage;
 
-import dev.paxoskv.node.cli.console.Console;
-import dev.paxoskv.node.cli.console.ExitCode;
+import dev.paxoskv.node.cli.common.Console;
+import dev.paxoskv.node.cli.common.ExitCode;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;

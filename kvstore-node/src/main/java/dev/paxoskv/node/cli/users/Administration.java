@@ -6,8 +6,8 @@ import dev.paxoskv.client.internal.http.RestClient;
 import dev.paxoskv.client.internal.wire.AuthWire;
 import dev.paxoskv.node.cli.client.EndpointOptions;
 import dev.paxoskv.node.cli.client.Received;
-import dev.paxoskv.node.cli.console.Console;
-import dev.paxoskv.node.cli.console.ExitCode;
+import dev.paxoskv.node.cli.common.Console;
+import dev.paxoskv.node.cli.common.ExitCode;
 import java.util.List;
 import java.util.function.Consumer;
 

@@ -5,8 +5,8 @@ import dev.paxoskv.client.internal.http.RestClient;
 import dev.paxoskv.client.internal.http.UserPassword;
 import dev.paxoskv.client.internal.wire.AuthWire;
 import dev.paxoskv.node.cli.client.ClientCommand;
-import dev.paxoskv.node.cli.console.Console;
-import dev.paxoskv.node.cli.console.ExitCode;
+import dev.paxoskv.node.cli.common.Console;
+import dev.paxoskv.node.cli.common.ExitCode;
 import picocli.CommandLine.Command;
 
 /** {@code paxoskv login}: prints a token. */

@@ -1,8 +1,8 @@
 package dev.paxoskv.node.replica.lease;
 
 import dev.paxoskv.node.paxos.Effect.Role;
-import dev.paxoskv.node.replica.KeyValueService;
-import dev.paxoskv.node.replica.KeyValueService.Consistency;
+import dev.paxoskv.node.replica.ReplicatedStore;
+import dev.paxoskv.node.replica.ReplicatedStore.Consistency;
 import dev.paxoskv.node.replica.peers.RenewalBackup;
 import dev.paxoskv.node.statemachine.Lease;
 import dev.paxoskv.node.statemachine.LeaseTable;
@@ -24,7 +24,7 @@ public final class LeaseKeeper implements RenewalBackup, AutoCloseable {
     private static final Logger LOG = Logger.getLogger(LeaseKeeper.class);
     private static final long LOOK_MILLIS = 100;
 
-    private final KeyValueService service;
+    private final ReplicatedStore service;
     private final LongSupplier nanoTime;
     private final Timer timer;
     private final Renewals renewals;
@@ -40,7 +40,7 @@ public final class LeaseKeeper implements RenewalBackup, AutoCloseable {
      * @param backup other members, which remember renewals for this one
      * @param nanoTime a monotonic clock
      */
-    public LeaseKeeper(KeyValueService service, RenewalBackup backup, LongSupplier nanoTime) {
+    public LeaseKeeper(ReplicatedStore service, RenewalBackup backup, LongSupplier nanoTime) {
         this(service, backup, nanoTime, new TimerThread());
     }
 
@@ -49,7 +49,7 @@ public final class LeaseKeeper implements RenewalBackup, AutoCloseable {
      *
      * @param timer closed with the keeper
      */
-    public LeaseKeeper(KeyValueService service, RenewalBackup backup, LongSupplier nanoTime, Timer timer) {
+    public LeaseKeeper(ReplicatedStore service, RenewalBackup backup, LongSupplier nanoTime, Timer timer) {
         this.timer = timer;
         this.service = service;
         this.nanoTime = nanoTime;

@@ -1,8 +1,8 @@
 package dev.paxoskv.node.replica.lease;
 
 import dev.paxoskv.node.memory.MemoryPlan;
-import dev.paxoskv.node.replica.KeyValueService;
-import dev.paxoskv.node.replica.KeyValueService.Consistency;
+import dev.paxoskv.node.replica.ReplicatedStore;
+import dev.paxoskv.node.replica.ReplicatedStore.Consistency;
 import dev.paxoskv.node.statemachine.Lease;
 import dev.paxoskv.node.statemachine.LeaseTable;
 import dev.paxoskv.node.statemachine.command.Operation.KeepLeases;
@@ -26,7 +26,7 @@ final class RememberedRenewals {
     /** Most renewals are in the log after this time. */
     private static final long PAUSE_MILLIS = 200;
 
-    private final KeyValueService service;
+    private final ReplicatedStore service;
 
     private final Timer timer;
 
@@ -43,7 +43,7 @@ final class RememberedRenewals {
      *
      * @param timer runs the pauses between two checks of the log
      */
-    RememberedRenewals(KeyValueService service, Timer timer) {
+    RememberedRenewals(ReplicatedStore service, Timer timer) {
         this.service = service;
 
         this.timer = timer;

@@ -1,8 +1,8 @@
 package dev.paxoskv.node.replica.lease;
 
 import dev.paxoskv.node.memory.MemoryPlan;
-import dev.paxoskv.node.replica.KeyValueService;
-import dev.paxoskv.node.replica.KeyValueService.Consistency;
+import dev.paxoskv.node.replica.ReplicatedStore;
+import dev.paxoskv.node.replica.ReplicatedStore.Consistency;
 import dev.paxoskv.node.replica.peers.RenewalBackup;
 import dev.paxoskv.node.replica.request.RequestException;
 import dev.paxoskv.node.statemachine.Lease;
@@ -49,7 +49,7 @@ final class Renewals {
     /** A lease with more time left than this can be renewed in the log before it expires. */
     private static final long SAFE_SECONDS = 5;
 
-    private final KeyValueService service;
+    private final ReplicatedStore service;
     private final RenewalBackup otherMember;
     private final RememberedRenewals remembered;
     private final ToLongFunction<Lease> remaining;
@@ -67,7 +67,7 @@ final class Renewals {
      * @param remaining the seconds until a lease expires
      * @param timer runs the pauses between two commands
      */
-    Renewals(KeyValueService service, RenewalBackup otherMember, ToLongFunction<Lease> remaining, Timer timer) {
+    Renewals(ReplicatedStore service, RenewalBackup otherMember, ToLongFunction<Lease> remaining, Timer timer) {
         this.service = service;
         this.otherMember = otherMember;
         this.remaining = remaining;

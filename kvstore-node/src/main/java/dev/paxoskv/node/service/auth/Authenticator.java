@@ -2,8 +2,8 @@ package dev.paxoskv.node.service.auth;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.paxoskv.node.replica.KeyValueService;
-import dev.paxoskv.node.replica.KeyValueService.Consistency;
+import dev.paxoskv.node.replica.ReplicatedStore;
+import dev.paxoskv.node.replica.ReplicatedStore.Consistency;
 import dev.paxoskv.node.statemachine.AuthState;
 import dev.paxoskv.node.statemachine.DeniedException;
 import dev.paxoskv.node.statemachine.User;
@@ -45,7 +45,7 @@ public final class Authenticator implements AutoCloseable {
 
     private static final int MAX_REMEMBERED = 10_000;
 
-    private final KeyValueService node;
+    private final ReplicatedStore node;
     private final LongSupplier millis;
     private final Passwords passwords;
     private final Tokens tokens;
@@ -68,7 +68,7 @@ public final class Authenticator implements AutoCloseable {
      *
      * @param issuers others whose tokens clients can log in with
      */
-    public Authenticator(KeyValueService node, List<IssuerOptions> issuers) {
+    public Authenticator(ReplicatedStore node, List<IssuerOptions> issuers) {
         this(node, Passwords.ITERATIONS, System::currentTimeMillis, issuers);
     }
 
@@ -78,7 +78,7 @@ public final class Authenticator implements AutoCloseable {
      * @param iterations of PBKDF2, for new passwords
      * @param millis the time, by which tokens expire
      */
-    public Authenticator(KeyValueService node, int iterations, LongSupplier millis, List<IssuerOptions> issuers) {
+    public Authenticator(ReplicatedStore node, int iterations, LongSupplier millis, List<IssuerOptions> issuers) {
         this.node = node;
         this.millis = millis;
         passwords = new Passwords(iterations);

@@ -2,8 +2,8 @@ package dev.paxoskv.node.service.lock;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
-import dev.paxoskv.node.replica.KeyValueService;
-import dev.paxoskv.node.replica.KeyValueService.Consistency;
+import dev.paxoskv.node.replica.ReplicatedStore;
+import dev.paxoskv.node.replica.ReplicatedStore.Consistency;
 import dev.paxoskv.node.replica.request.StoreException;
 import dev.paxoskv.node.statemachine.ReadView;
 import dev.paxoskv.node.statemachine.command.Compare;
@@ -53,7 +53,7 @@ public final class Queues {
      * @param watches its watchers
      * @param readers runs reads of whole queues; a read that it rejects is repeated later
      */
-    public Queues(KeyValueService service, Watches watches, Executor readers) {
+    public Queues(ReplicatedStore service, Watches watches, Executor readers) {
         this(service::write, () -> service.read(Consistency.LINEARIZABLE), watches, readers, new Grants());
     }
 

@@ -8,7 +8,7 @@ import dev.paxoskv.node.api.LocalKeyValueService;
 import dev.paxoskv.node.paxos.model.Change;
 import dev.paxoskv.node.paxos.model.Member;
 import dev.paxoskv.node.paxos.model.MemberId;
-import dev.paxoskv.node.replica.KeyValueService.Consistency;
+import dev.paxoskv.node.replica.ReplicatedStore.Consistency;
 import dev.paxoskv.node.replica.NodeAdmin.NodeIdentity;
 import dev.paxoskv.node.service.auth.Authenticator;
 import dev.paxoskv.node.statemachine.ReadView;

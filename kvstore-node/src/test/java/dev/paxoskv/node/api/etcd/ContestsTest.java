@@ -6,11 +6,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
 import dev.paxoskv.node.cluster.Await;
-import dev.paxoskv.node.replica.KeyValueService.Consistency;
+import dev.paxoskv.node.replica.ReplicatedStore.Consistency;
 import dev.paxoskv.node.service.lock.Queues;
 import dev.paxoskv.node.statemachine.command.Operation.Compact;
 import dev.paxoskv.node.statemachine.command.Operation.GrantLease;
-import dev.paxoskv.node.watch.Outbox;
+import dev.paxoskv.node.watch.WatchOutbox;
 import dev.paxoskv.node.watch.WatchRequest;
 import dev.paxoskv.node.watch.Watches;
 import io.etcd.jetcd.api.CampaignRequest;
@@ -142,7 +142,7 @@ class ContestsTest {
 
     @Test
     void observersAboveTheLimitOfWatchersAreRejected() {
-        Outbox<Void> outbox = watches.open(() -> {});
+        WatchOutbox<Void> outbox = watches.open(() -> {});
         WatchRequest request = WatchRequest.ofKey(NAME, 1_000_000);
         for (int i = 0; i < 200_000; i++) {
             watches.watch(request, outbox, i);

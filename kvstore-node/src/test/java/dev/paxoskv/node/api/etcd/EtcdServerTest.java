@@ -8,7 +8,7 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.UnknownFieldSet;
 import dev.paxoskv.node.api.LocalKeyValueService;
 import dev.paxoskv.node.paxos.model.MemberId;
-import dev.paxoskv.node.replica.KeyValueService.Consistency;
+import dev.paxoskv.node.replica.ReplicatedStore.Consistency;
 import dev.paxoskv.node.replica.request.RequestException.Kind;
 import dev.paxoskv.node.replica.space.SpaceStatus;
 import io.etcd.jetcd.ByteSequence;

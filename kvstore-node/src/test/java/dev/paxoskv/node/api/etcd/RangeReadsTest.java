@@ -8,7 +8,7 @@ import com.google.protobuf.ByteString;
 import dev.paxoskv.node.api.LocalKeyValueService;
 import dev.paxoskv.node.api.rest.LocalServices;
 import dev.paxoskv.node.cluster.Await;
-import dev.paxoskv.node.replica.KeyValueService.Consistency;
+import dev.paxoskv.node.replica.ReplicatedStore.Consistency;
 import dev.paxoskv.node.service.KeyValues;
 import dev.paxoskv.node.service.Parts;
 import dev.paxoskv.node.service.RequestContext;

@@ -3,7 +3,7 @@ package dev.paxoskv.node.api.rest;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.paxoskv.node.cli.CommandLineRun;
-import dev.paxoskv.node.cli.console.ExitCode;
+import dev.paxoskv.node.cli.common.ExitCode;
 import dev.paxoskv.node.cluster.Await;
 import dev.paxoskv.node.replica.request.RequestException;
 import io.quarkus.test.junit.QuarkusTest;

@@ -5,7 +5,7 @@ import dev.paxoskv.node.api.LocalKeyValueService;
 import dev.paxoskv.node.api.etcd.EtcdServer;
 import dev.paxoskv.node.api.sites.KnownHosts;
 import dev.paxoskv.node.replica.ClusterAdmin;
-import dev.paxoskv.node.replica.KeyValueService;
+import dev.paxoskv.node.replica.ReplicatedStore;
 import dev.paxoskv.node.replica.NodeAdmin;
 import dev.paxoskv.node.replica.SnapshotService;
 import dev.paxoskv.node.replica.lease.LeaseKeeper;
@@ -80,7 +80,7 @@ public final class LocalStoreProfile implements QuarkusTestProfile {
         /** For the HTTP API. */
         @Produces
         @Singleton
-        @Typed({KeyValueService.class, SnapshotService.class})
+        @Typed({ReplicatedStore.class, SnapshotService.class})
         LocalKeyValueService service() {
             return store;
         }

@@ -11,7 +11,7 @@ import dev.paxoskv.client.internal.wire.ProblemDetails;
 import dev.paxoskv.client.internal.wire.TxnBody;
 import dev.paxoskv.client.model.Entry;
 import dev.paxoskv.client.model.HistoryPage;
-import dev.paxoskv.client.model.KeyPage;
+import dev.paxoskv.client.internal.wire.KeyPage;
 import dev.paxoskv.client.model.TxnResult;
 import dev.paxoskv.node.api.rest.openapi.Document;
 import dev.paxoskv.node.api.rest.openapi.Fields;

@@ -8,7 +8,7 @@ import dev.paxoskv.node.archive.ArchiveStore;
 import dev.paxoskv.node.archive.ArchivedCluster;
 import dev.paxoskv.node.archive.Archiving;
 import dev.paxoskv.node.cli.CommandLineRun;
-import dev.paxoskv.node.cli.console.ExitCode;
+import dev.paxoskv.node.cli.common.ExitCode;
 import dev.paxoskv.node.cli.location.ArchiveLocation;
 import dev.paxoskv.node.input.Times;
 import dev.paxoskv.node.statemachine.command.Operation;

@@ -11,7 +11,7 @@ import dev.paxoskv.node.archive.Archiving;
 import dev.paxoskv.node.archive.MemoryArchiveStore;
 import dev.paxoskv.node.cli.CommandLineRun;
 import dev.paxoskv.node.cli.FakeNode;
-import dev.paxoskv.node.cli.console.ExitCode;
+import dev.paxoskv.node.cli.common.ExitCode;
 import dev.paxoskv.node.cli.location.ArchiveLocation;
 import dev.paxoskv.node.cli.offline.BucketSettings;
 import dev.paxoskv.node.cluster.Await;

@@ -7,7 +7,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.paxoskv.node.api.etcd.LocalEtcd;
 import dev.paxoskv.node.cli.CommandLineRun;
 import dev.paxoskv.node.cli.FakeNode;
-import dev.paxoskv.node.cli.console.ExitCode;
+import dev.paxoskv.node.cli.common.ExitCode;
 import io.vertx.core.buffer.Buffer;
 import java.util.ArrayList;
 import java.util.List;
@@ -171,9 +171,9 @@ class BenchCommandTest {
     @Test
     void translatesOperationsForTheJsonGateway() {
         EtcdJsonDialect dialect = new EtcdJsonDialect();
-        Operation get = new Operation.Get(new byte[] {'k'}, false);
+        BenchOperation get = new BenchOperation.Get(new byte[] {'k'}, false);
 
-        HttpDialect.Request put = dialect.request(new Operation.Put(new byte[] {'k'}, new byte[] {(byte) 0xff}));
+        HttpDialect.Request put = dialect.request(new BenchOperation.Put(new byte[] {'k'}, new byte[] {(byte) 0xff}));
 
         assertThat(put.uri()).isEqualTo("/v3/kv/put");
         assertThat(put.body().toString()).isEqualTo("{\"key\":\"aw==\",\"value\":\"/w==\"}");

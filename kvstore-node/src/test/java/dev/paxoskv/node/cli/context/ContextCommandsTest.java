@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.paxoskv.node.cli.CommandLineProcess;
 import dev.paxoskv.node.cli.CommandLineRun;
-import dev.paxoskv.node.cli.console.ExitCode;
+import dev.paxoskv.node.cli.common.ExitCode;
 import java.io.Writer;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;

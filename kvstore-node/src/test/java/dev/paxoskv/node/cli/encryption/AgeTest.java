@@ -24,7 +24,7 @@ class AgeTest {
     private static final int TAG = 16;
     private static final int FIRST_LINE = 22;
 
-    private final Keys keys;
+    private final KeyRing keys;
 
     AgeTest() throws IOException {
         keys = keysOfAge().withNewKey(Instant.EPOCH);
@@ -36,11 +36,11 @@ class AgeTest {
         }
     }
 
-    static Keys keysOfAge() throws IOException {
-        return Keys.parse(Path.of("test.keys"), new String(resource("test.keys"), UTF_8));
+    static KeyRing keysOfAge() throws IOException {
+        return KeyRing.parse(Path.of("test.keys"), new String(resource("test.keys"), UTF_8));
     }
 
-    static byte[] encrypt(Keys keys, byte[] plain) throws IOException {
+    static byte[] encrypt(KeyRing keys, byte[] plain) throws IOException {
         ByteArrayOutputStream file = new ByteArrayOutputStream();
         try (OutputStream out = Age.encrypt(keys, file)) {
             out.write(plain);
@@ -48,7 +48,7 @@ class AgeTest {
         return file.toByteArray();
     }
 
-    static byte[] decrypt(Keys keys, byte[] file) throws IOException {
+    static byte[] decrypt(KeyRing keys, byte[] file) throws IOException {
         return Age.decrypt(keys, new ByteArrayInputStream(file), SnapshotException::new)
                 .readAllBytes();
     }
@@ -108,10 +108,10 @@ class AgeTest {
     @Test
     void anInvalidKeyFileIsNotQuoted() {
         String cut = keys.text().substring(0, keys.text().length() - 2);
-        assertThatThrownBy(() -> Keys.parse(Path.of("k"), cut))
+        assertThatThrownBy(() -> KeyRing.parse(Path.of("k"), cut))
                 .hasMessageStartingWith("invalid key in k, line 5")
                 .hasMessageNotContaining(cut.substring(cut.length() - 20))
                 .hasNoCause();
-        assertThatThrownBy(() -> Keys.parse(Path.of("k"), "# none\n")).hasMessageContaining("has no key");
+        assertThatThrownBy(() -> KeyRing.parse(Path.of("k"), "# none\n")).hasMessageContaining("has no key");
     }
 }

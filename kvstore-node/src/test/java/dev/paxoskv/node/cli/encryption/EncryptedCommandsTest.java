@@ -9,7 +9,7 @@ import dev.paxoskv.node.archive.ArchivedCluster;
 import dev.paxoskv.node.archive.Archiving;
 import dev.paxoskv.node.cli.CommandLineRun;
 import dev.paxoskv.node.cli.FakeNode;
-import dev.paxoskv.node.cli.console.CommandFailure;
+import dev.paxoskv.node.cli.common.CommandFailure;
 import dev.paxoskv.node.cli.location.ArchiveLocation;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -124,13 +124,13 @@ class EncryptedCommandsTest {
     void anArchiverWithoutTheKeyChangesNothing() throws IOException {
         archive(keys("right"));
         cluster.pass(Duration.ofDays(30));
-        assertRefuses(Keys.NONE, "--encryption-key-file");
+        assertRefuses(KeyRing.NONE, "--encryption-key-file");
         assertRefuses(keys("wrong"), "encrypted with key " + keys("right").lastId());
     }
 
     @Test
     void aPlainArchiveIsNotContinuedWithAKey() throws IOException {
-        archive(Keys.NONE);
+        archive(KeyRing.NONE);
         assertThat(files("archive").values()).anyMatch(content -> content.contains(SECRET));
         assertRefuses(keys("right"), "another location");
         fails("archive verify @archive" + KEY, "read it without --encryption-key-file");
@@ -167,7 +167,7 @@ class EncryptedCommandsTest {
         succeeds("archive restore @archive" + NODE + KEY);
     }
 
-    private Archiving archive(Keys keys) throws IOException {
+    private Archiving archive(KeyRing keys) throws IOException {
         cluster.write(put("a", SECRET));
         Archiving archiving =
                 new Archiving(cluster, new ArchiveLocation.InDirectory(directory.resolve("archive")).openToWrite(keys));
@@ -176,7 +176,7 @@ class EncryptedCommandsTest {
         return archiving;
     }
 
-    private void assertRefuses(Keys keys, String message) throws IOException {
+    private void assertRefuses(KeyRing keys, String message) throws IOException {
         var before = files("archive");
         assertThatThrownBy(() -> archive(keys))
                 .isInstanceOf(CommandFailure.class)
@@ -193,8 +193,8 @@ class EncryptedCommandsTest {
         succeeds(command + KEY);
     }
 
-    private Keys keys(String name) throws IOException {
-        return Keys.read(directory.resolve(name));
+    private KeyRing keys(String name) throws IOException {
+        return KeyRing.read(directory.resolve(name));
     }
 
     private NavigableMap<Path, String> files(String below) throws IOException {

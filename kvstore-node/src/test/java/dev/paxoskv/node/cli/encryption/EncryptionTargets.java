@@ -14,7 +14,7 @@ public final class EncryptionTargets {
     /** Returns all targets. */
     public static List<FuzzTarget> all() {
         try {
-            Keys keys = AgeTest.keysOfAge();
+            KeyRing keys = AgeTest.keysOfAge();
             return List.of(new FuzzTarget(
                     "encrypted file",
                     List.of(AgeTest.resource("sample.age"), AgeTest.encrypt(keys, new byte[10])),

@@ -6,7 +6,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.paxoskv.client.internal.wire.TimelineReport;
 import dev.paxoskv.client.internal.wire.Wire;
-import dev.paxoskv.node.cli.client.Json;
+import dev.paxoskv.node.cli.client.OutputJson;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -20,7 +20,7 @@ class DiagnoseCommandTest {
         "5, a; b/, --prefix PREFIX --to 4 --only-deleted"
     })
     void aDeletionHasItsUndoAlsoAfterManyOtherEvents(String first, String prefix, String arguments) {
-        ObjectNode timeline = Json.object();
+        ObjectNode timeline = OutputJson.object();
         ArrayNode events = timeline.putArray("events");
         for (int i = 0; i < 20; i++) {
             events.addObject().put("time", "2026-03-01T10:43:00Z");

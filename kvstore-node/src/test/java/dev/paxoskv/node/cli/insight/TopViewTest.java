@@ -7,7 +7,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.paxoskv.client.internal.wire.StatusReport;
 import dev.paxoskv.client.internal.wire.UsageWire;
 import dev.paxoskv.client.internal.wire.Wire;
-import dev.paxoskv.node.cli.client.Json;
+import dev.paxoskv.node.cli.client.OutputJson;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -26,9 +26,9 @@ class TopViewTest {
             }
         }
 
-        StatusReport status = Wire.read(Json.object(), StatusReport.class);
+        StatusReport status = Wire.read(OutputJson.object(), StatusReport.class);
         UsageWire.Load usage = Wire.read(report.get("usage"), UsageWire.Load.class);
-        UsageWire.Sizes sizes = Wire.read(Json.object(), UsageWire.Sizes.class);
+        UsageWire.Sizes sizes = Wire.read(OutputJson.object(), UsageWire.Sizes.class);
 
         List<String> lines = new TopView(status, usage, sizes, TopCommand.Order.BYTES, 5).fitting(23);
 

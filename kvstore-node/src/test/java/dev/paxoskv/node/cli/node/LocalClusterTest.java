@@ -3,7 +3,7 @@ package dev.paxoskv.node.cli.node;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.paxoskv.node.cli.console.CommandFailure;
+import dev.paxoskv.node.cli.common.CommandFailure;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

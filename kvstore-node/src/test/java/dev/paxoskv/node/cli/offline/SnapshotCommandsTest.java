@@ -8,7 +8,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.paxoskv.node.api.LocalKeyValueService;
 import dev.paxoskv.node.cli.CommandLineRun;
 import dev.paxoskv.node.cli.FakeNode;
-import dev.paxoskv.node.cli.console.ExitCode;
+import dev.paxoskv.node.cli.common.ExitCode;
 import dev.paxoskv.node.replica.SnapshotHandle;
 import dev.paxoskv.node.snapshot.SnapshotStream;
 import dev.paxoskv.node.snapshot.etcd.EtcdSnapshots;

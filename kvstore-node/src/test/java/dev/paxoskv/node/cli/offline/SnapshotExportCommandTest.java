@@ -7,7 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.paxoskv.node.api.LocalKeyValueService;
 import dev.paxoskv.node.cli.CommandLineRun;
-import dev.paxoskv.node.cli.console.ExitCode;
+import dev.paxoskv.node.cli.common.ExitCode;
 import dev.paxoskv.node.snapshot.etcd.EtcdSnapshot;
 import dev.paxoskv.node.snapshot.etcd.EtcdSnapshots;
 import dev.paxoskv.node.snapshot.etcd.Exports;

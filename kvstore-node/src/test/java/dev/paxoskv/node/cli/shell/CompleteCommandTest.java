@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.paxoskv.node.cli.FakeNode;
 import dev.paxoskv.node.cli.PaxosKv;
 import dev.paxoskv.node.cli.client.EndpointOptions;
-import dev.paxoskv.node.cli.console.Console;
+import dev.paxoskv.node.cli.common.Console;
 import dev.paxoskv.node.cli.shell.Completer.Candidate;
 import java.time.Duration;
 import java.util.List;

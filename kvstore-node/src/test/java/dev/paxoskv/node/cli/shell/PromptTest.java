@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.paxoskv.node.cli.FakeNode;
 import dev.paxoskv.node.cli.PaxosKv;
 import dev.paxoskv.node.cli.client.EndpointOptions;
-import dev.paxoskv.node.cli.console.Console;
+import dev.paxoskv.node.cli.common.Console;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -51,7 +51,7 @@ class PromptTest {
             terminal.setSize(Size.of(200, 24));
             try (Prompt prompt = new Prompt(terminal, new Completer(COMMANDS, shell, Duration.ofMinutes(1)))) {
                 for (String line = prompt.readLine(); line != null; line = prompt.readLine()) {
-                    lines.add(Words.split(line));
+                    lines.add(ShellWords.split(line));
                 }
             }
         }

@@ -3,7 +3,7 @@ package dev.paxoskv.node.replica.lease;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.paxoskv.node.api.LocalKeyValueService;
-import dev.paxoskv.node.replica.KeyValueService;
+import dev.paxoskv.node.replica.ReplicatedStore;
 import dev.paxoskv.node.replica.NodeStatus;
 import dev.paxoskv.node.replica.peers.RenewalBackup;
 import dev.paxoskv.node.replica.request.RequestException;
@@ -153,7 +153,7 @@ class RenewalsTest {
     }
 
     /** The same store, but every write is lost. */
-    private final class LosingWrites implements KeyValueService {
+    private final class LosingWrites implements ReplicatedStore {
         @Override
         public CompletableFuture<Reply> write(Operation operation) {
             CompletableFuture<Reply> reply = new CompletableFuture<>();

@@ -3,7 +3,7 @@ package dev.paxoskv.node.simulation.clients;
 import dev.paxoskv.node.paxos.model.Ballot;
 import dev.paxoskv.node.paxos.session.SessionEffect;
 import dev.paxoskv.node.paxos.session.SessionInput;
-import dev.paxoskv.node.replica.KeyValueService;
+import dev.paxoskv.node.replica.ReplicatedStore;
 import dev.paxoskv.node.replica.NodeStatus;
 import dev.paxoskv.node.replica.lease.LeaseKeeper;
 import dev.paxoskv.node.replica.lease.Timer;
@@ -31,7 +31,7 @@ import java.util.function.LongSupplier;
  * The API of a process for its clients: the store with the real watchers and the real lease keeper, in virtual time.
  * While the process is paused, nothing in it runs.
  */
-public final class ClientPort implements KeyValueService {
+public final class ClientPort implements ReplicatedStore {
     /** A millisecond in virtual time: a tick is 20 ms. */
     public static final long MILLISECOND = World.TICK / 20;
 

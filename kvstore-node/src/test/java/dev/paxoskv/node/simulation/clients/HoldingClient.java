@@ -1,6 +1,6 @@
 package dev.paxoskv.node.simulation.clients;
 
-import dev.paxoskv.node.replica.KeyValueService.Consistency;
+import dev.paxoskv.node.replica.ReplicatedStore.Consistency;
 import dev.paxoskv.node.service.lock.Claim;
 import dev.paxoskv.node.service.lock.Queues;
 import dev.paxoskv.node.simulation.SeededRandom;

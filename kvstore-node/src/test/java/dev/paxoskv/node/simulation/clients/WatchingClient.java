@@ -5,9 +5,9 @@ import dev.paxoskv.node.simulation.Violation;
 import dev.paxoskv.node.simulation.World;
 import dev.paxoskv.node.simulation.oracles.ReferenceStore;
 import dev.paxoskv.node.statemachine.store.Keys;
-import dev.paxoskv.node.watch.Change;
+import dev.paxoskv.node.watch.KeyChange;
 import dev.paxoskv.node.watch.Item;
-import dev.paxoskv.node.watch.Outbox;
+import dev.paxoskv.node.watch.WatchOutbox;
 import dev.paxoskv.node.watch.ProgressRequest;
 import dev.paxoskv.node.watch.WatchRequest;
 import dev.paxoskv.node.watch.Watcher;
@@ -34,7 +34,7 @@ public final class WatchingClient {
     private long next = 2;
 
     private @Nullable ClientPort port;
-    private @Nullable Outbox<Void> outbox;
+    private @Nullable WatchOutbox<Void> outbox;
     private @Nullable Watcher watcher;
     private boolean reading;
 
@@ -60,7 +60,7 @@ public final class WatchingClient {
     private void connect() {
         ClientPort through = ports.get();
         byte[] from = Operations.bytes(prefix);
-        Outbox<Void> opened = through.watches().open(this::readLater);
+        WatchOutbox<Void> opened = through.watches().open(this::readLater);
         port = through;
         outbox = opened;
         WatchRequest request = new WatchRequest(from, Keys.prefixEnd(from), next, true, true, false, false);
@@ -89,7 +89,7 @@ public final class WatchingClient {
     }
 
     private void read() {
-        Outbox<Void> from = outbox;
+        WatchOutbox<Void> from = outbox;
         for (Item<Void> item = from == null ? null : from.take();
                 from != null && item != null && Objects.equals(from, outbox);
                 item = from.take()) {
@@ -113,7 +113,7 @@ public final class WatchingClient {
     }
 
     private void take(Item.Events<Void> events) {
-        List<Change> changes = new ArrayList<>(events.changes());
+        List<KeyChange> changes = new ArrayList<>(events.changes());
         while (!changes.isEmpty()) {
             long revision = changes.getFirst().version().modRevision();
             Violation.require(revision >= next, "watch once", () -> this + " gets revision " + revision + " twice");
@@ -131,7 +131,7 @@ public final class WatchingClient {
         }
     }
 
-    private String check(Change change) {
+    private String check(KeyChange change) {
         String key = Operations.text(change.key());
         String value = change.version().isTombstone()
                 ? null

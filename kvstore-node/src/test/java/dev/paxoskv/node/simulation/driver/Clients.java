@@ -1,6 +1,6 @@
 package dev.paxoskv.node.simulation.driver;
 
-import dev.paxoskv.node.replica.KeyValueService.Consistency;
+import dev.paxoskv.node.replica.ReplicatedStore.Consistency;
 import dev.paxoskv.node.replica.Replica;
 import dev.paxoskv.node.replica.request.RequestException;
 import dev.paxoskv.node.simulation.SeededRandom;

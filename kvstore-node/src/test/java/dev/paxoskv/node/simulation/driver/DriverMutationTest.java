@@ -40,7 +40,7 @@ class DriverMutationTest {
         return Stream.of(
                 new Defect(
                         "the applier reads the log before it is written",
-                        new Patch("replica/Applier.java", "disk.barrier().join();", ""),
+                        new Patch("replica/ApplyLoop.java", "disk.barrier().join();", ""),
                         2),
                 new Defect(
                         "a checkpoint does not wait for the log",
@@ -96,7 +96,7 @@ class DriverMutationTest {
                 new Defect(
                         "a snapshot does not give the applier its configurations",
                         new Patch(
-                                "replica/Applier.java",
+                                "replica/ApplyLoop.java",
                                 "entryApplier(machine, genesis, header.configurations());",
                                 "entryApplier(machine, genesis, new java.util.TreeMap<>());"),
                         1));
@@ -147,7 +147,7 @@ class DriverMutationTest {
                 new Defect(
                         "a member votes only when a snapshot is loaded",
                         new Patch(
-                                "replica/Applier.java",
+                                "replica/ApplyLoop.java",
                                 "core.report(new Input.Installed(header.slot(), header.configurations()));",
                                 ""),
                         2),

@@ -5,7 +5,7 @@ import static dev.paxoskv.node.simulation.driver.Timeline.SECOND;
 
 import dev.paxoskv.node.paxos.model.Ballot;
 import dev.paxoskv.node.paxos.model.MemberId;
-import dev.paxoskv.node.replica.KeyValueService.Consistency;
+import dev.paxoskv.node.replica.ReplicatedStore.Consistency;
 import dev.paxoskv.node.replica.NodeStatus;
 import dev.paxoskv.node.replica.Replica;
 import dev.paxoskv.node.replica.ReplicaOptions;

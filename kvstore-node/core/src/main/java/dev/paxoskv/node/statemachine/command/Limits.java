@@ -139,8 +139,8 @@ public record Limits(
     }
 
     /** Returns the limits of a command in the log, at a feature level of the cluster. */
-    public Budget commandBudget(int featureLevel) {
-        return new Budget(
+    public CommandBudget commandBudget(int featureLevel) {
+        return new CommandBudget(
                 replyLimit(maxReplyBytes, featureLevel),
                 featureLevel < EXAMINED_KEYS_LEVEL ? Long.MAX_VALUE : maxExaminedKeys,
                 featureLevel < EXAMINED_BYTES_LEVEL ? Long.MAX_VALUE : MAX_EXAMINED_BYTES,
@@ -149,8 +149,8 @@ public record Limits(
     }
 
     /** Returns the limits of a range delete outside a transaction. */
-    public Budget rangeDeleteBudget(int featureLevel) {
-        return new Budget(replyLimit(maxReplyBytes, featureLevel), Long.MAX_VALUE, Long.MAX_VALUE, 0, 0);
+    public CommandBudget rangeDeleteBudget(int featureLevel) {
+        return new CommandBudget(replyLimit(maxReplyBytes, featureLevel), Long.MAX_VALUE, Long.MAX_VALUE, 0, 0);
     }
 
     /** Returns the size of a session's kept replies above which further commands fail, at a feature level of the cluster. */
@@ -163,18 +163,18 @@ public record Limits(
     }
 
     /** Returns the limits of a range of a view. It reads each value once, so the size of the store limits their bytes. */
-    public Budget readBudget() {
+    public CommandBudget readBudget() {
         return readBudget(Long.MAX_VALUE);
     }
 
     /** Returns the limits of a read-only transaction of a view. */
-    public Budget readTxnBudget() {
+    public CommandBudget readTxnBudget() {
         return readBudget(MAX_EXAMINED_BYTES * READ_BYTES_FACTOR);
     }
 
-    private Budget readBudget(long values) {
+    private CommandBudget readBudget(long values) {
         long keys = maxExaminedKeys * READ_FACTOR;
-        return new Budget(maxReadBytes, keys, values, 0, keys / PAST_RANGES_OF_READ);
+        return new CommandBudget(maxReadBytes, keys, values, 0, keys / PAST_RANGES_OF_READ);
     }
 
     /**

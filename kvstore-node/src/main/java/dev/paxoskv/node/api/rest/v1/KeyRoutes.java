@@ -5,7 +5,7 @@ import dev.paxoskv.node.api.rest.request.Parameters;
 import dev.paxoskv.node.api.rest.request.Problem;
 import dev.paxoskv.node.api.rest.request.ProblemException;
 import dev.paxoskv.node.api.rest.request.RequestTarget;
-import dev.paxoskv.node.replica.KeyValueService.Consistency;
+import dev.paxoskv.node.replica.ReplicatedStore.Consistency;
 import dev.paxoskv.node.service.Precondition;
 import dev.paxoskv.node.service.Services;
 import dev.paxoskv.node.service.Written;

@@ -6,7 +6,7 @@ import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
 import dev.paxoskv.node.statemachine.command.KeyValue;
 import dev.paxoskv.node.statemachine.store.Version;
-import dev.paxoskv.node.watch.Change;
+import dev.paxoskv.node.watch.KeyChange;
 import io.vertx.core.buffer.Buffer;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -44,9 +44,9 @@ final class RevisionEvent {
      * @param last whether the event ends with them
      * @return the next part of the event
      */
-    Buffer add(List<Change> changes, boolean last) {
+    Buffer add(List<KeyChange> changes, boolean last) {
         try {
-            for (Change change : changes) {
+            for (KeyChange change : changes) {
                 write(change);
             }
             if (last) {
@@ -68,7 +68,7 @@ final class RevisionEvent {
         return part;
     }
 
-    private void write(Change change) throws IOException {
+    private void write(KeyChange change) throws IOException {
         Version version = change.version();
         json.writeStartObject();
         json.writeStringField("type", version.isTombstone() ? "delete" : "put");

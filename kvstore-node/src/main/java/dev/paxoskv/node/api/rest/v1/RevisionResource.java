@@ -1,6 +1,6 @@
 package dev.paxoskv.node.api.rest.v1;
 
-import dev.paxoskv.client.model.RevisionTime;
+import dev.paxoskv.client.internal.wire.RevisionTime;
 import dev.paxoskv.node.api.rest.request.Exchange;
 import dev.paxoskv.node.api.rest.request.Measured;
 import dev.paxoskv.node.api.rest.request.Problem;

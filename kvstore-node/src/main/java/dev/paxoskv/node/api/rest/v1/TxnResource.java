@@ -4,7 +4,7 @@ import dev.paxoskv.node.api.limits.MemoryLimits;
 import dev.paxoskv.node.api.rest.request.Exchange;
 import dev.paxoskv.node.api.rest.request.Measured;
 import dev.paxoskv.node.api.rest.request.ResourceFilters;
-import dev.paxoskv.node.replica.KeyValueService.Consistency;
+import dev.paxoskv.node.replica.ReplicatedStore.Consistency;
 import dev.paxoskv.node.service.KeyValues;
 import dev.paxoskv.node.service.Services;
 import dev.paxoskv.node.statemachine.command.Operation.Txn;

@@ -8,7 +8,7 @@ import dev.paxoskv.node.service.Subscription;
 import dev.paxoskv.node.service.metrics.RequestMetrics.Outcome;
 import dev.paxoskv.node.statemachine.command.ErrorCode;
 import dev.paxoskv.node.statemachine.command.Reply;
-import dev.paxoskv.node.watch.Change;
+import dev.paxoskv.node.watch.KeyChange;
 import dev.paxoskv.node.watch.WatchRequest;
 import dev.paxoskv.node.watch.Watcher;
 import io.netty.handler.codec.http.HttpHeaderNames;
@@ -84,7 +84,7 @@ final class WatchSending implements Subscription.Client<Void> {
     }
 
     @Override
-    public void events(Watcher watcher, List<Change> changes, long storeRevision) {
+    public void events(Watcher watcher, List<KeyChange> changes, long storeRevision) {
         int from = 0;
         for (int i = 1; i <= changes.size(); i++) {
             long revision = changes.get(from).version().modRevision();
@@ -96,7 +96,7 @@ final class WatchSending implements Subscription.Client<Void> {
     }
 
     @Override
-    public void part(Watcher watcher, List<Change> changes, long revision, boolean last) {
+    public void part(Watcher watcher, List<KeyChange> changes, long revision, boolean last) {
         quiet = false;
         RevisionEvent event = large == null ? new RevisionEvent(revision, subscription.timeOf(revision)) : large;
         large = last ? null : event;

@@ -1,0 +1,13 @@
+package dev.paxoskv.node.cli.bench;
+
+/**
+ * The servers under load. {@link #send} returns at once and completes on a thread of the target. A success never completes
+ * inside the call, so a client may send its next request from the completion. Thread-safe.
+ */
+interface BenchTarget extends AutoCloseable {
+    /** Sends one request of client {@code client}. A client always uses the same endpoint. */
+    void send(int client, BenchOperation operation, Completion completion);
+
+    @Override
+    void close();
+}

@@ -1,0 +1,67 @@
+package dev.paxoskv.node.cli.client;
+
+import dev.paxoskv.client.internal.http.Call;
+import dev.paxoskv.client.internal.http.RestClient;
+import dev.paxoskv.client.internal.wire.RevisionTime;
+import dev.paxoskv.node.cli.common.CommandFailure;
+import dev.paxoskv.node.cli.common.ExitCode;
+import dev.paxoskv.node.input.PointInTime;
+import dev.paxoskv.node.input.Times;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneId;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.ITypeConverter;
+import picocli.CommandLine.TypeConversionException;
+
+/** Points in time on the command line. */
+public final class PointArguments {
+
+    /** The forms of a point, for the help of an option. */
+    public static final String FORMS =
+            "a revision, a time such as 2026-03-01T10:42:00Z, a local time such as 10:42, or a distance such as -5m";
+
+    private PointArguments() {}
+
+    /** Reads the value of an option. Local times are in the time zone of this machine. */
+    public static final class Converter implements ITypeConverter<PointInTime> {
+        @Override
+        public PointInTime convert(String text) {
+            try {
+                return PointInTime.parse(text, Clock.system(ZoneId.systemDefault()));
+            } catch (IllegalArgumentException invalid) {
+                throw new TypeConversionException(invalid.getMessage());
+            }
+        }
+    }
+
+    /** Names the state that a point has selected. The age shows a wrong day or time zone. */
+    public static String describe(PointInTime point, long revision) {
+        String name = "revision " + revision;
+        return switch (point) {
+            case PointInTime.Revision _ -> name;
+            case PointInTime.Time(Instant time) -> name + ", the state at " + Times.withAge(time.toEpochMilli());
+            case PointInTime.Ago(Duration distance) ->
+                describe(new PointInTime.Time(Instant.now().minus(distance)), revision);
+        };
+    }
+
+    /** Returns the revision of a point. Ask once for a command, because a distance means a later time each time. */
+    public static long resolve(RestClient client, PointInTime point) {
+        return resolve(client, point, null);
+    }
+
+    /** The same with another consistency than {@code linearizable}. */
+    public static long resolve(RestClient client, PointInTime point, @Nullable Object consistency) {
+        if (point instanceof PointInTime.Revision(long revision)) {
+            return revision;
+        }
+        Call call = Call.get(RestPaths.REVISION).with("at", point.text()).with("consistency", consistency);
+        long revision = client.send(call, RevisionTime.class).revision();
+        if (revision < 1) {
+            throw new CommandFailure(ExitCode.ERROR, "the node did not name the revision of " + point.text());
+        }
+        return revision;
+    }
+}

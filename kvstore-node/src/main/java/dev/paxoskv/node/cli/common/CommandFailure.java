@@ -1,0 +1,42 @@
+package dev.paxoskv.node.cli.common;
+
+import dev.paxoskv.client.error.LeaseLostException;
+import dev.paxoskv.client.error.NotFoundException;
+import dev.paxoskv.client.error.PaxosKvException;
+import dev.paxoskv.client.error.UnavailableException;
+import dev.paxoskv.client.error.UnknownOutcomeException;
+
+/** Ends a command with an exit code and a message that says what failed and what to do. */
+public final class CommandFailure extends RuntimeException {
+    private final int exitCode;
+
+    public CommandFailure(int exitCode, String message) {
+        // users need the message, not a stack trace
+        super(message, null, false, false);
+        this.exitCode = exitCode;
+    }
+
+    /** Returns the failure for an error of the client. */
+    public static CommandFailure of(PaxosKvException error) {
+        return new CommandFailure(exitCodeOf(error), error.getMessage());
+    }
+
+    private static int exitCodeOf(PaxosKvException error) {
+        return switch (error) {
+            case NotFoundException _ -> ExitCode.NOT_FOUND;
+            case UnavailableException _, LeaseLostException _ -> ExitCode.UNAVAILABLE;
+            case UnknownOutcomeException _
+            when error.status() == 0 || !error.code().isEmpty() -> ExitCode.UNAVAILABLE;
+            default ->
+                switch (error.status()) { // also for the errors of a proxy, which have no code
+                    case 409, 412 -> ExitCode.CONFLICT;
+                    case 503, 504 -> ExitCode.UNAVAILABLE;
+                    default -> ExitCode.ERROR;
+                };
+        };
+    }
+
+    public int exitCode() {
+        return exitCode;
+    }
+}

@@ -1,0 +1,220 @@
+package dev.paxoskv.node.cli.common;
+
+import dev.paxoskv.client.internal.input.InvalidTextException;
+import dev.paxoskv.client.internal.input.TextReader;
+import dev.paxoskv.node.storage.PrivateFiles;
+import java.io.IOException;
+import java.io.StringReader;
+import java.io.Writer;
+import java.nio.channels.Channels;
+import java.nio.channels.FileChannel;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Properties;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Contexts: named settings for the connection to a cluster, in a file that only its owner can read. A setting has the name of
+ * its option without the dashes, such as {@code endpoints}.
+ */
+public final class Contexts {
+    private static final String CURRENT = "current";
+    private static final String PREFIX = "context.";
+    private static final int MAX_CHARS = 4 << 20;
+    private static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]{0,62}");
+
+    private final Path file;
+
+    /** Contexts in this file, which does not have to exist. */
+    public Contexts(Path file) {
+        this.file = file;
+    }
+
+    /** Returns the contexts of the user who runs the command. */
+    public static Contexts ofUser() {
+        String home = System.getenv("XDG_CONFIG_HOME");
+        Path directory =
+                home == null || home.isEmpty() ? Path.of(System.getProperty("user.home"), ".config") : Path.of(home);
+        return new Contexts(directory.resolve("paxoskv").resolve("contexts.properties"));
+    }
+
+    /** Returns the names of all contexts. */
+    public List<String> names() {
+        Set<String> names = new TreeSet<>();
+        for (String key : read().stringPropertyNames()) {
+            if (key.startsWith(PREFIX) && key.lastIndexOf('.') > PREFIX.length()) {
+                names.add(key.substring(PREFIX.length(), key.lastIndexOf('.')));
+            }
+        }
+        return List.copyOf(names);
+    }
+
+    /** Returns the name of the current context, or null if there is none. */
+    public @Nullable String current() {
+        return read().getProperty(CURRENT);
+    }
+
+    /** Returns the settings of a context. */
+    public Map<String, String> settings(String name) {
+        Properties all = read();
+        Map<String, String> settings = new TreeMap<>();
+        String prefix = PREFIX + name + ".";
+        for (String key : all.stringPropertyNames()) {
+            if (key.startsWith(prefix) && key.indexOf('.', prefix.length()) < 0) {
+                settings.put(key.substring(prefix.length()), all.getProperty(key));
+            }
+        }
+        if (settings.isEmpty()) {
+            throw missing(name, ExitCode.NOT_FOUND);
+        }
+        return settings;
+    }
+
+    /** Returns the current context for a connection, or null. Reports the name of each ignored line, and a message. */
+    @Nullable String usableCurrent(BiConsumer<String, String> ignored) {
+        Properties all = read();
+        for (String key : all.stringPropertyNames()) {
+            if (!key.equals(CURRENT) && !key.startsWith(PREFIX)) {
+                ignored.accept(key, file + ": unknown setting " + key + "; expected current or context.NAME.SETTING");
+            }
+        }
+        return all.getProperty(CURRENT);
+    }
+
+    /** Returns the settings of a context for a connection. Reports ignored lines likewise. */
+    Map<String, String> usableSettings(String name, BiConsumer<String, String> ignored) {
+        read(key -> ignored.accept(key, file + ": " + key + " is set twice; remove the first line, which is ignored"));
+        Map<String, String> settings = settings(name);
+        for (String setting : settings.keySet()) {
+            if (!Settings.NAMES.contains(setting)) {
+                ignored.accept(
+                        setting,
+                        file + ": unknown setting " + PREFIX + name + "." + setting + "; expected one of "
+                                + String.join(", ", Settings.NAMES));
+            }
+        }
+        settings.values().removeIf(String::isEmpty);
+        return settings;
+    }
+
+    static CommandFailure missing(String name, int exitCode) {
+        return new CommandFailure(
+                exitCode, "there is no context \"" + name + "\"; 'paxoskv context list' shows all contexts");
+    }
+
+    /** Changes settings of a context. An empty value removes the setting. The first context becomes the current one. */
+    public void set(String name, Map<String, String> settings) {
+        if (!NAME.matcher(name).matches()) {
+            throw new CommandFailure(
+                    ExitCode.USAGE,
+                    "invalid context name \"" + name
+                            + "\": expected up to 63 letters, digits, dots, dashes and underscores");
+        }
+        change(all -> {
+            settings.forEach((setting, value) -> {
+                if (value.isEmpty()) {
+                    all.remove(PREFIX + name + "." + setting);
+                } else {
+                    all.setProperty(PREFIX + name + "." + setting, value);
+                }
+            });
+            if (all.stringPropertyNames().stream().anyMatch(key -> key.startsWith(PREFIX + name + "."))) {
+                all.putIfAbsent(CURRENT, name);
+            } else {
+                all.remove(CURRENT, name); // without settings, there is no context
+            }
+        });
+    }
+
+    /** Makes a context the current one. */
+    public void use(String name) {
+        settings(name);
+        change(all -> all.setProperty(CURRENT, name));
+    }
+
+    /** Deletes a context. */
+    public void delete(String name) {
+        List<String> settings = new ArrayList<>(settings(name).keySet());
+        change(all -> {
+            settings.forEach(setting -> all.remove(PREFIX + name + "." + setting));
+            all.remove(CURRENT, name);
+        });
+    }
+
+    private Properties read() {
+        return read(_ -> {});
+    }
+
+    private Properties read(Consumer<String> duplicates) {
+        Properties all = new Properties() {
+            @Override
+            public synchronized @Nullable Object put(Object key, Object value) {
+                if (containsKey(key)) {
+                    duplicates.accept(key.toString());
+                }
+                return super.put(key, value);
+            }
+        };
+        try {
+            all.load(new StringReader(TextReader.readString(file, MAX_CHARS)));
+        } catch (NoSuchFileException _) {
+            return new Properties();
+        } catch (InvalidTextException e) {
+            throw new CommandFailure(ExitCode.ERROR, "cannot read the contexts: " + e.getMessage());
+        } catch (IOException e) {
+            throw unreadable(Causes.of(e));
+        } catch (IllegalArgumentException e) {
+            throw unreadable(String.valueOf(e.getMessage()));
+        }
+        Properties trimmed = new Properties();
+        for (String key : all.stringPropertyNames()) {
+            trimmed.setProperty(key, Settings.trimmed(key.substring(key.lastIndexOf('.') + 1), all.getProperty(key)));
+        }
+        return trimmed;
+    }
+
+    private CommandFailure unreadable(String cause) {
+        return new CommandFailure(ExitCode.ERROR, "cannot read the contexts in " + file + ": " + cause);
+    }
+
+    /** Replaces the file as a whole. Another command that changes it at the same time waits. */
+    private void change(Consumer<Properties> change) {
+        Path next = file.resolveSibling(file.getFileName() + ".new");
+        try {
+            PrivateFiles.createDirectories(file.resolveSibling("").toAbsolutePath());
+            try (FileChannel lock = PrivateFiles.open(
+                    file.resolveSibling(file.getFileName() + ".lock"),
+                    Set.of(StandardOpenOption.CREATE, StandardOpenOption.WRITE))) {
+                lock.lock();
+                Properties all = read();
+                change.accept(all);
+                Files.deleteIfExists(next);
+                write(next, all);
+                Files.move(next, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+            }
+        } catch (IOException e) {
+            throw new CommandFailure(ExitCode.ERROR, "cannot write the contexts in " + file + ": " + Causes.of(e));
+        }
+    }
+
+    private static void write(Path file, Properties all) throws IOException {
+        try (FileChannel channel =
+                        PrivateFiles.open(file, Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE));
+                Writer out = Channels.newWriter(channel, StandardCharsets.UTF_8)) {
+            all.store(out, "Contexts of the paxoskv command. Change them with 'paxoskv context'.");
+        }
+    }
+}

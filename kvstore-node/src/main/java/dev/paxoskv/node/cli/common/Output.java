@@ -1,0 +1,98 @@
+package dev.paxoskv.node.cli.common;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.util.List;
+import java.util.function.Supplier;
+import picocli.CommandLine.Option;
+
+/** The option {@code -o}: prints the results of all commands in the same formats. Used by one thread. */
+public final class Output {
+    /** The output format of results. */
+    public enum Format {
+        TABLE,
+        WIDE,
+        JSON,
+        YAML,
+        RAW
+    }
+
+    @Option(
+            names = {"-o", "--output"},
+            paramLabel = "FORMAT",
+            defaultValue = "table",
+            description = "table; wide: more columns; json; yaml; raw: only values, for scripts"
+                    + " (default: ${DEFAULT-VALUE}).")
+    private Format format = Format.TABLE;
+
+    private boolean continued;
+
+    /** Returns whether the user wants to see more columns. */
+    public boolean isWide() {
+        return format == Format.WIDE;
+    }
+
+    public boolean isRaw() {
+        return format == Format.RAW;
+    }
+
+    /** Returns whether the format is for people. */
+    public boolean isText() {
+        return format == Format.TABLE || isWide();
+    }
+
+    private boolean isData() {
+        return format == Format.JSON || format == Format.YAML;
+    }
+
+    /**
+     * Prints one result. Call it again for each result of a list.
+     *
+     * @param text a line for people
+     * @param raw the value alone
+     * @param json the result for programs
+     */
+    public void print(Console console, String text, String raw, Supplier<? extends JsonNode> json) {
+        switch (format) {
+            case TABLE, WIDE -> console.out().println(text);
+            case RAW -> console.out().println(raw);
+            case JSON -> console.out().println(json.get());
+            case YAML -> printYaml(console, json.get());
+        }
+    }
+
+    /** Prints lines that are the same for people and for scripts. */
+    public void print(Console console, List<String> lines, Supplier<? extends JsonNode> json) {
+        if (isData()) {
+            print(console, "", "", json);
+        } else {
+            lines.forEach(console.out()::println);
+        }
+    }
+
+    /** Prints a table. In the raw format, it has no header, and tabs separate the cells. */
+    public void print(Console console, TextTable table, Supplier<? extends JsonNode> json) {
+        switch (format) {
+            case TABLE -> console.out().print(table.narrow());
+            case WIDE -> console.out().print(table);
+            case RAW -> console.out().print(table.cells());
+            case JSON -> console.out().println(json.get());
+            case YAML -> printYaml(console, json.get());
+        }
+    }
+
+    /** Prints bytes unchanged, with a line end. */
+    public static void printBytes(Console console, byte[] bytes) {
+        console.out().writeBytes(bytes);
+        console.out().println();
+    }
+
+    private void printYaml(Console console, JsonNode document) {
+        if (continued) {
+            console.out().println("---");
+        }
+        continued = true;
+        console.out().writeBytes(Yaml.print(document).getBytes(UTF_8));
+    }
+}

@@ -1,5 +1,0 @@
-/** The common parts of all commands: streams, exit codes, failures, tables. */
-@NullMarked
-package dev.paxoskv.node.cli.console;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,380 @@
+package dev.paxoskv.node.replica;
+
+import dev.paxoskv.node.apply.EntryApplier;
+import dev.paxoskv.node.codec.OperationCodec;
+import dev.paxoskv.node.paxos.Input;
+import dev.paxoskv.node.paxos.Recovered;
+import dev.paxoskv.node.paxos.model.AcceptedEntry;
+import dev.paxoskv.node.paxos.model.Configuration;
+import dev.paxoskv.node.paxos.model.Genesis;
+import dev.paxoskv.node.replica.ApplyJobs.Job;
+import dev.paxoskv.node.replica.core.ChosenQueue;
+import dev.paxoskv.node.replica.core.ChosenQueue.Chosen;
+import dev.paxoskv.node.replica.core.CoreLoop;
+import dev.paxoskv.node.replica.core.DiskWriter;
+import dev.paxoskv.node.replica.request.Failures;
+import dev.paxoskv.node.replica.thread.Worker;
+import dev.paxoskv.node.snapshot.SnapshotException;
+import dev.paxoskv.node.snapshot.SnapshotHeader;
+import dev.paxoskv.node.statemachine.ReadView;
+import dev.paxoskv.node.statemachine.StateMachine;
+import dev.paxoskv.node.statemachine.store.DamagedStateException;
+import dev.paxoskv.node.storage.NodeStorage;
+import dev.paxoskv.node.storage.StorageException;
+import java.io.IOException;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import org.jboss.logging.Logger;
+
+/**
+ * The applier thread: applies chosen entries in slot order and publishes the state for readers. It also reports the
+ * results of this node's commands to the core, and deletes compacted versions.
+ *
+ * <p>A damaged log entry blocks it until the core has repaired the entry from another member. While the state itself is
+ * damaged, the applier waits for a replacement ({@link StateRepair}). It also loads the state ({@link StateLoad}).
+ */
+final class ApplyLoop implements Worker.Task {
+    private static final Logger LOG = Logger.getLogger(ApplyLoop.class);
+
+    private static final int GROUP_BYTES = 1 << 20;
+    private static final int COMPACTION_SLICE = 2_000;
+
+    /** The members compare their digests at multiples of this slot. */
+    static final int DIGEST_EVERY = 1024;
+
+    /** The pause before it checks a slot again that is being repaired. */
+    private static final long REPAIR_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
+
+    private final NodeStorage storage;
+    private final ChosenQueue queue;
+    private final DiskWriter disk;
+    private final Checkpointer checkpoints;
+    private final Installer installer;
+    private final StateRepair repair;
+    private final StateLoad load;
+    private final Genesis genesis;
+    private final Snapshots snapshots;
+    private final AppliedLog log;
+    private final CoreLoop core;
+    private final ApplyJobs jobs;
+    private final ResultReporter results;
+    private volatile StateMachine machine;
+    private final SortedMap<Long, Configuration> configurationsAtStart;
+    private EntryApplier entryApplier;
+    private boolean compacting = true;
+    private long applied;
+
+    /**
+     * The last slot whose entry was read. It is below {@link #applied} only after a start, if the log's record of the chosen
+     * prefix lags behind the applied state. The slots between them are read again for their configurations.
+     */
+    private long met;
+
+    /**
+     * Creates an applier that continues after the applied state.
+     *
+     * @param storage the node's data
+     * @param machine the state machine on the stored state
+     * @param queue the chosen entries
+     * @param disk the writes that a read of the log must wait for
+     * @param checkpoints makes the applied state durable
+     * @param installer replaces the state
+     * @param repair gets another state if this one is damaged
+     * @param genesis the genesis of the cluster
+     * @param recovered the recovered state of the log
+     * @param snapshots the open captures
+     * @param log gets to know the hashes of applied slots
+     * @param core gets to know what is applied
+     * @param listener receives events
+     */
+    ApplyLoop(
+            NodeStorage storage,
+            StateMachine machine,
+            ChosenQueue queue,
+            DiskWriter disk,
+            Checkpointer checkpoints,
+            Installer installer,
+            StateRepair repair,
+            Genesis genesis,
+            Recovered recovered,
+            Snapshots snapshots,
+            AppliedLog log,
+            CoreLoop core,
+            ReplicaListener listener) {
+        this.storage = storage;
+        this.machine = machine;
+        this.queue = queue;
+        this.disk = disk;
+        this.checkpoints = checkpoints;
+        this.installer = installer;
+        this.repair = repair;
+        this.load = new StateLoad(core, storage.isLoaded());
+        this.snapshots = snapshots;
+        this.log = log;
+        log.applied(machine.appliedSlot(), machine.chainHash());
+        this.core = core;
+        this.jobs = new ApplyJobs(queue);
+        this.results = new ResultReporter(storage.member(), () -> this.machine, core, listener);
+        this.applied = machine.appliedSlot();
+        this.met = Math.min(applied, recovered.chosenUpTo());
+        this.genesis = genesis;
+        this.configurationsAtStart = recovered.configurations().headMap(met + 1);
+        this.entryApplier = entryApplier(machine, genesis, configurationsAtStart);
+    }
+
+    private static EntryApplier entryApplier(
+            StateMachine machine, Genesis genesis, SortedMap<Long, Configuration> configurations) {
+        return new EntryApplier(machine, genesis, configurations, command -> OperationCodec.decode(command.payload()));
+    }
+
+    /** The state after the last completed group of slots. Thread-safe. */
+    ReadView view() {
+        return machine.view();
+    }
+
+    StateLoad load() {
+        return load;
+    }
+
+    /** Ends a load, an installation or a replay early, because the node stops. Thread-safe. */
+    void stop() {
+        installer.stop();
+    }
+
+    /** Captures the state as soon as possible. Thread-safe. */
+    CompletableFuture<Capture> capture() {
+        CompletableFuture<Capture> made = new CompletableFuture<>();
+        if (!storage.isLoaded()) {
+            made.completeExceptionally(Failures.notServing(Failures.LOADING));
+        } else {
+            jobs.add(new Job.MakeCapture(made));
+        }
+        return made;
+    }
+
+    /** Replaces the state with another member's snapshot, unless this node has caught up by itself. Thread-safe. */
+    void install(StagedSnapshot snapshot) {
+        jobs.add(new Job.Install(snapshot));
+    }
+
+    @Override
+    public void wake() {
+        jobs.wake();
+    }
+
+    @Override
+    public void ended() {
+        jobs.close();
+    }
+
+    @Override
+    public void runOnce(long waitNanos) {
+        try {
+            if (!storage.isLoaded()) {
+                loadAtStart();
+            } else if (repair.isNeeded()) {
+                awaitRepair(waitNanos);
+            } else {
+                doJobs(0);
+                applyOnce(waitNanos);
+            }
+        } catch (DamagedStateException damage) {
+            if (!repair.isNeeded()) {
+                throw damage;
+            }
+        } catch (CancellationException canceled) {
+            if (!installer.isStopping()) {
+                throw canceled;
+            }
+        }
+    }
+
+    private void loadAtStart() {
+        long begun = System.nanoTime();
+        machine = installer.load(machine);
+        entryApplier = entryApplier(machine, genesis, configurationsAtStart);
+        load.published();
+        LOG.infof(
+                "loaded the state up to log index %d in %d ms",
+                applied, TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - begun));
+    }
+
+    private void awaitRepair(long waitNanos) {
+        load.damaged();
+        doJobs(waitNanos);
+        repair.proceed();
+        checkpoints.saveLogIfDue();
+        snapshots.closeUnused();
+    }
+
+    private void doJobs(long waitNanos) {
+        for (Job job : jobs.take(waitNanos)) {
+            switch (job) {
+                case Job.MakeCapture(CompletableFuture<Capture> made) -> makeCapture(made);
+                case Job.Install(StagedSnapshot snapshot) -> installNow(snapshot);
+            }
+        }
+    }
+
+    private void applyOnce(long waitNanos) {
+        if (repair.isNeeded()) {
+            return; // an installed state was damaged
+        }
+        ChosenQueue.Taken taken = queue.take(met, compacting || load.isRunning() ? 0 : waitNanos);
+        long begun = System.nanoTime();
+        long firstQueued = taken.entries().isEmpty()
+                ? taken.chosenUpTo() + 1
+                : taken.entries().getFirst().slot();
+        if (applyFromLog(firstQueued - 1)) {
+            applyGroups(taken.entries());
+        } else {
+            LockSupport.parkNanos(REPAIR_NANOS);
+        }
+        load.applied(System.nanoTime() - begun);
+        compacting = machine.compactStep(COMPACTION_SLICE);
+        if (compacting) {
+            checkpoints.compacted();
+        }
+        checkpoints.runIfDue(machine);
+        checkpoints.tidy(met);
+        snapshots.closeUnused();
+    }
+
+    private void makeCapture(CompletableFuture<Capture> made) {
+        if (repair.isNeeded()) {
+            made.completeExceptionally(Failures.notServing(Failures.REPAIRING));
+        } else if (met < applied) {
+            made.completeExceptionally(Failures.notServing("the node is repairing its log"));
+        } else {
+            made.complete(new Capture(machine.capture(), entryApplier.configurationsNeededBehind(applied)));
+        }
+    }
+
+    private void installNow(StagedSnapshot snapshot) {
+        try (snapshot) {
+            SnapshotHeader header = snapshot.header();
+            if (canReplace(applied, header.slot())) {
+                installer.install(machine, snapshot);
+                load.begin();
+                core.report(new Input.Installed(header.slot(), header.configurations())); // it votes from here on
+                StateMachine installed = installer.load(machine);
+                applied = header.slot();
+                log.applied(applied, installed.chainHash());
+                machine = installed;
+                load.published();
+                met = applied;
+                entryApplier = entryApplier(machine, genesis, header.configurations());
+                queue.installed(applied);
+                repair.ended();
+                LOG.infof("installed the state up to log index %d from another member", applied);
+                results.installed(header);
+                return;
+            }
+        } catch (IOException | SnapshotException | DamagedStateException unusable) {
+            LOG.warnf("cannot use the fetched snapshot: %s", unusable.getMessage());
+        }
+        notInstalled();
+    }
+
+    /** Whether a snapshot up to this slot could replace the current state. Thread-safe. */
+    boolean canInstall(long slot) {
+        return canReplace(machine.appliedSlot(), slot);
+    }
+
+    private boolean canReplace(long appliedSlot, long slot) {
+        return repair.isNeeded() ? repair.accepts(slot, appliedSlot) : slot > appliedSlot;
+    }
+
+    /** No snapshot was fetched or installed: the core asks for another one if it is still needed. Thread-safe. */
+    void notInstalled() {
+        repair.ended();
+        core.report(new Input.InstallFailed());
+    }
+
+    /**
+     * Applies entries that did not fit into the queue, or were chosen before this process started. Returns false if it has
+     * to wait.
+     */
+    private boolean applyFromLog(long upTo) {
+        if (met < upTo) {
+            // a chosen entry may still be in the queue of the disk; until it is written, the log may have an older
+            // ballot's
+            // value
+            disk.barrier().join();
+        }
+        while (met < upTo) {
+            if (installer.isStopping()) {
+                return false;
+            }
+            List<AcceptedEntry> page = storage.log().read(met + 1, GROUP_BYTES, upTo);
+            if (page.isEmpty()) {
+                requireRepair(met + 1);
+                return false;
+            }
+            applyGroups(page.stream()
+                    .map(entry -> new Chosen(entry.slot(), entry.entry()))
+                    .toList());
+        }
+        return true;
+    }
+
+    private void requireRepair(long slot) {
+        if (!storage.log().isDamaged(slot)) {
+            throw new StorageException("log entry " + slot + " is committed, but missing in the log of this node."
+                    + " The data directory is damaged: replace the member");
+        }
+        core.report(new Input.Damaged(slot));
+    }
+
+    private void applyGroups(List<Chosen> entries) {
+        long bytes = 0;
+        for (Chosen chosen : entries) {
+            if (chosen.slot() <= applied) {
+                meetAgain(chosen);
+                continue;
+            }
+            int size = chosen.entry().size();
+            entryApplier.apply(chosen.slot(), chosen.entry(), results);
+            applied = chosen.slot();
+            met = applied;
+            checkpoints.applied(applied, size);
+            bytes += size;
+            if (bytes >= GROUP_BYTES || applied % DIGEST_EVERY == 0) {
+                finishGroup();
+                bytes = 0;
+            }
+        }
+        finishGroup();
+    }
+
+    private void meetAgain(Chosen chosen) {
+        if (chosen.slot() > met) {
+            met = chosen.slot();
+            entryApplier.recall(met, chosen.entry());
+        }
+    }
+
+    private void finishGroup() {
+        if (applied == machine.appliedSlot()) {
+            return;
+        }
+        log.applied(applied, machine.chainHash());
+        machine.finishSlot(applied);
+        results.finished(applied);
+        if (applied % DIGEST_EVERY == 0) {
+            core.report(new Input.Digest(applied, machine.chainHash()));
+        }
+        checkpoints.runIfDue(machine); // a node that catches up must not keep everything in memory
+    }
+
+    /** Starts to make the applied state durable, if the log is durable. Runs after the end of the applier's thread. */
+    CompletableFuture<Void> checkpointAtEnd() {
+        return repair.isNeeded() || !storage.isLoaded()
+                ? CompletableFuture.completedFuture(null)
+                : checkpoints.begin(machine);
+    }
+}

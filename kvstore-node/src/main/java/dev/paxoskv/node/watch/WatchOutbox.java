@@ -1,0 +1,226 @@
+package dev.paxoskv.node.watch;
+
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The queue of one client, in order. The feed adds events, and the client's interface adds its own messages and removes
+ * everything as fast as the client reads.
+ *
+ * <p>The size of the events is limited. A watcher whose events do not fit is lagging: it gets them again, from the store,
+ * when there is space. The {@link Backlog} limits the events of all clients together.
+ *
+ * @param <M> the interface's own messages
+ */
+public final class WatchOutbox<M> {
+    private static final long MOST_BYTES = 1 << 20;
+
+    private final Runnable wake;
+    private final Consumer<Watcher> resume;
+    private final Counts counts;
+    private final Backlog backlog;
+    private final ArrayDeque<Entry<M>> entries = new ArrayDeque<>();
+    private List<Watcher> behind = new ArrayList<>();
+    private long bytes;
+    private long lastRead = System.nanoTime();
+    private boolean drained = true;
+    private boolean closed;
+
+    private record Entry<M>(Item<M> item, long bytes) {}
+
+    /**
+     * Creates an empty outbox.
+     *
+     * @param wake called when there is something to take again, on any thread; must not block
+     * @param resume receives lagging watchers as soon as there is space
+     * @param backlog counts the events of all clients
+     */
+    WatchOutbox(Runnable wake, Consumer<Watcher> resume, Counts counts, Backlog backlog) {
+        this.backlog = backlog;
+        this.counts = counts;
+        this.wake = wake;
+        this.resume = resume;
+    }
+
+    /** Adds a message of the client's interface. */
+    public void add(M message) {
+        put(new Item.Message<>(message));
+    }
+
+    void large(LargeRevision revision) {
+        put(new Item.Large<>(revision));
+    }
+
+    void canceled(Watcher watcher, long compactRevision, String reason) {
+        counts.canceled().increment();
+        put(new Item.Canceled<>(watcher, compactRevision, reason));
+    }
+
+    void report(ProgressRequest request, long revision) {
+        put(new Item.Progress<>(request, revision));
+    }
+
+    void end() {
+        put(new Item.End<>());
+    }
+
+    private void put(Item<M> item) {
+        boolean first;
+        synchronized (this) {
+            first = append(item, 0);
+        }
+        if (first) {
+            wake.run();
+        }
+    }
+
+    /** Adds events, unless the watcher was closed. Returns false if there is no space for them. */
+    boolean offer(Watcher watcher, List<KeyChange> changes, long revision) {
+        long size = 0;
+        for (KeyChange change : changes) {
+            size += change.bytes();
+        }
+        boolean first = false;
+        boolean accepted;
+        synchronized (this) {
+            accepted = closed || bytes == 0 || (bytes < MOST_BYTES && !backlog.isFull());
+            if (accepted && !closed && !watcher.isClosed()) {
+                watcher.delivered(
+                        changes.getFirst().version().modRevision(),
+                        changes.getLast().version().modRevision());
+                backlog.add(changes);
+                first = append(new Item.Events<>(watcher, changes, revision), size);
+            }
+        }
+        if (first) {
+            wake.run();
+        }
+        backlog.limit();
+        return accepted;
+    }
+
+    /** Returns whether the client has to be told. */
+    private boolean append(Item<M> item, long size) {
+        if (closed) {
+            return false;
+        }
+        entries.add(new Entry<>(item, size));
+        bytes += size;
+        return wakes();
+    }
+
+    private boolean wakes() {
+        boolean first = drained;
+        drained = false;
+        if (first) {
+            lastRead = System.nanoTime();
+        }
+        return first;
+    }
+
+    /** The watcher whose events come next; null if there is no item, or one of another kind. */
+    public synchronized @Nullable Watcher nextWatcher() {
+        Entry<M> next = entries.peek();
+        return switch (next == null ? null : next.item) {
+            case Item.Events<M> events -> events.watcher();
+            case Item.Large<M>(LargeRevision large) -> large.watcher();
+            case null -> null;
+            case Item<M> _ -> null;
+        };
+    }
+
+    /** Returns the next item. After null, {@code wake} is called when there is one. */
+    public @Nullable Item<M> take() {
+        Entry<M> next;
+        List<Watcher> resumed = List.of();
+        synchronized (this) {
+            next = entries.poll();
+            if (next == null) {
+                assert bytes == 0 : "an empty outbox counts " + bytes + " bytes";
+                drained = true;
+            } else {
+                bytes -= next.bytes;
+                lastRead = System.nanoTime();
+                forget(next);
+            }
+            if (!behind.isEmpty() && hasRoom()) {
+                resumed = behind;
+                behind = new ArrayList<>();
+            }
+        }
+        resumed.forEach(resume);
+        if (next != null && next.item instanceof Item.Events<M> events) {
+            counts.events().add(events.changes().size());
+        }
+        return next == null ? null : next.item;
+    }
+
+    private void forget(Entry<M> entry) {
+        if (entry.item instanceof Item.Events<M> events) {
+            backlog.remove(events.changes());
+        }
+    }
+
+    private boolean hasRoom() {
+        return bytes == 0 || (bytes <= MOST_BYTES / 2 && !backlog.isFull());
+    }
+
+    /** A watcher is lagging: it continues as soon as there is space. */
+    void fellBehind(Watcher watcher) {
+        synchronized (this) {
+            if (closed) {
+                return;
+            }
+            if (!hasRoom()) {
+                behind.add(watcher);
+                return;
+            }
+        }
+        resume.accept(watcher);
+    }
+
+    /** The client has disconnected. */
+    synchronized void close() {
+        closed = true;
+        entries.forEach(this::forget);
+        entries.clear();
+        behind.clear();
+        bytes = 0;
+    }
+
+    /** The items that wait, in order; only an end if it has dropped some. */
+    synchronized List<Item<M>> waiting() {
+        return closed
+                ? List.of(new Item.End<>())
+                : entries.stream().map(Entry::item).toList();
+    }
+
+    /** Whether events are waiting. */
+    synchronized boolean hasEvents() {
+        return bytes > 0;
+    }
+
+    /** Since when the client has read nothing, if events are waiting. */
+    synchronized long lastRead() {
+        return lastRead;
+    }
+
+    /** Removes everything: the client must start again. */
+    void overflow() {
+        boolean first;
+        synchronized (this) {
+            if (closed) {
+                return;
+            }
+            close();
+            entries.add(new Entry<>(new Item.End<>(), 0));
+            first = wakes();
+        }
+        if (first) {
+            wake.run();
+        }
+    }
+}

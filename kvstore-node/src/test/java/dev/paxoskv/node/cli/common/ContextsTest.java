@@ -1,0 +1,82 @@
+package dev.paxoskv.node.cli.common;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Map;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class ContextsTest {
+    @TempDir
+    Path directory;
+
+    private Path file;
+    private Contexts contexts;
+
+    @BeforeEach
+    void open() {
+        file = directory.resolve("new/contexts.properties");
+        contexts = new Contexts(file);
+    }
+
+    @Test
+    void aContextKeepsItsSettings() {
+        contexts.set("a.b", Map.of("endpoints", "http://x:1,http://y:2", "cacert", "/a=b \\ c"));
+        contexts.set("a", Map.of("endpoints", "http://z:3"));
+        contexts.set("a.b", Map.of("endpoints", "http://w:4"));
+
+        assertThat(contexts.names()).containsExactly("a", "a.b");
+        assertThat(contexts.settings("a.b")).isEqualTo(Map.of("endpoints", "http://w:4", "cacert", "/a=b \\ c"));
+        assertThat(contexts.settings("a")).isEqualTo(Map.of("endpoints", "http://z:3"));
+        contexts.set("a.b", Map.of("cacert", ""));
+        assertThat(contexts.settings("a.b")).containsOnlyKeys("endpoints");
+    }
+
+    @Test
+    void theFirstContextIsTheCurrentOneUntilAnotherIsUsed() {
+        assertThat(contexts.current()).isNull();
+        contexts.set("a", Map.of("endpoints", "http://x:1"));
+        contexts.set("b", Map.of("endpoints", "http://y:2"));
+        assertThat(contexts.current()).isEqualTo("a");
+
+        contexts.use("b");
+        assertThat(contexts.current()).isEqualTo("b");
+        contexts.delete("b");
+        assertThat(contexts.current()).isNull();
+        assertThat(contexts.names()).containsExactly("a");
+    }
+
+    @Test
+    void aContextWithoutSettingsIsNotTheCurrentOne() {
+        contexts.set("a", Map.of("endpoints", "http://x:1"));
+        contexts.set("a", Map.of("endpoints", ""));
+        assertThat(contexts.current()).isNull();
+
+        contexts.set("b", Map.of("endpoints", "http://y:2"));
+        assertThat(contexts.current()).isEqualTo("b");
+    }
+
+    @Test
+    void aMissingContextAndAnInvalidNameAreRejected() {
+        contexts.set("a", Map.of("endpoints", "http://x:1"));
+
+        assertThatThrownBy(() -> contexts.use("b")).hasMessageContaining("no context \"b\"");
+        assertThatThrownBy(() -> contexts.delete("b")).hasMessageContaining("no context \"b\"");
+        assertThatThrownBy(() -> contexts.set("a b", Map.of("endpoints", "http://x:1")))
+                .hasMessageContaining("invalid context name \"a b\"");
+        assertThat(contexts.current()).isEqualTo("a");
+    }
+
+    @Test
+    void onlyTheOwnerCanReadTheFile() throws Exception {
+        contexts.set("a", Map.of("endpoints", "http://x:1"));
+
+        assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file)))
+                .isEqualTo("rw-------");
+    }
+}

@@ -1,4 +1,0 @@
-@NullMarked
-package dev.paxoskv.node.cli.console;
-
-import org.jspecify.annotations.NullMarked;
