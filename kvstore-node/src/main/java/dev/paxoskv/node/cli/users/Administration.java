@@ -8,6 +8,7 @@ import dev.paxoskv.node.cli.client.EndpointOptions;
 import dev.paxoskv.node.cli.client.Received;
 import dev.paxoskv.node.cli.common.Console;
 import dev.paxoskv.node.cli.common.ExitCode;
+import dev.paxoskv.node.cli.console.CommandFailure;
 import java.util.List;
 import java.util.function.Consumer;
 
@@ -19,6 +20,14 @@ record Administration(Console console) {
         try (RestClient client = endpoints.connect()) {
             return Received.of(client.send(call), type);
         }
+    }
+
+    /** Checks a name for the path of a change. A node normalizes paths, so revoking the role ".." would delete the user. */
+    static String checked(String name) {
+        if (name.isEmpty() || name.equals(".") || name.equals("..")) {
+            throw new CommandFailure(ExitCode.ERROR, "invalid name '" + name + "': it must not be empty, '.' or '..'");
+        }
+        return name;
     }
 
     int print(List<String> lines) {

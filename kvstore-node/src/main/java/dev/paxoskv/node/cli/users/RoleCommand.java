@@ -1,5 +1,7 @@
 package dev.paxoskv.node.cli.users;
 
+import static dev.paxoskv.node.cli.users.Administration.checked;
+
 import dev.paxoskv.client.PaxosKvClient;
 import dev.paxoskv.client.internal.http.Call;
 import dev.paxoskv.client.model.Bytes;
@@ -59,7 +61,7 @@ public final class RoleCommand {
             if (key == null && prefix == null && start == null) {
                 throw new CommandFailure(ExitCode.USAGE, "no keys: give KEY, --prefix, or --start and --end");
             }
-            return Call.write(method, path(role) + "/permissions")
+            return Call.write(method, path(checked(role)) + "/permissions")
                     .with("key", PrefixOption.key(key, prefix))
                     .with("prefix", PrefixOption.prefix(key, prefix))
                     .with("start", start)
@@ -87,7 +89,7 @@ public final class RoleCommand {
             description = "Delete a role, and revoke it from all users.",
             footer = {"", "Example:", "  paxoskv role delete app"})
     int delete(@Mixin EndpointOptions endpoints, @Parameters(paramLabel = "NAME") String name) {
-        return admin.change(endpoints, client -> client.auth().deleteRole(name), "deleted role " + name);
+        return admin.change(endpoints, client -> client.auth().deleteRole(checked(name)), "deleted role " + name);
     }
 
     @Command(

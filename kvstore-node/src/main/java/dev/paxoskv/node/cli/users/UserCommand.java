@@ -1,5 +1,7 @@
 package dev.paxoskv.node.cli.users;
 
+import static dev.paxoskv.node.cli.users.Administration.checked;
+
 import dev.paxoskv.client.PaxosKvClient;
 import dev.paxoskv.client.internal.http.Call;
 import dev.paxoskv.client.internal.http.UserPassword;
@@ -70,7 +72,7 @@ public final class UserCommand {
             description = "Delete a user.",
             footer = {"", "Example:", "  paxoskv user delete alice"})
     int delete(@Mixin EndpointOptions endpoints, @Parameters(paramLabel = "NAME") String name) {
-        return admin.change(endpoints, client -> client.auth().deleteUser(name), "deleted user " + name);
+        return admin.change(endpoints, client -> client.auth().deleteUser(checked(name)), "deleted user " + name);
     }
 
     @Command(
@@ -91,7 +93,7 @@ public final class UserCommand {
         UserPassword changed = isName ? new UserPassword(user, source.read(console, user)) : UserPassword.split(user);
         return admin.change(
                 endpoints,
-                client -> client.auth().setPassword(changed.user(), changed.password()),
+                client -> client.auth().setPassword(checked(changed.user()), changed.password()),
                 "changed the password of user " + changed.user());
     }
 
@@ -125,7 +127,9 @@ public final class UserCommand {
             @Parameters(index = "0", paramLabel = "NAME") String name,
             @Parameters(index = "1", paramLabel = "ROLE") String role) {
         return admin.change(
-                endpoints, client -> client.auth().grantRole(name, role), "granted role " + role + " to user " + name);
+                endpoints,
+                client -> client.auth().grantRole(checked(name), checked(role)),
+                "granted role " + role + " to user " + name);
     }
 
     @Command(
@@ -138,7 +142,7 @@ public final class UserCommand {
             @Parameters(index = "1", paramLabel = "ROLE") String role) {
         return admin.change(
                 endpoints,
-                client -> client.auth().revokeRole(name, role),
+                client -> client.auth().revokeRole(checked(name), checked(role)),
                 "revoked role " + role + " from user " + name);
     }
 

@@ -6,9 +6,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.paxoskv.node.cli.CommandLineRun;
 import dev.paxoskv.node.cli.FakeNode;
 import dev.paxoskv.node.cli.common.ExitCode;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class UserCommandTest {
     private static final String USERS = "POST /api/v1/auth/users";
@@ -89,6 +91,27 @@ class UserCommandTest {
 
             assertThat(run(node, "", "role get app").text().lines())
                     .containsExactly("read all keys", "write a\\u0000", "read from 'b' to before '\\base64:/w=='");
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", ".", ".."})
+    void aNameThatWouldSelectAnotherPathChangesNothing(String name) {
+        try (FakeNode node = new FakeNode()) {
+            for (String line : List.of(
+                    "user revoke-role ann NAME",
+                    "user grant-role NAME app",
+                    "user delete NAME",
+                    "user passwd NAME --new-user-password word",
+                    "role delete NAME",
+                    "role revoke-permission NAME key")) {
+                CommandLineRun run =
+                        CommandLineRun.of((line.replace("NAME", name) + " --endpoints " + node.url()).split(" ", -1));
+
+                assertThat(run.exitCode()).as(line).isEqualTo(ExitCode.ERROR);
+                assertThat(run.errors()).contains("invalid name '" + name + "'");
+            }
+            assertThat(node.requests()).isEmpty();
         }
     }
 }
