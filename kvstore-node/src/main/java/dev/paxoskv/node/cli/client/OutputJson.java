@@ -1,13 +1,10 @@
 package dev.paxoskv.node.cli.client;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.paxoskv.client.internal.wire.Wire;
-import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
+import dev.paxoskv.client.model.Bytes;
 import java.util.Base64;
 
 /** Builds the JSON that commands print. */
@@ -22,10 +19,14 @@ public final class OutputJson {
 
     /** Puts {@code bytes} under {@code name} if they are UTF-8, else in base64 under {@code name_base64}. */
     public static void putBytes(ObjectNode target, String name, byte[] bytes) {
-        try {
-            target.put(name, UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes)).toString());
-        } catch (CharacterCodingException e) {
-            target.put(name + "_base64", Base64.getEncoder().encodeToString(bytes));
+        putBytes(target, name, Bytes.of(bytes));
+    }
+
+    public static void putBytes(ObjectNode target, String name, Bytes bytes) {
+        if (bytes.isText()) {
+            target.put(name, bytes.text());
+        } else {
+            target.put(name + "_base64", Base64.getEncoder().encodeToString(bytes.toByteArray()));
         }
     }
 

@@ -25,15 +25,19 @@ public final class CommandFailure extends RuntimeException {
         return switch (error) {
             case NotFoundException _ -> ExitCode.NOT_FOUND;
             case UnavailableException _, LeaseLostException _ -> ExitCode.UNAVAILABLE;
-            case UnknownOutcomeException _
-            when error.status() == 0 || !error.code().isEmpty() -> ExitCode.UNAVAILABLE;
+            case UnknownOutcomeException _ when !isPlainServerError(error) -> ExitCode.UNAVAILABLE;
             default ->
-                switch (error.status()) { // also for the errors of a proxy, which have no code
+                switch (error.status()) {
                     case 409, 412 -> ExitCode.CONFLICT;
                     case 503, 504 -> ExitCode.UNAVAILABLE;
                     default -> ExitCode.ERROR;
                 };
         };
+    }
+
+    /** The client also distrusts a server error that names no outcome. Its exit code follows from its status. */
+    private static boolean isPlainServerError(PaxosKvException error) {
+        return error.status() != 0 && !error.getMessage().endsWith("its outcome is unknown");
     }
 
     public int exitCode() {

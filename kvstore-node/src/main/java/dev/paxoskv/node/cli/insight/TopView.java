@@ -3,6 +3,8 @@ package dev.paxoskv.node.cli.insight;
 import dev.paxoskv.client.internal.wire.Rates;
 import dev.paxoskv.client.internal.wire.StatusReport;
 import dev.paxoskv.client.internal.wire.UsageWire;
+import dev.paxoskv.client.internal.wire.Wire;
+import dev.paxoskv.node.cli.client.Received;
 import dev.paxoskv.node.cli.common.TextTable;
 import dev.paxoskv.node.input.Times;
 import java.util.ArrayList;
@@ -11,13 +13,24 @@ import java.util.List;
 import java.util.function.Function;
 import java.util.function.LongFunction;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The lines of {@code paxoskv top}.
  *
  * @param order the rate by which the load is sorted
  */
-record TopView(StatusReport status, UsageWire.Load usage, UsageWire.Sizes sizes, TopCommand.Order order, int limit) {
+record TopView(
+        StatusReport status,
+        Received<UsageWire.Load> answer,
+        UsageWire.Sizes sizes,
+        TopCommand.Order order,
+        int limit) {
+    /** The part of the answer that shows whether the node counts the bytes that clients read. Older ones do not. */
+    record Counted(Total total) {
+        record Total(@Nullable Double readBytes) {}
+    }
+
 
     /** Shortens all tables until they fit, and says so. */
     List<String> fitting(int height) {
@@ -26,7 +39,7 @@ record TopView(StatusReport status, UsageWire.Load usage, UsageWire.Sizes sizes,
             return lines;
         }
         for (int rows = limit; rows >= 1 && lines.size() >= height; rows--) {
-            lines = new TopView(status, usage, sizes, order, rows)
+            lines = new TopView(status, answer, sizes, order, rows)
                     .lines().stream().filter(line -> !line.isEmpty()).toList();
         }
         return Stream.concat(
@@ -36,6 +49,7 @@ record TopView(StatusReport status, UsageWire.Load usage, UsageWire.Sizes sizes,
     }
 
     List<String> lines() {
+        UsageWire.Load usage = answer.value();
         List<String> lines = new ArrayList<>(List.of(DiagnoseCommand.summary(status), totals()));
         DiagnoseCommand.space(status).ifPresent(lines::add);
         status.alarms().forEach(alarm -> lines.add(DiagnoseCommand.problem(alarm)));
@@ -86,6 +100,7 @@ record TopView(StatusReport status, UsageWire.Load usage, UsageWire.Sizes sizes,
     }
 
     private String totals() {
+        UsageWire.Load usage = answer.value();
         List<String> missing = usage.missingMembers();
         return "%s keys, %s. Last minute: %s writes/s, %s reads/s%s%s"
                 .formatted(
@@ -117,6 +132,8 @@ record TopView(StatusReport status, UsageWire.Load usage, UsageWire.Sizes sizes,
     }
 
     private void load(List<String> lines, Stream<Source> rows, String title) {
+        Counted counted = Wire.read(answer.json(), Counted.class);
+        boolean known = counted.total().readBytes() != null;
         Comparator<Rates> rising =
                 Comparator.comparingDouble(order::of).thenComparingDouble(TopCommand.Order.BYTES::of);
         section(
@@ -127,7 +144,7 @@ record TopView(StatusReport status, UsageWire.Load usage, UsageWire.Sizes sizes,
                         Cells.number(row.rates().writes()),
                         Cells.bytes(row.rates().writtenBytes()),
                         Cells.number(row.rates().reads()),
-                        Cells.bytes(row.rates().readBytes()),
+                        known ? Cells.bytes(row.rates().readBytes()) : "-",
                         row.name()));
     }
 

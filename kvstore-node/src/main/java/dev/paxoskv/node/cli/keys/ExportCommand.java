@@ -114,8 +114,8 @@ public final class ExportCommand extends ClientCommand {
 
     private static ObjectNode entry(Entry item) {
         ObjectNode entry = OutputJson.object();
-        OutputJson.putBytes(entry, "key", item.key().toByteArray());
-        OutputJson.putBytes(entry, "value", item.value().toByteArray());
+        OutputJson.putBytes(entry, "key", item.key());
+        OutputJson.putBytes(entry, "value", item.value());
         return entry;
     }
 

@@ -8,7 +8,7 @@ import dev.paxoskv.node.cli.client.EndpointOptions;
 import dev.paxoskv.node.cli.client.Received;
 import dev.paxoskv.node.cli.common.Console;
 import dev.paxoskv.node.cli.common.ExitCode;
-import dev.paxoskv.node.cli.console.CommandFailure;
+import dev.paxoskv.node.cli.common.CommandFailure;
 import java.util.List;
 import java.util.function.Consumer;
 

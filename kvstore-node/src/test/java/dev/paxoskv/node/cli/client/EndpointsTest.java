@@ -87,7 +87,7 @@ class EndpointsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"503, true", "504, true", "503, false", "504, false"})
+    @CsvSource({"500, true", "503, true", "504, true", "503, false", "504, false"})
     void doesNotRetryWritesWithUnknownOutcome(int status, boolean hasOutcome) {
         for (String command : new String[] {"put", "del"}) {
             first.answeringProblem(status, hasOutcome ? UNKNOWN : "");

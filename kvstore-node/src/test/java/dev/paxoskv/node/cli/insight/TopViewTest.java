@@ -8,6 +8,7 @@ import dev.paxoskv.client.internal.wire.StatusReport;
 import dev.paxoskv.client.internal.wire.UsageWire;
 import dev.paxoskv.client.internal.wire.Wire;
 import dev.paxoskv.node.cli.client.OutputJson;
+import dev.paxoskv.node.cli.client.Received;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -26,11 +27,7 @@ class TopViewTest {
             }
         }
 
-        StatusReport status = Wire.read(OutputJson.object(), StatusReport.class);
-        UsageWire.Load usage = Wire.read(report.get("usage"), UsageWire.Load.class);
-        UsageWire.Sizes sizes = Wire.read(OutputJson.object(), UsageWire.Sizes.class);
-
-        List<String> lines = new TopView(status, usage, sizes, TopCommand.Order.BYTES, 5).fitting(23);
+        List<String> lines = view((ObjectNode) report.get("usage")).fitting(23);
 
         assertThat(lines).hasSizeLessThanOrEqualTo(23);
         assertThat(String.join("\n", lines))
@@ -42,5 +39,22 @@ class TopViewTest {
     void sizesThatTakeLongAreReadLessOften() {
         assertThat(TopCommand.pauseAfterSizes(1_000_000)).isEqualTo(10_000_000_000L);
         assertThat(TopCommand.pauseAfterSizes(2_000_000_000)).isEqualTo(100_000_000_000L);
+    }
+
+    @Test
+    void bytesThatAnOlderNodeDoesNotCountAreADash() {
+        ObjectNode usage = OutputJson.object();
+        usage.putArray("keys").addObject().put("key", "hot");
+        assertThat(view(usage).lines().getLast()).containsPattern("- +hot");
+
+        usage.putObject("total").put("read_bytes", 0);
+        assertThat(view(usage).lines().getLast()).containsPattern("0 B +hot");
+    }
+
+    private static TopView view(ObjectNode usage) {
+        StatusReport status = Wire.read(OutputJson.object(), StatusReport.class);
+        UsageWire.Load load = Wire.read(usage, UsageWire.Load.class);
+        UsageWire.Sizes sizes = Wire.read(OutputJson.object(), UsageWire.Sizes.class);
+        return new TopView(status, new Received<>(load, usage), sizes, TopCommand.Order.BYTES, 5);
     }
 }
