@@ -3,10 +3,8 @@ package dev.paxoskv.node.cli;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.paxoskv.client.PaxosKvClient;
 import dev.paxoskv.node.storage.mvstore.ChildJvm;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 
 /** Runs client commands in a process of their own, for tests of signals and environment variables. */
@@ -15,13 +13,7 @@ public final class CommandLineProcess {
 
     public static ProcessBuilder of(String... arguments) {
         return new ProcessBuilder(ChildJvm.command(
-                List.of(
-                        CommandLine.class,
-                        PaxosKvClient.class,
-                        Nullable.class,
-                        ObjectMapper.class,
-                        JsonFactory.class,
-                        JsonInclude.class),
+                List.of(CommandLine.class, ObjectMapper.class, JsonFactory.class, JsonInclude.class),
                 List.of(),
                 PaxosKv.class,
                 arguments));

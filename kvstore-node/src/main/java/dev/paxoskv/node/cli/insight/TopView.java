@@ -31,7 +31,6 @@ record TopView(
         record Total(@Nullable Double readBytes) {}
     }
 
-
     /** Shortens all tables until they fit, and says so. */
     List<String> fitting(int height) {
         List<String> lines = lines();
