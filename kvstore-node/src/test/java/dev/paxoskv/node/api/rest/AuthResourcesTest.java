@@ -97,6 +97,18 @@ class AuthResourcesTest extends HttpTestBase {
         request().header(alice).get("/kvstore_keys").then().statusCode(403);
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"/users/ann/roles/..", "/users/ann/roles/%2E%2e/", "/roles//permissions", "/roles/./permissions"})
+    void revokingARightNeverDeletesAUserOrARole(String path) {
+        done(jsonRequest().body("{\"name\":\"ann\"}").post(AUTH + "/users"));
+        done(jsonRequest().body("{\"name\":\"permissions\"}").post(AUTH + "/roles"));
+
+        assertThat(raw().send("DELETE", AUTH + path, "").statusCode()).isEqualTo(400);
+
+        done(request().get(AUTH + "/users/ann"));
+        done(request().get(AUTH + "/roles/permissions"));
+    }
+
     @Test
     void aLaggingNodeAsksForTheCurrentUsersBeforeAdministration() {
         store.missChangesOfUsers();

@@ -1,5 +1,6 @@
 package dev.paxoskv.node.api.rest.request;
 
+import java.util.regex.Pattern;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.paxoskv.node.service.metrics.RequestMetrics.Outcome;
@@ -39,6 +40,10 @@ public class ResourceFilters {
 
     /** Enough for the 16,384 characters of a {@link JsonBody}. */
     private static final int MAX_BODY_BYTES = 64 << 10;
+
+    /** The router removes empty and dot segments, so such a path would delete a user or a role instead of one of its rights. */
+    private static final Pattern LOSES_A_NAME =
+            Pattern.compile("/api/v1/auth/(users/[^/]+/roles/(\\.|%2[eE]){2}|roles/(\\.|%2[eE])?/permissions)/?");
 
     private final Exchanges exchanges;
     private final Set<Class<?>> used = ConcurrentHashMap.newKeySet();
@@ -98,6 +103,9 @@ public class ResourceFilters {
         Exchange exchange = exchanges.of(routing);
         if (Utf8.textOrNull(exchange.target().pathAfter("")) == null) {
             throw Problem.invalid("the name in the path is not UTF-8; percent-encode its UTF-8 bytes");
+        }
+        if (routing.request().method().name().equals("DELETE") && LOSES_A_NAME.matcher(RequestTarget.pathOf(routing.request().uri())).matches()) {
+            throw Problem.invalid("a name in the path must not be empty, '.' or '..'");
         }
         if (used.add(resource.getResourceClass())) { // the series of its other operations start at 0
             Stream.of(resource.getResourceClass().getMethods()).forEach(this::recorderOf);
