@@ -117,6 +117,7 @@ public final class ClientBuilder {
             Http http = new Http(tls == null ? null : tls.get(), timeout);
             http.setTlsRenewal(previous -> tls == null ? previous : tls.get());
             http.setLogin(login.get());
+            http.connectDirectly();
             return http;
         };
     }

@@ -23,6 +23,8 @@ public final class Http implements Closeable {
     private UnaryOperator<SSLSocketFactory> renewal = UnaryOperator.identity();
     private boolean first = true;
     private Duration timeout;
+    private Duration connectTimeout = Duration.ofSeconds(2);
+    private boolean direct;
     private Login login = Login.NONE;
     private volatile @Nullable HttpConnection connection;
     private volatile boolean aborted;
@@ -58,7 +60,7 @@ public final class Http implements Closeable {
             close();
             tls = first || tls == null ? tls : renewal.apply(tls);
             first = false;
-            used = HttpConnection.open(request.endpoint(), tls, timeout);
+            used = HttpConnection.open(request.endpoint(), tls, timeout, connectTimeout, direct);
             connection = used;
         }
         if (aborted) {
@@ -83,6 +85,16 @@ public final class Http implements Closeable {
         this.timeout = timeout;
     }
 
+    /** Changes the time to connect to one address. The timeout limits it too. */
+    public void setConnectTimeout(Duration connectTimeout) {
+        this.connectTimeout = connectTimeout;
+    }
+
+    /** Ignores the property {@code socksProxyHost}. Through that proxy, an interrupt would not end a request. */
+    public void connectDirectly() {
+        direct = true;
+    }
+
     Duration timeout() {
         return timeout;
     }
@@ -102,7 +114,7 @@ public final class Http implements Closeable {
 
     /** Opens a TCP connection to an endpoint. Its reads have the same timeout. */
     public static Socket connect(URI endpoint, int timeoutMillis) throws IOException {
-        return HttpConnection.connect(Endpoints.host(endpoint), Endpoints.port(endpoint), timeoutMillis);
+        return HttpConnection.connect(Endpoints.host(endpoint), Endpoints.port(endpoint), timeoutMillis, false);
     }
 
     /** Fails the current request and all later ones. Any thread may call this. */

@@ -27,7 +27,6 @@ import org.jspecify.annotations.Nullable;
 
 /** A connection to one endpoint. Used by one thread. */
 final class HttpConnection implements Closeable {
-    private static final int CONNECT_MILLIS = 2000;
     /** Well below the time after which servers close idle connections: a write on a closed one has an unknown outcome. */
     private static final long MAX_IDLE_NANOS = TimeUnit.SECONDS.toNanos(5);
 
@@ -66,12 +65,14 @@ final class HttpConnection implements Closeable {
     }
 
     /** Connects to the first address of the host that accepts a connection. */
-    static HttpConnection open(URI endpoint, @Nullable SSLSocketFactory tls, Duration timeout) throws IOException {
+    static HttpConnection open(
+            URI endpoint, @Nullable SSLSocketFactory tls, Duration timeout, Duration connectTimeout, boolean direct)
+            throws IOException {
         boolean secure = Endpoints.isSecure(endpoint);
         String name = Endpoints.host(endpoint);
         String host = name.startsWith("[") ? name.substring(1, name.length() - 1) : name; // an IPv6 address
         int port = Endpoints.port(endpoint);
-        PacedSocket socket = connect(host, port, Math.min(CONNECT_MILLIS, millis(timeout)));
+        PacedSocket socket = connect(host, port, Math.min(millis(connectTimeout), millis(timeout)), direct);
         try {
             socket.expect(PacedSocket.PART_BYTES, timeout);
             return new HttpConnection(endpoint, secure ? secured(socket, host, port, tls) : socket, socket);
@@ -90,11 +91,11 @@ final class HttpConnection implements Closeable {
         transport.whileSilent(interval, check);
     }
 
-    static PacedSocket connect(String host, int port, int timeoutMillis) throws IOException {
+    static PacedSocket connect(String host, int port, int timeoutMillis, boolean direct) throws IOException {
         IOException failure = null;
         for (InetAddress address : addresses(host)) {
             try {
-                return PacedSocket.open(new InetSocketAddress(address, port), timeoutMillis);
+                return PacedSocket.open(new InetSocketAddress(address, port), timeoutMillis, direct);
             } catch (IOException e) {
                 failure = e;
             }

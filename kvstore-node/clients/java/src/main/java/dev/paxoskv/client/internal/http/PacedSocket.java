@@ -14,6 +14,7 @@ import java.nio.channels.SocketChannel;
 import java.nio.channels.UnsupportedAddressTypeException;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A socket whose reads share one timeout for each {@link #PART_BYTES}. A small response has a deadline, and a large one a
@@ -27,7 +28,7 @@ import java.util.concurrent.TimeUnit;
 final class PacedSocket extends Socket {
     static final int PART_BYTES = 16 << 10;
 
-    private final SocketChannel channel;
+    private final @Nullable SocketChannel channel;
     private final Socket socket;
     private Check check = () -> {};
     private long checkMillis;
@@ -41,13 +42,14 @@ final class PacedSocket extends Socket {
         void run() throws IOException;
     }
 
-    private PacedSocket(SocketChannel channel) {
+    private PacedSocket(@Nullable SocketChannel channel) {
         this.channel = channel;
-        socket = channel.socket();
+        socket = channel == null ? new Socket() : channel.socket();
     }
 
-    static PacedSocket open(InetSocketAddress address, int timeoutMillis) throws IOException {
-        PacedSocket paced = new PacedSocket(SocketChannel.open());
+    static PacedSocket open(InetSocketAddress address, int timeoutMillis, boolean direct) throws IOException {
+        boolean socks = !direct && !System.getProperty("socksProxyHost", "").isEmpty(); // a channel would ignore it
+        PacedSocket paced = new PacedSocket(socks ? null : SocketChannel.open());
         try {
             paced.socket.setTcpNoDelay(true);
             paced.socket.connect(address, timeoutMillis);
@@ -61,6 +63,9 @@ final class PacedSocket extends Socket {
 
     /** Whether the server has neither closed the connection nor sent anything. Otherwise the socket is of no more use. */
     boolean isQuiet() {
+        if (channel == null) {
+            return false;
+        }
         try {
             channel.configureBlocking(false);
             try {
