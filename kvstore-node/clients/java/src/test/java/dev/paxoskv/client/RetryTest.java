@@ -31,6 +31,10 @@ class RetryTest extends TwoNodes {
                 "HTTP/1.1 200 OK\r\nContent-Length: 9\r\n\r\n{" + CLOSE,
                 problem(504, "unknown_outcome", "unknown"),
                 problem(500, "internal", "unknown"),
+                response(200, "Server: proxy", "{}"),
+                response(200, "Server: proxy", "{'status':'ok','build':{'revision':'1'}}"),
+                response(200, "Server: proxy", "<html>"),
+                response(204, "Server: proxy", ""),
                 response(502, "Server: proxy", "<html>"),
                 response(503, "Server: proxy", ""),
                 response(504, "Server: proxy", ""));
@@ -130,6 +134,16 @@ class RetryTest extends TwoNodes {
         assertThat(kv.get("a")).isEmpty();
         assertThatThrownBy(() -> kv.get("a")).hasMessageContaining("does not serve the REST API");
         assertThatThrownBy(() -> kv.get("a")).hasMessageContaining("did not respond like a PaxosKV node");
+    }
+
+    @Test
+    void onlyANodeCanConfirmAChange() {
+        first.answers(response(200, "Server: proxy", "{}"));
+        second.answers(response(200, "Server: proxy", "{'later':[{}],'auth_revision':'2'}"));
+
+        assertThatThrownBy(kv.auth()::enable).isInstanceOf(UnknownOutcomeException.class);
+        kv.auth().enable();
+        assertThat(second.requests()).hasSize(1);
     }
 
     @Test

@@ -56,7 +56,7 @@ class WatchTest extends TwoNodes {
     @Test
     void outlastsAnOutageAndReportsIt() throws Exception {
         String down = problem(503, "not_serving", "none");
-        first.answers(AT_4, down, down, STREAM + change(5));
+        first.answers(AT_4, down, json("<html>"), STREAM + change(5));
         second.close();
         List<String> outages = new CopyOnWriteArrayList<>();
 

@@ -6,12 +6,23 @@ import dev.paxoskv.client.model.Bytes;
 import dev.paxoskv.client.model.Entry;
 import java.net.URI;
 import java.util.Map;
+import java.util.Set;
 
 /** The response of an endpoint, with any status. */
 public record Answer(URI endpoint, int status, Map<String, String> headers, byte[] body) {
+    static final String FOREIGN = "did not respond like a PaxosKV node; check the address";
+
+    /** Each JSON answer that the public API reads has one of these fields, in all releases. */
+    private static final Set<String> MARKS = Set.of(
+            "revision", "auth_revision", "config_epoch", "ttl", "reverted", "quotas", "users", "roles", "permissions");
 
     public boolean isSuccess() {
         return status >= 200 && status < 300;
+    }
+
+    /** Whether this success is not that of a node, but for example the login page of a proxy. */
+    boolean isForeignSuccess() {
+        return isSuccess() && header("X-KV-Revision").isEmpty() && !Wire.hasAnyField(body, MARKS);
     }
 
     /** Returns the body as a record; fails with the name of the endpoint if it is none. */
@@ -48,7 +59,7 @@ public record Answer(URI endpoint, int status, Map<String, String> headers, byte
     }
 
     private PaxosKvException foreign() {
-        return new PaxosKvException(endpoint + " did not respond like a PaxosKV node; check the address", status, "");
+        return new PaxosKvException(endpoint + " " + FOREIGN, status, "");
     }
 
     /** Whether a node has sent this error: all errors of nodes are problem details. A proxy sends others. */

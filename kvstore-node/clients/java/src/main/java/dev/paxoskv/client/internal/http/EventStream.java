@@ -113,6 +113,8 @@ public final class EventStream {
         WatchMonitor checks = monitor;
         if (checks == null) {
             http.allowSilence(LONGEST_SILENCE);
+        } else if (!reply.headers().getOrDefault("Content-Type", "").startsWith("text/event-stream")) {
+            throw new IOException("it " + Answer.FOREIGN);
         } else {
             checks.connected();
             http.allowSilence(LONGEST_SILENCE, checks.interval(), () -> checks.silent(endpoint));

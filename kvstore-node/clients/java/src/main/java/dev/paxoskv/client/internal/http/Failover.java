@@ -83,6 +83,9 @@ final class Failover {
             if (retries && answer.status() == 401 && Problem.of(answer).code().equals("invalid_token")) {
                 answer = client.ask(endpoint, call); // the login may have a newer token
             }
+            if (retries && answer.isForeignSuccess()) {
+                throw new IOException("it " + Answer.FOREIGN);
+            }
             return answer.isSuccess() || isFinal(answer) ? answer : null;
         } catch (ConnectException e) {
             leave(endpoint, "cannot connect: " + client.reason(e) + "; check that the node is running");

@@ -61,7 +61,7 @@ public final class RestClient implements AutoCloseable {
         return new RestClient(this, shorter, retryTime == null ? null : Duration.ZERO, observer);
     }
 
-    /** Tries the endpoints again for this time, and also passes over those that are overloaded. */
+    /** Tries the endpoints again for this time, and also passes over those that are overloaded, or are no nodes. */
     public RestClient retrying(Duration time) {
         return new RestClient(this, timeout, time, observer);
     }

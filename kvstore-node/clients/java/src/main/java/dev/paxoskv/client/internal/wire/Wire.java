@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.Set;
 
 /**
  * Converts records from and to the JSON of the REST API. Jackson's {@code ObjectMapper} is not used, because here one
@@ -60,6 +61,23 @@ public final class Wire {
             throw new IllegalArgumentException("expected a JSON object");
         }
         return type.cast(RecordReader.read(json, type));
+    }
+
+    /** Whether a document is an object with one of these fields. Reads only up to the first of them. */
+    public static boolean hasAnyField(byte[] json, Set<String> names) {
+        try (JsonParser parser = JSON.createParser(json)) {
+            parser.nextToken();
+            for (String name = parser.nextFieldName(); name != null; name = parser.nextFieldName()) {
+                if (names.contains(name)) {
+                    return true;
+                }
+                parser.nextToken();
+                parser.skipChildren();
+            }
+            return false;
+        } catch (IOException e) {
+            return false;
+        }
     }
 
     /** Returns a record as a document in UTF-8. */
