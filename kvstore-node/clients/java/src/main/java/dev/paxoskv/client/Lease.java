@@ -7,7 +7,7 @@ import dev.paxoskv.client.internal.lease.LeaseRenewal;
 import dev.paxoskv.client.internal.wire.LeaseWire;
 import java.time.Duration;
 import java.util.Objects;
-import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.locks.ReentrantLock;
 
 /**
  * A lease that a thread renews until it is closed or lost. It is lost when the cluster says that it has ended, or when no
@@ -21,7 +21,8 @@ public final class Lease implements AutoCloseable {
     private final Resources resources;
     private final String id;
     private final LeaseRenewal renewal;
-    private final AtomicBoolean closed = new AtomicBoolean();
+    private final ReentrantLock closing = new ReentrantLock();
+    private volatile boolean closed;
 
     private Lease(RestClient rest, Resources resources, String id, LeaseRenewal renewal) {
         this.rest = rest;
@@ -59,7 +60,7 @@ public final class Lease implements AutoCloseable {
     /** Throws a {@link LeaseLostException} with the reason unless the lease is valid. */
     public void requireValid() {
         renewal.requireValid();
-        if (closed.get()) {
+        if (closed) {
             throw new LeaseLostException("lease " + id + " is closed", 0, "");
         }
     }
@@ -72,11 +73,20 @@ public final class Lease implements AutoCloseable {
     /** Revokes the lease, which deletes its keys. If that fails, the lease expires. Works in an interrupted thread too. */
     @Override
     public void close() {
-        if (closed.getAndSet(true)) {
-            return;
+        closing.lock(); // the client must not close the connection of another thread's revocation
+        try {
+            if (!closed) {
+                closed = true;
+                renewal.close();
+                revoke();
+                resources.remove(this);
+            }
+        } finally {
+            closing.unlock();
         }
-        renewal.close();
-        resources.remove(this);
+    }
+
+    private void revoke() {
         boolean interrupted = Thread.interrupted();
         try {
             rest.hurried(REVOKE_TIMEOUT).send(LeaseCalls.revoke(id).repeatable());

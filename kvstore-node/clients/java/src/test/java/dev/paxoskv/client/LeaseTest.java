@@ -101,4 +101,24 @@ class LeaseTest extends TwoNodes {
         assertThatThrownBy(lock::get).hasCauseInstanceOf(InterruptedException.class);
         assertThat(first.nextRequest()).startsWith(REVOCATION);
     }
+
+    @Test
+    void closingTheClientLetsARevocationFinish() throws InterruptedException {
+        first.answers(GRANTED);
+        second.answers(json("{}"));
+        Lease lease = kv.leases().hold(PATIENCE);
+        new Thread(lease::close).start();
+        first.nextRequest();
+        first.nextRequest();
+        Thread closer = new Thread(kv::close);
+        closer.start();
+        while (closer.isAlive() && closer.getState() != Thread.State.WAITING) {
+            Thread.onSpinWait();
+        }
+
+        first.answers(CLOSE);
+        closer.join();
+
+        assertThat(second.requests()).singleElement().asString().startsWith(REVOCATION);
+    }
 }
