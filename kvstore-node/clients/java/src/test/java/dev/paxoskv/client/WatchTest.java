@@ -66,6 +66,19 @@ class WatchTest extends TwoNodes {
     }
 
     @Test
+    void membersThatFailOneAtATimeAreNoOutage() throws InterruptedException {
+        String failure = "event: problem\ndata: {\"code\":\"overloaded\"}\n\n";
+        first.answers(AT_4, STREAM + progress(4) + failure, STREAM + change(6));
+        second.answers(STREAM + progress(4) + change(5) + failure);
+        List<String> outages = new CopyOnWriteArrayList<>();
+        Watch watch = kv.watch(Keys.of("a"), new WatchOptions().onOutage(outages::add));
+
+        assertThat(next(watch)).isEqualTo(5);
+        assertThat(next(watch)).isEqualTo(6);
+        assertThat(outages).isEmpty();
+    }
+
+    @Test
     void deliversItsEventsBeforeACompaction() throws InterruptedException {
         first.answers(AT_4, STREAM + change(5) + "event: problem\ndata: {\"code\":\"compacted\"}\n\n");
         Watch watch = kv.watch(Keys.of("a"));

@@ -76,7 +76,9 @@ public final class EventStream {
                 if (last == 0 && monitor == null) {
                     throw new UnavailableException(text, 0, "");
                 }
-                outages.accept(text + "\nretrying");
+                if (monitor == null || rejections.size() == endpoints.size()) {
+                    outages.accept(text + "\nretrying");
+                }
             }
             backoff.pause(Long.MAX_VALUE);
         }
@@ -89,7 +91,7 @@ public final class EventStream {
             boolean more = client.stream(endpoint, resumed, (reply, http) -> {
                 try {
                     start(endpoint, reply, http);
-                    return readEvents(endpoint, reply, receiver);
+                    return readEvents(endpoint, reply, receiver, rejections);
                 } finally {
                     http.close(); // the certificate of the connection may have expired
                 }
@@ -130,8 +132,10 @@ public final class EventStream {
         throw problem.asException(false);
     }
 
-    private boolean readEvents(URI endpoint, HttpReply reply, Predicate<Answer> receiver) throws IOException {
+    private boolean readEvents(URI endpoint, HttpReply reply, Predicate<Answer> receiver, List<String> rejections)
+            throws IOException {
         EventReader events = new EventReader(reply.body(), maxEventBytes);
+        boolean first = true;
         for (EventReader.Event event = events.next(); event != null; event = events.next()) {
             Answer data = new Answer(endpoint, reply.status(), reply.headers(), event.data());
             // a problem in the middle of a large event continues its line, and so loses its type
@@ -149,6 +153,10 @@ public final class EventStream {
             if (monitor != null && event.type().equals("progress")) {
                 monitor.progressed(last);
             }
+            if (!first) { // a member that is cut off sends the first event too
+                rejections.clear();
+            }
+            first = false;
         }
         return true;
     }
