@@ -51,7 +51,7 @@ public final class Diff {
         List<RevertResult.Left> left = new ArrayList<>();
         Call next = revert;
         while (true) {
-            RevertResult part = send(next, reverted);
+            RevertResult part = send(next, reverted + left.size()); // a lost attempt may have written those left
             reverted += part.reverted();
             skipped += part.skipped();
             left.addAll(part.left());
@@ -62,14 +62,14 @@ public final class Diff {
         }
     }
 
-    private RevertResult send(Call part, long reverted) {
+    private RevertResult send(Call part, long keys) {
         try {
             return rest.send(part, RevertResult.class);
         } catch (UnavailableException e) { // it would promise that nothing was changed
-            throw reverted == 0
+            throw keys == 0
                     ? e
                     : new UnknownOutcomeException(
-                            "the revert has stopped after " + reverted + " keys: " + e.getMessage(),
+                            "the revert has stopped after " + keys + " keys: " + e.getMessage(),
                             e.status(),
                             e.code());
         }

@@ -110,11 +110,12 @@ class RetryTest extends TwoNodes {
         }
     }
 
-    @Test
-    void aRevertThatStopsHalfwayDoesNotClaimToHaveChangedNothing() throws IOException {
+    @ParameterizedTest
+    @ValueSource(strings = {"'reverted':2", "'left':[{'key':'a'},{'key':'ab'}]"})
+    void aRevertThatStopsHalfwayDoesNotClaimToHaveChangedNothing(String part) throws IOException {
         first.answers(
                 json("{'from_revision':'3','revision':'6'}"),
-                json("{'reverted':2,'cursor':'c'}"),
+                json("{" + part + ",'cursor':'c'}"),
                 problem(503, "no_leader", "none"));
         second.close();
         try (PaxosKvClient once = builder().retryFor(Duration.ZERO).build()) {
