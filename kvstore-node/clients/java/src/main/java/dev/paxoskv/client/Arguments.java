@@ -25,10 +25,15 @@ final class Arguments {
         return name;
     }
 
-    /** Returns a name as the next part of a path. A node resolves dots, so revoking the role ".." would delete the user. */
-    static String segment(String name) {
+    /** Checks a name for a path. A node resolves dots, so revoking the role ".." would delete the user. */
+    static String inPath(String name) {
         require(!name.equals(".") && !name.equals(".."), "the name \"" + name + "\" cannot be used over REST");
-        return "/" + Call.escape(name(name));
+        return name(name);
+    }
+
+    /** Returns a name as the next part of a path. */
+    static String segment(String name) {
+        return "/" + Call.escape(inPath(name));
     }
 
     static long revision(long revision) {

@@ -4,6 +4,7 @@ import dev.paxoskv.client.internal.http.Call;
 import dev.paxoskv.client.internal.wire.TxnBody;
 import dev.paxoskv.client.model.Bytes;
 import java.util.Arrays;
+import java.util.Objects;
 
 /** Selects one key, the keys with a prefix, or a range. Immutable. */
 public final class Keys {
@@ -29,7 +30,7 @@ public final class Keys {
 
     /** Selects the keys with a prefix. An empty one selects all keys, which deletions and transactions reject. */
     public static Keys prefix(Bytes prefix) {
-        return new Keys(new TxnBody.Keys(null, prefix, null, null));
+        return new Keys(new TxnBody.Keys(null, Objects.requireNonNull(prefix), null, null));
     }
 
     public static Keys range(String start, String end) {

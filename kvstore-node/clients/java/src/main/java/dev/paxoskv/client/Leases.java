@@ -41,17 +41,17 @@ public final class Leases {
      * @throws NotFoundException if it has ended
      */
     public Duration renew(String id) {
-        return Duration.ofSeconds(rest.send(LeaseCalls.renew(Arguments.name(id)), LeaseWire.Renewed.class)
+        return Duration.ofSeconds(rest.send(LeaseCalls.renew(Arguments.inPath(id)), LeaseWire.Renewed.class)
                 .ttl());
     }
 
     /** Ends a lease and deletes its keys. Does nothing if it has ended. */
     public void revoke(String id) {
-        var unused = rest.find(LeaseCalls.revoke(Arguments.name(id)).repeatable());
+        var unused = rest.find(LeaseCalls.revoke(Arguments.inPath(id)).repeatable());
     }
 
     public Optional<LeaseInfo> find(String id) {
-        return rest.find(LeaseCalls.find(Arguments.name(id))).map(answer -> answer.as(LeaseInfo.class));
+        return rest.find(LeaseCalls.find(Arguments.inPath(id))).map(answer -> answer.as(LeaseInfo.class));
     }
 
     /** Returns the ids of all leases. */

@@ -2,6 +2,7 @@ package dev.paxoskv.client;
 
 import dev.paxoskv.client.internal.wire.TxnBody;
 import dev.paxoskv.client.model.Bytes;
+import java.util.Objects;
 
 /** An operation of a transaction. Immutable. */
 public final class Op {
@@ -16,7 +17,7 @@ public final class Op {
     }
 
     public static Op put(Bytes key, Bytes value) {
-        return new Op(new TxnBody.Step(new TxnBody.Put(key, value, null), null, null));
+        return new Op(new TxnBody.Step(new TxnBody.Put(key, Objects.requireNonNull(value), null), null, null));
     }
 
     public static Op delete(Keys keys) {

@@ -211,11 +211,11 @@ public final class PaxosKvClient implements AutoCloseable {
      * @throws LeaseLostException if the place in the queue was lost during an outage
      */
     public Optional<FencedLock> tryLock(String name, Duration wait, LockOptions options) throws InterruptedException {
-        return FencedLock.acquire(rest, leases(), Arguments.name(name), wait, options);
+        return FencedLock.acquire(rest, leases(), Arguments.inPath(name), wait, options);
     }
 
     public Optional<LockOwner> lockOwner(String name) {
-        return rest.find(Call.get(LockWait.path(Arguments.name(name)))).map(answer -> answer.as(LockOwner.class));
+        return rest.find(Call.get(LockWait.path(Arguments.inPath(name)))).map(answer -> answer.as(LockOwner.class));
     }
 
     public Leases leases() {

@@ -7,7 +7,7 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The options of a put, or the condition of a deletion. A write has at most one condition, and throws a
+ * The options of a put, or the condition of a deletion. Only the last condition counts. A write throws a
  * {@link ConditionFailedException} if it does not hold. Each method changes this object, and returns it.
  */
 public final class WriteOptions {

@@ -199,6 +199,10 @@ class RetryTest extends TwoNodes {
                 () -> kv.watch(Keys.range("a", "b")),
                 () -> kv.auth().deleteUser(""),
                 () -> kv.auth().revokeRole("ann", ".."),
+                () -> kv.lockOwner("."),
+                () -> kv.leases().find("."),
+                () -> kv.delete("a" + Character.MIN_HIGH_SURROGATE),
+                () -> kv.put("a", Character.MIN_LOW_SURROGATE + "b"),
                 () -> kv.leases().hold(Duration.ZERO),
                 () -> builder().timeout(Duration.ZERO),
                 () -> builder().sslContext(TlsContexts.of(null, null)).build(),
@@ -209,5 +213,13 @@ class RetryTest extends TwoNodes {
 
         mistakes.forEach(mistake -> assertThatThrownBy(mistake::run).isInstanceOf(IllegalArgumentException.class));
         assertThat(first.connections()).isZero();
+    }
+
+    @Test
+    void aPairOfSurrogatesIsOneCharacter() {
+        first.answers(json(""));
+        kv.put(Character.toString(0x1F600), "");
+
+        assertThat(first.requests().get(0)).startsWith("PUT /api/v1/kv/%F0%9F%98%80 ");
     }
 }

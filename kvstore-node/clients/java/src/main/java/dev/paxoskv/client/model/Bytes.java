@@ -16,8 +16,20 @@ public final class Bytes implements Comparable<Bytes> {
         this.content = content;
     }
 
-    /** Encodes a text in UTF-8. */
+    /**
+     * Encodes a text in UTF-8.
+     *
+     * @throws IllegalArgumentException if it has an unpaired surrogate, which would be stored as a question mark
+     */
     public static Bytes of(String text) {
+        int index = 0;
+        while (index < text.length()) {
+            int point = text.codePointAt(index);
+            if (point >= Character.MIN_SURROGATE && point <= Character.MAX_SURROGATE) {
+                throw new IllegalArgumentException("the text has an unpaired surrogate at index " + index);
+            }
+            index += Character.charCount(point);
+        }
         return new Bytes(text.getBytes(UTF_8));
     }
 
