@@ -8,18 +8,20 @@ import dev.paxoskv.client.internal.http.Call;
 import dev.paxoskv.client.internal.http.RestClient;
 import dev.paxoskv.client.internal.lease.LockWait;
 import dev.paxoskv.client.internal.wire.KeyCount;
+import dev.paxoskv.client.internal.wire.KeyPage;
+import dev.paxoskv.client.internal.wire.RevisionTime;
 import dev.paxoskv.client.model.Bytes;
 import dev.paxoskv.client.model.DeleteResult;
 import dev.paxoskv.client.model.Entry;
 import dev.paxoskv.client.model.HistoryPage;
-import dev.paxoskv.client.internal.wire.KeyPage;
 import dev.paxoskv.client.model.LockOwner;
-import dev.paxoskv.client.internal.wire.RevisionTime;
 import dev.paxoskv.client.model.SearchPage;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /**
  * A client of a PaxosKV cluster. It is thread-safe, so a program needs only one. Texts are stored as UTF-8.
@@ -38,6 +40,9 @@ import java.util.Optional;
 public final class PaxosKvClient implements AutoCloseable {
     private static final String KV = "/api/v1/kv";
     private static final String REVISION = "/api/v1/revision";
+
+    /** A proxy such as nginx merges slashes, resolves dots and rejects a zero byte, even if they are escaped. */
+    private static final Pattern UNSAFE_IN_PATH = Pattern.compile("//|/\\.\\.?(/|$)|\\x00");
 
     private final RestClient rest;
     private final Resources resources = new Resources();
@@ -121,7 +126,10 @@ public final class PaxosKvClient implements AutoCloseable {
     }
 
     private static String path(Bytes key) {
-        return KV + "/" + Call.escape(Arguments.key(key).toByteArray());
+        byte[] bytes = Arguments.key(key).toByteArray();
+        return UNSAFE_IN_PATH.matcher("/" + key).find()
+                ? KV + "?key_base64=" + Base64.getUrlEncoder().withoutPadding().encodeToString(bytes)
+                : KV + "/" + Call.escape(bytes);
     }
 
     public Pages<Entry> list(Keys keys) {

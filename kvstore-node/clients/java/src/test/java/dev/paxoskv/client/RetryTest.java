@@ -222,4 +222,13 @@ class RetryTest extends TwoNodes {
 
         assertThat(first.requests().get(0)).startsWith("PUT /api/v1/kv/%F0%9F%98%80 ");
     }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"/a", "a//b", ".", "a/..", "../auth/users/ann", "a\0b"})
+    void aKeyThatAProxyWouldChangeIsNotInThePath(String key) {
+        first.answers(json(""));
+        kv.put(key, "", new WriteOptions().lease("1"));
+
+        assertThat(first.requests().get(0)).containsPattern("^PUT /api/v1/kv[?]key_base64=[\\w-]+&lease=1 ");
+    }
 }
