@@ -25,7 +25,7 @@ public final class CommandFailure extends RuntimeException {
         return switch (error) {
             case NotFoundException _ -> ExitCode.NOT_FOUND;
             case UnavailableException _, LeaseLostException _ -> ExitCode.UNAVAILABLE;
-            case UnknownOutcomeException _ when !isPlainServerError(error) -> ExitCode.UNAVAILABLE;
+            case UnknownOutcomeException _ when !isOfAnotherServer(error) -> ExitCode.UNAVAILABLE;
             default ->
                 switch (error.status()) {
                     case 409, 412 -> ExitCode.CONFLICT;
@@ -35,9 +35,9 @@ public final class CommandFailure extends RuntimeException {
         };
     }
 
-    /** The client also distrusts a server error that names no outcome. Its exit code follows from its status. */
-    private static boolean isPlainServerError(PaxosKvException error) {
-        return error.status() != 0 && !error.getMessage().endsWith("its outcome is unknown");
+    /** Each error of a node has a code. For that of a proxy, the exit code follows from the status alone. */
+    private static boolean isOfAnotherServer(PaxosKvException error) {
+        return error.status() != 0 && error.code().isEmpty();
     }
 
     public int exitCode() {

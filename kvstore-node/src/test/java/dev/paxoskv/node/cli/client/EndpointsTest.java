@@ -21,7 +21,8 @@ import picocli.CommandLine;
 /** Checks when a command tries the next endpoint: a read after any failure, a write only if it had no effect. */
 class EndpointsTest {
     private static final String NOTHING_DONE = "{\"detail\":\"no leader\",\"outcome\":\"none\"}";
-    private static final String UNKNOWN = "{\"detail\":\"no leader\",\"outcome\":\"unknown\"}";
+    private static final String UNKNOWN =
+            "{\"code\":\"unknown_outcome\",\"detail\":\"no leader\",\"outcome\":\"unknown\"}";
 
     private final FakeNode first = new FakeNode();
     private final FakeNode second = new FakeNode();
@@ -188,7 +189,7 @@ class EndpointsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"400, 1", "401, 1", "409, 4", "412, 4", "413, 1", "429, 5", "500, 1", "504, 5", "507, 1"})
+    @CsvSource({"400, 1", "401, 1", "409, 4", "412, 4", "413, 1", "429, 5", "500, 1", "502, 1", "504, 5", "507, 1"})
     void httpStatusDeterminesTheExitCode(int status, int exitCode) {
         first.answeringProblem(status, "{\"detail\":\"because\"}");
 

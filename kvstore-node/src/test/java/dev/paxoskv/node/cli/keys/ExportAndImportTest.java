@@ -94,7 +94,8 @@ class ExportAndImportTest {
 
     @Test
     void anErrorNamesTheLineToContinueAt() {
-        node.answeringTo(TXN, 200, SUCCEEDED).answeringTo(TXN, 507, "{\"detail\":\"full\",\"code\":\"no_space\"}");
+        node.answeringTo(TXN, 200, SUCCEEDED)
+                .answeringTo(TXN, 507, "{\"detail\":\"full\",\"code\":\"no_space\",\"outcome\":\"none\"}");
 
         CommandLineRun failed = run(lines(0, 200) + "{\"end\":true}", "import", "-");
 
