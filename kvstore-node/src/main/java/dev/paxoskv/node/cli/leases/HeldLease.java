@@ -88,8 +88,9 @@ final class HeldLease implements AutoCloseable {
         revoked = true;
         renewal.close();
         boolean interrupted = Thread.interrupted(); // an interrupted thread cannot send
-        try (client) {
-            client.hurried(ttl.dividedBy(3)).send(LeaseCalls.revoke(id));
+        client.close();
+        try (RestClient revoking = endpoints.connect()) { // reads the certificate again, which may have been replaced
+            revoking.hurried(ttl.dividedBy(3)).send(LeaseCalls.revoke(id));
         } catch (CommandFailure | PaxosKvException expiresByItself) {
             // the renewal has stopped
         } finally {
