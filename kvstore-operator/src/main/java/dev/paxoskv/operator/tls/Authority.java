@@ -53,7 +53,8 @@ record Authority(X509Certificate certificate, PrivateKey key) {
     }
 
     static Authority read(String certificate, String key) throws UnusableException {
-        return new Authority(Pem.certificates(certificate).getFirst(), Pem.key(key));
+        X509Certificate first = Pem.certificates(certificate).getFirst();
+        return new Authority(first, Pem.key(key, first));
     }
 
     /** Whether certificates issued from now on might outlive the authority. */

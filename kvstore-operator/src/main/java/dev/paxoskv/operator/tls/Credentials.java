@@ -48,15 +48,17 @@ record Credentials(String certificate, String key, String authorities) {
         return Map.of(CERTIFICATE, certificate, KEY, key, AUTHORITIES, authorities);
     }
 
-    /** Adds a trusted authority. */
+    /** Adds a trusted authority, and writes all in the form that members read. */
     Credentials trusting(X509Certificate authority) throws UnusableException {
         Set<X509Certificate> trusted = new LinkedHashSet<>(Pem.certificates(authorities));
-        return trusted.add(authority) ? new Credentials(certificate, key, Pem.of(trusted)) : this;
+        trusted.add(authority);
+        return new Credentials(certificate, key, Pem.of(trusted));
     }
 
     /** The certificate and key for connections to the members. */
     ClientCertificate client() throws UnusableException {
-        return new ClientCertificate(first(), Pem.key(key));
+        X509Certificate first = first();
+        return new ClientCertificate(first, Pem.key(key, first));
     }
 
     Instant expiry() throws UnusableException {
@@ -83,13 +85,13 @@ record Credentials(String certificate, String key, String authorities) {
      * @throws UnusableException if they cannot; the message says why
      */
     void check(String domain, List<String> hosts, Instant now) throws UnusableException {
-        X509Certificate first = first();
-        MemberCertificate.check(first, hosts, now);
-        if (!CertificateRules.isPair(first, Pem.key(key))) {
+        MemberCertificate.check(first(), hosts, now);
+        List<X509Certificate> chain = Pem.chain(certificate);
+        if (!CertificateRules.isPair(chain.getFirst(), Pem.key(key, chain.getFirst()))) {
             throw new UnusableException("the private key does not belong to the certificate");
         }
         try {
-            new ClusterTrust(authorities, domain, null).check(Pem.certificates(certificate));
+            new ClusterTrust(authorities, domain, null).check(chain);
         } catch (GeneralSecurityException untrusted) {
             throw new UnusableException("members would reject the certificate: " + untrusted.getMessage());
         }

@@ -1,9 +1,9 @@
 package dev.paxoskv.operator.tls;
 
+import dev.paxoskv.client.internal.tls.TlsException;
 import java.io.ByteArrayInputStream;
-import java.io.IOException;
-import java.io.StringReader;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.security.PrivateKey;
 import java.security.cert.CRLException;
 import java.security.cert.CertificateEncodingException;
@@ -15,10 +15,6 @@ import java.util.Base64;
 import java.util.Collection;
 import java.util.List;
 import java.util.stream.Collectors;
-import org.bouncycastle.asn1.pkcs.PrivateKeyInfo;
-import org.bouncycastle.openssl.PEMKeyPair;
-import org.bouncycastle.openssl.PEMParser;
-import org.bouncycastle.openssl.jcajce.JcaPEMKeyConverter;
 
 /** Reads and writes certificates, revocation lists and private keys as PEM. */
 final class Pem {
@@ -57,21 +53,23 @@ final class Pem {
         }
     }
 
-    /** Reads PKCS #8, and the older forms for RSA and EC keys. */
-    static PrivateKey key(String text) throws UnusableException {
-        try (PEMParser parser = new PEMParser(new StringReader(text))) {
-            JcaPEMKeyConverter converter = new JcaPEMKeyConverter();
-            for (Object found = parser.readObject(); found != null; found = parser.readObject()) {
-                if (found instanceof PrivateKeyInfo key) {
-                    return converter.getPrivateKey(key);
-                }
-                if (found instanceof PEMKeyPair pair) {
-                    return converter.getPrivateKey(pair.getPrivateKeyInfo());
-                }
-            }
-            throw new UnusableException("there is no private key without a password: expected -----BEGIN PRIVATE KEY");
-        } catch (IOException damaged) {
-            throw new UnusableException("the private key is damaged: " + damaged.getMessage());
+    /** Reads a certificate and its issuers as members do. Unlike {@link #certificates}, they read no PKCS #7. */
+    static List<X509Certificate> chain(String text) throws UnusableException {
+        try {
+            return dev.paxoskv.client.internal.tls.Pem.certificates(
+                    text.getBytes(StandardCharsets.UTF_8), Path.of(Credentials.CERTIFICATE), _ -> {});
+        } catch (TlsException unreadable) {
+            throw new UnusableException(String.valueOf(unreadable.getMessage()));
+        }
+    }
+
+    /** Reads the private key of a certificate as members do. */
+    static PrivateKey key(String text, X509Certificate certificate) throws UnusableException {
+        try {
+            return dev.paxoskv.client.internal.tls.Pem.key(
+                    text.getBytes(StandardCharsets.UTF_8), Path.of(Credentials.KEY), certificate.getPublicKey());
+        } catch (TlsException unreadable) {
+            throw new UnusableException(String.valueOf(unreadable.getMessage()));
         }
     }
 

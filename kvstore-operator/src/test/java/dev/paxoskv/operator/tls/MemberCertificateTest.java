@@ -57,6 +57,20 @@ class MemberCertificateTest {
     }
 
     @Test
+    void rejectsFormsThatMembersCannotRead() {
+        Credentials issued = issuer.issue(WILDCARD, 0, List.of());
+        String oldLabel = issued.certificate().replace("CERTIFICATE", "X509 CERTIFICATE");
+        Credentials labeled = new Credentials(oldLabel, issued.key(), issued.authorities());
+        assertThatThrownBy(() -> labeled.check(DOMAIN, MEMBERS, issuer.now))
+                .hasMessageContaining("tls.crt has no certificate");
+
+        String twoKeys = issued.key().replace("PRIVATE KEY", "ENCRYPTED PRIVATE KEY") + issued.key();
+        Credentials encrypted = new Credentials(issued.certificate(), twoKeys, issued.authorities());
+        assertThatThrownBy(() -> encrypted.check(DOMAIN, MEMBERS, issuer.now))
+                .hasMessageContaining("tls.key is encrypted");
+    }
+
+    @Test
     void rejectsCertificateBeforeItsStart() {
         Credentials issued = issuer.issue(WILDCARD, 0, List.of());
         assertThatThrownBy(() -> issued.check(DOMAIN, MEMBERS, issuer.now.minus(Duration.ofHours(2))))

@@ -58,8 +58,14 @@ public final class Pem {
 
     /** The same, and reports a truncated block. */
     public static List<X509Certificate> certificates(Path file, Consumer<String> truncated) throws TlsException {
+        return certificates(content(file), file, truncated);
+    }
+
+    /** The same for the content that a file will have. */
+    public static List<X509Certificate> certificates(byte[] content, Path file, Consumer<String> truncated)
+            throws TlsException {
         List<X509Certificate> certificates = new ArrayList<>();
-        for (Block block : blocks(content(file), file, truncated)) {
+        for (Block block : blocks(content, file, truncated)) {
             if (block.label().equals("CERTIFICATE")) {
                 certificates.add(certificate(block.bytes(file), file));
             }
@@ -134,20 +140,25 @@ public final class Pem {
      * @throws TlsException if it cannot be read, is encrypted or has another algorithm
      */
     public static PrivateKey key(Path file, PublicKey certified) throws TlsException {
-        for (Block block : blocks(content(file), file, ignored -> {})) {
+        return key(content(file), file, certified);
+    }
+
+    /** The same for the content that a file will have. */
+    public static PrivateKey key(byte[] content, Path file, PublicKey certified) throws TlsException {
+        for (Block block : blocks(content, file, ignored -> {})) {
             if (block.label().endsWith("PRIVATE KEY")) {
                 if (block.label().startsWith("ENCRYPTED") || block.text().contains("ENCRYPTED")) {
                     throw new TlsException(
                             "the private key in " + file + " is encrypted: decrypt it, and protect the file instead");
                 }
                 byte[] bytes = block.bytes(file);
-                return key(block.label().equals("PRIVATE KEY") ? bytes : pkcs8(bytes, certified), certified, file);
+                return decode(block.label().equals("PRIVATE KEY") ? bytes : pkcs8(bytes, certified), certified, file);
             }
         }
         throw new TlsException(file + " has no private key: expected PEM with a line -----BEGIN PRIVATE KEY-----");
     }
 
-    private static PrivateKey key(byte[] pkcs8, PublicKey certified, Path file) throws TlsException {
+    private static PrivateKey decode(byte[] pkcs8, PublicKey certified, Path file) throws TlsException {
         String algorithm = certified.getAlgorithm();
         try {
             return KeyFactory.getInstance(algorithm).generatePrivate(new PKCS8EncodedKeySpec(pkcs8));
