@@ -13,6 +13,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.SequencedMap;
 import javax.net.ssl.SSLSocketFactory;
+import org.jspecify.annotations.Nullable;
 
 /** Keeps a client for each node that is in use, so that consecutive requests share a connection. Thread-safe. */
 final class NodeClients {
@@ -20,6 +21,7 @@ final class NodeClients {
     private static final int MAX_CLUSTERS = 1000;
     private static final int MAX_NODES = 10_000;
 
+    private final Duration connectTimeout;
     private final Duration timeout;
     private final int port;
     private final InstantSource clock;
@@ -31,7 +33,8 @@ final class NodeClients {
     private record Used(RestClient client, Instant time) {}
 
     /** @param timeout longer than any request; a client that was not used for this time is closed by a later call */
-    NodeClients(Duration timeout, int port, InstantSource clock) {
+    NodeClients(Duration connectTimeout, Duration timeout, int port, InstantSource clock) {
+        this.connectTimeout = connectTimeout;
         this.timeout = timeout;
         this.port = port;
         this.clock = clock;
@@ -66,7 +69,13 @@ final class NodeClients {
 
     private RestClient create(NodeAddress node) {
         SSLSocketFactory tls = node.trust() == null ? null : sockets(node.trust());
-        return new RestClient(() -> new Http(tls, timeout), List.of(endpoint(node)), Terms.LIBRARY);
+        return new RestClient(() -> connection(tls), List.of(endpoint(node)), Terms.LIBRARY);
+    }
+
+    private Http connection(@Nullable SSLSocketFactory tls) {
+        Http http = new Http(tls, timeout);
+        http.setConnectTimeout(connectTimeout);
+        return http;
     }
 
     private SSLSocketFactory sockets(ClusterTrust trust) {

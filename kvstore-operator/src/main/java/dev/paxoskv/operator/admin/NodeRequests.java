@@ -32,7 +32,7 @@ final class NodeRequests {
     NodeRequests(Duration timeout, int port) {
         this.readTimeout = timeout;
         this.changeTimeout = timeout.multipliedBy(3);
-        this.clients = new NodeClients(changeTimeout.multipliedBy(2), port, InstantSource.system());
+        this.clients = new NodeClients(timeout, changeTimeout.multipliedBy(2), port, InstantSource.system());
         this.port = port;
     }
 

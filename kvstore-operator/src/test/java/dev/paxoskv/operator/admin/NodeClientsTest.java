@@ -13,7 +13,7 @@ class NodeClientsTest {
     private static final NodeAddress NODE = new NodeAddress("127.0.0.1", null);
 
     private Instant now = Instant.EPOCH;
-    private final NodeClients clients = new NodeClients(Duration.ofSeconds(10), 4000, () -> now);
+    private final NodeClients clients = new NodeClients(Duration.ofSeconds(1), Duration.ofSeconds(10), 4000, () -> now);
 
     @Test
     void keepsOnlyTheClientsThatAreInUse() {
