@@ -3,6 +3,7 @@ package dev.paxoskv.node.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
 import com.google.protobuf.ByteString;
 import dev.paxoskv.client.internal.wire.Wire;
 import dev.paxoskv.node.cli.CommandLineRun;
@@ -26,7 +27,8 @@ class OverviewIT {
                                 "--endpoints",
                                 at.http().request("/").build().uri().getAuthority()))
                 .toArray(String[]::new);
-        return Wire.tree(CommandLineRun.of(words).output());
+        byte[] output = CommandLineRun.of(words).output();
+        return output.length == 0 ? MissingNode.getInstance() : Wire.tree(output);
     }
 
     @Test
