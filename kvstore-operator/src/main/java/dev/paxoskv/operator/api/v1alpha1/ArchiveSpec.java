@@ -23,16 +23,12 @@ public record ArchiveSpec(
         BackupDestinationSpec destination,
 
         @JsonPropertyDescription("How far back the archive can restore. The default is 7d.")
-        @Size(max = 6)
-        @Pattern(Formats.DURATION)
-        @ValidationRule(value = ArchiveSpec.IN_RANGE, message = "must be from 1m to 9999d")
+        @Size(max = 6) @Pattern(Formats.DURATION) @ValidationRule(value = ArchiveSpec.IN_RANGE, message = "must be from 1m to 9999d")
         @Nullable String retention,
 
         @JsonPropertyDescription(
                 "The time between two snapshots. A restore replays the log since a snapshot. The default is 6h.")
-        @Size(max = 6)
-        @Pattern(Formats.DURATION)
-        @ValidationRule(value = ArchiveSpec.IN_RANGE, message = "must be from 1m to 9999d")
+        @Size(max = 6) @Pattern(Formats.DURATION) @ValidationRule(value = ArchiveSpec.IN_RANGE, message = "must be from 1m to 9999d")
         @Nullable String snapshotInterval,
 
         @JsonPropertyDescription("CPU and memory of the archiver. The default is a tenth of a CPU and 512 MiB.")

@@ -15,5 +15,4 @@ public record BackupRetentionSpec(
         @JsonPropertyDescription("How many successful backups are kept.") @Min(1) @Max(1000) @Nullable Integer count,
 
         @JsonPropertyDescription("How long successful backups are kept, for example 30d.")
-        @Pattern(Formats.DURATION)
-        @Nullable String age) {}
+        @Pattern(Formats.DURATION) @Nullable String age) {}

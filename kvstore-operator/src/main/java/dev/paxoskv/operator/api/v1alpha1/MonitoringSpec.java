@@ -16,7 +16,6 @@ public record MonitoringSpec(
 
         @JsonPropertyDescription("How often Prometheus scrapes the members, for example 30s.")
         @Default("30s")
-        @Pattern(Formats.DURATION)
-        @Nullable String interval,
+        @Pattern(Formats.DURATION) @Nullable String interval,
 
         @JsonPropertyDescription("Labels of the ServiceMonitor, by which a Prometheus selects it.") @Nullable Map<String, String> labels) {}

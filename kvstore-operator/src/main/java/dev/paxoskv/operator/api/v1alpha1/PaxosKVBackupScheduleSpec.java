@@ -23,15 +23,12 @@ public record PaxosKVBackupScheduleSpec(
                         + "example, 0 2 * * * means every night at two. A backup does not start while another one "
                         + "runs. Of several missed backups, only the latest is made.")
         @Required
-        @Size(max = 100)
-        @Pattern("^[^\\s]+( +[^\\s]+){4}$")
-        @PrinterColumn(name = "Schedule")
+        @Size(max = 100) @Pattern("^[^\\s]+( +[^\\s]+){4}$") @PrinterColumn(name = "Schedule")
         String schedule,
 
         @JsonPropertyDescription("The time zone of the schedule, for example Europe/Berlin. The default is UTC. When "
                 + "clocks change, a skipped hour has no backup, and a repeated hour may have two.")
-        @Size(min = 1, max = 64)
-        @Nullable String timeZone,
+        @Size(min = 1, max = 64) @Nullable String timeZone,
 
         @JsonPropertyDescription("Stops the schedule. Old backups are still deleted.")
         @Default("false")
@@ -40,8 +37,7 @@ public record PaxosKVBackupScheduleSpec(
 
         @JsonPropertyDescription("How late a backup may start, for example 2h. Later ones are skipped. By default, a "
                 + "missed backup starts as soon as possible.")
-        @Pattern(Formats.DURATION)
-        @Nullable String startingDeadline,
+        @Pattern(Formats.DURATION) @Nullable String startingDeadline,
 
         @JsonPropertyDescription("The template of the backups.") @Required
         PaxosKVBackupSpec template,

@@ -14,9 +14,7 @@ import org.jspecify.annotations.Nullable;
 public record PaxosKVBackupSpec(
         @JsonPropertyDescription("The PaxosKVCluster to back up, in the same namespace.")
         @Required
-        @Size(max = 40)
-        @Pattern("^[a-z]([-a-z0-9]*[a-z0-9])?$")
-        @PrinterColumn(name = "Cluster")
+        @Size(max = 40) @Pattern("^[a-z]([-a-z0-9]*[a-z0-9])?$") @PrinterColumn(name = "Cluster")
         String clusterName,
 
         @JsonPropertyDescription("Where the backup is stored.") @Required
@@ -28,8 +26,7 @@ public record PaxosKVBackupSpec(
         @Nullable DeletionPolicy deletionPolicy,
 
         @JsonPropertyDescription("How long the backup may take, including waiting. The default is 1h.")
-        @Pattern(Formats.DURATION)
-        @Nullable String timeout,
+        @Pattern(Formats.DURATION) @Nullable String timeout,
 
         @JsonPropertyDescription(
                 "CPU and memory of the pod that writes the file. The default is a tenth of a CPU and 256 " + "MiB.")

@@ -19,8 +19,7 @@ public record ReplacementSpec(
                 "How long the Kubernetes node must be gone before the operator replaces its member, for "
                         + "example 30m.")
         @Default("30m")
-        @Pattern(Formats.DURATION)
-        @Nullable String after) {
+        @Pattern(Formats.DURATION) @Nullable String after) {
 
     /** Whether the operator or the user decides to replace a member. */
     public enum Policy {
