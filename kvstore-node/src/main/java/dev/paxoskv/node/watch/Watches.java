@@ -19,7 +19,7 @@ import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The watchers of a node. Each client has an {@link WatchOutbox}, and any number of watchers that fill it.
+ * The watchers of a node. Each client has a {@link WatchOutbox}, and any number of watchers that fill it.
  *
  * <p>A watcher gets every change that it wants, from its first revision on, once and in order. The changes of a revision
  * arrive together. Two threads read the changes from the state store: one passes on the newest changes, the other serves
