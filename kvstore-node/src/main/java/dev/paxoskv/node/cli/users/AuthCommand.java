@@ -21,11 +21,11 @@ import picocli.CommandLine.Mixin;
         })
 public final class AuthCommand {
     private final Console console;
-    private final Administration admin;
+    private final AdminCalls admin;
 
     public AuthCommand(Console console) {
         this.console = console;
-        admin = new Administration(console);
+        admin = new AdminCalls(console);
     }
 
     @Command(

@@ -32,7 +32,7 @@ public final class ClassCommand {
     private static final String CLASSES = "/api/v1/admin/classes";
 
     private final Console console;
-    private final Administration admin;
+    private final AdminCalls admin;
 
     enum Preset {
         KUBERNETES
@@ -79,7 +79,7 @@ public final class ClassCommand {
 
     public ClassCommand(Console console) {
         this.console = console;
-        admin = new Administration(console);
+        admin = new AdminCalls(console);
     }
 
     @Command(
@@ -145,7 +145,7 @@ public final class ClassCommand {
             footer = {"", "Example:", "  paxoskv class list"})
     int list(@Mixin EndpointOptions endpoints, @Mixin Output output) {
         Received<AdminWire.ClassList> answer =
-                Administration.read(endpoints, Call.get(CLASSES), AdminWire.ClassList.class);
+                AdminCalls.read(endpoints, Call.get(CLASSES), AdminWire.ClassList.class);
         TextTable table =
                 new TextTable("NAME", "WEIGHT", "MAX-REQUESTS/S", "MAX-BYTES/S", "USERS", "ROLES", "PREFIXES");
         for (AdminWire.ClassRule rule : answer.value().classes()) {

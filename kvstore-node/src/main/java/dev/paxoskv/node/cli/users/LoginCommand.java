@@ -22,7 +22,7 @@ public final class LoginCommand extends ClientCommand {
     @Override
     public Integer call() {
         UserPassword credentials = endpoints.credentials();
-        Call call = Call.write("POST", Administration.AUTH + "/login")
+        Call call = Call.write("POST", AdminCalls.AUTH + "/login")
                 .json(new AuthWire.Login(credentials.user(), credentials.password()));
         try (RestClient client = endpoints.connect()) {
             console.out().println(client.send(call, AuthWire.Token.class).token());

@@ -28,11 +28,11 @@ public final class QuotaCommand {
     private static final String QUOTAS = "/api/v1/admin/quotas";
 
     private final Console console;
-    private final Administration admin;
+    private final AdminCalls admin;
 
     public QuotaCommand(Console console) {
         this.console = console;
-        admin = new Administration(console);
+        admin = new AdminCalls(console);
     }
 
     @Command(

@@ -1,6 +1,6 @@
 package dev.paxoskv.node.cli.users;
 
-import static dev.paxoskv.node.cli.users.Administration.checked;
+import static dev.paxoskv.node.cli.users.AdminCalls.checked;
 
 import dev.paxoskv.client.PaxosKvClient;
 import dev.paxoskv.client.internal.http.Call;
@@ -35,10 +35,10 @@ import picocli.CommandLine.Parameters;
 public final class RoleCommand {
     private static final String FIRST_KEY = "\0";
 
-    private final Administration admin;
+    private final AdminCalls admin;
 
     public RoleCommand(Console console) {
-        admin = new Administration(console);
+        admin = new AdminCalls(console);
     }
 
     /** The options that name keys. */
@@ -133,13 +133,13 @@ public final class RoleCommand {
             description = "Print the permissions of a role.",
             footer = {"", "Example:", "  paxoskv role get app"})
     int get(@Mixin EndpointOptions endpoints, @Parameters(paramLabel = "NAME") String name) {
-        RoleInfo role = Administration.read(endpoints, Call.get(path(name)), RoleInfo.class)
+        RoleInfo role = AdminCalls.read(endpoints, Call.get(path(name)), RoleInfo.class)
                 .value();
         return admin.print(role.permissions().stream().map(RoleCommand::line).toList());
     }
 
     private static String path(String role) {
-        return Administration.AUTH + "/roles/" + Call.escape(role);
+        return AdminCalls.AUTH + "/roles/" + Call.escape(role);
     }
 
     private static String line(RoleInfo.Permission permission) {

@@ -1,6 +1,6 @@
 package dev.paxoskv.node.cli.users;
 
-import static dev.paxoskv.node.cli.users.Administration.checked;
+import static dev.paxoskv.node.cli.users.AdminCalls.checked;
 
 import dev.paxoskv.client.PaxosKvClient;
 import dev.paxoskv.client.internal.http.Call;
@@ -26,11 +26,11 @@ import picocli.CommandLine.Parameters;
         footer = {"", "Examples:", "  paxoskv user add alice", "  paxoskv user list"})
 public final class UserCommand {
     private final Console console;
-    private final Administration admin;
+    private final AdminCalls admin;
 
     public UserCommand(Console console) {
         this.console = console;
-        admin = new Administration(console);
+        admin = new AdminCalls(console);
     }
 
     @Command(
@@ -165,8 +165,8 @@ public final class UserCommand {
             description = "Print the roles of a user.",
             footer = {"", "Example:", "  paxoskv user get alice"})
     int get(@Mixin EndpointOptions endpoints, @Parameters(paramLabel = "NAME") String name) {
-        Call call = Call.get(Administration.AUTH + "/users/" + Call.escape(name));
+        Call call = Call.get(AdminCalls.AUTH + "/users/" + Call.escape(name));
         return admin.print(
-                Administration.read(endpoints, call, UserInfo.class).value().roles());
+                AdminCalls.read(endpoints, call, UserInfo.class).value().roles());
     }
 }

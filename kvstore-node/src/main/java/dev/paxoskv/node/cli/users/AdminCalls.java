@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /** Runs one request about users, roles, quotas or classes, prints its result, and returns the exit code. */
-record Administration(Console console) {
+record AdminCalls(Console console) {
     static final String AUTH = "/api/v1/auth";
 
     static <T> Received<T> read(EndpointOptions endpoints, Call call, Class<T> type) {
