@@ -90,7 +90,8 @@ public final class Replay implements AutoCloseable {
     }
 
     /** Starts with the state of a snapshot of a window. */
-    static Replay of(ArchiveFiles files, RestoreWindow window, Part.Snapshot base, Path workDirectory) throws IOException {
+    static Replay of(ArchiveFiles files, RestoreWindow window, Part.Snapshot base, Path workDirectory)
+            throws IOException {
         Scratch scratch = Scratch.in(workDirectory);
         try {
             return new Replay(files, window, scratch, scratch.load(files, base), base.millis());

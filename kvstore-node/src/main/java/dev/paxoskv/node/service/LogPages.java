@@ -1,7 +1,7 @@
 package dev.paxoskv.node.service;
 
-import dev.paxoskv.node.replica.ReplicatedStore.Consistency;
 import dev.paxoskv.node.replica.LogService;
+import dev.paxoskv.node.replica.ReplicatedStore.Consistency;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.concurrent.CompletableFuture;

@@ -2,8 +2,8 @@ package dev.paxoskv.node.service;
 
 import dev.paxoskv.node.input.PointInTime;
 import dev.paxoskv.node.paxos.model.Stamp;
-import dev.paxoskv.node.replica.ReplicatedStore.Consistency;
 import dev.paxoskv.node.replica.LogService;
+import dev.paxoskv.node.replica.ReplicatedStore.Consistency;
 import dev.paxoskv.node.replica.request.StoreException;
 import dev.paxoskv.node.service.TimeException.Kind;
 import dev.paxoskv.node.statemachine.ReadView;

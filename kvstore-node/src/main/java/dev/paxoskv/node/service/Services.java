@@ -1,11 +1,11 @@
 package dev.paxoskv.node.service;
 
 import dev.paxoskv.node.replica.ClusterAdmin;
-import dev.paxoskv.node.replica.ReplicatedStore;
 import dev.paxoskv.node.replica.LogService;
 import dev.paxoskv.node.replica.NodeAdmin;
 import dev.paxoskv.node.replica.NodeStatus;
 import dev.paxoskv.node.replica.ReplicaOptions;
+import dev.paxoskv.node.replica.ReplicatedStore;
 import dev.paxoskv.node.replica.SnapshotService;
 import dev.paxoskv.node.replica.lease.LeaseKeeper;
 import dev.paxoskv.node.service.audit.AuditLog;

@@ -153,7 +153,8 @@ public final class Watches implements AutoCloseable {
      *
      * @param taken an item that has left the outbox, but was not sent
      */
-    public <M> Map<Watcher, Long> resumePoints(Collection<Watcher> all, WatchOutbox<M> outbox, @Nullable Item<M> taken) {
+    public <M> Map<Watcher, Long> resumePoints(
+            Collection<Watcher> all, WatchOutbox<M> outbox, @Nullable Item<M> taken) {
         // in this order, because the feed fills outboxes and drops watchers before it advances
         long reached = feed.passedOn();
         Map<Watcher, Long> points = new HashMap<>();

@@ -32,7 +32,8 @@ final class PackageRules {
             "service.members");
 
     /** What a service returns after it has checked the permission, and classes with only functions on data. */
-    private static final Set<String> HANDED_TO_ADAPTERS = Set.of("Watcher", "KeyChange", "Quota", "VersionCursor", "Keys");
+    private static final Set<String> HANDED_TO_ADAPTERS =
+            Set.of("Watcher", "KeyChange", "Quota", "VersionCursor", "Keys");
 
     private final PackageTable table;
 

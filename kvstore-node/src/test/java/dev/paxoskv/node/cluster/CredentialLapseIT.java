@@ -162,7 +162,9 @@ class CredentialLapseIT {
         assertThat(commands)
                 .map(CompletableFuture::join)
                 .allSatisfy(run -> assertThat(run.exitCode()).as(run.errors()).isZero());
-        assertThat(asRoot("GET", "kv?prefix=lock/", "")).as("both have released the lock").contains("\"items\":[]");
+        assertThat(asRoot("GET", "kv?prefix=lock/", ""))
+                .as("both have released the lock")
+                .contains("\"items\":[]");
     }
 
     private CompletableFuture<CommandLineRun> lock(String... login) {

@@ -2,12 +2,12 @@ package dev.paxoskv.node.recovery;
 
 import dev.paxoskv.node.paxos.message.Envelope;
 import dev.paxoskv.node.paxos.model.MemberId;
-import dev.paxoskv.node.replica.ReplicatedStore.Consistency;
 import dev.paxoskv.node.replica.LogService;
 import dev.paxoskv.node.replica.Replica;
 import dev.paxoskv.node.replica.ReplicaDependencies;
 import dev.paxoskv.node.replica.ReplicaListener;
 import dev.paxoskv.node.replica.ReplicaOptions;
+import dev.paxoskv.node.replica.ReplicatedStore.Consistency;
 import dev.paxoskv.node.replica.peers.PeerNetwork;
 import dev.paxoskv.node.replica.peers.SnapshotPull;
 import dev.paxoskv.node.replica.peers.SnapshotPullException;

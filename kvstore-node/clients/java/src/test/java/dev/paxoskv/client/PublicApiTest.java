@@ -29,7 +29,8 @@ class PublicApiTest {
             Path sources = Path.of("src/main/java", name.replace('.', '/'));
             try (DirectoryStream<Path> files = Files.newDirectoryStream(sources, "[A-Z]*.java")) {
                 for (Path file : files) {
-                    collect(Class.forName(name + "." + file.getFileName().toString().replace(".java", "")));
+                    collect(Class.forName(
+                            name + "." + file.getFileName().toString().replace(".java", "")));
                 }
             }
         }

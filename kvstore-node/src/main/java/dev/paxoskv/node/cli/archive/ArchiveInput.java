@@ -59,7 +59,8 @@ public final class ArchiveInput {
     }
 
     /** The same for a command with other options. */
-    public static void use(Console console, ArchiveLocation location, KeyRing keys, Optional<ClusterId> wanted, Use use) {
+    public static void use(
+            Console console, ArchiveLocation location, KeyRing keys, Optional<ClusterId> wanted, Use use) {
         try (ArchiveStore store = location.openToRead(keys)) {
             try {
                 use.of(Archive.open(store, wanted, warning -> console.err().println("warning: " + warning)));

@@ -83,7 +83,8 @@ final class ArchiveStatusCommand implements Callable<Integer> {
 
     private static ObjectNode json(Archive archive) {
         Catalog catalog = archive.catalog();
-        ObjectNode json = OutputJson.object().put("cluster_id", archive.cluster().toString());
+        ObjectNode json =
+                OutputJson.object().put("cluster_id", archive.cluster().toString());
         span(json, catalog.windows().getFirst(), catalog.windows().getLast())
                 .put("gaps", catalog.gaps().size())
                 .put("bytes", Long.toString(catalog.bytes()))

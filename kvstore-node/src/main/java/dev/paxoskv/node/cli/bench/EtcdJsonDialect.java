@@ -35,7 +35,8 @@ final class EtcdJsonDialect implements HttpDialect {
         if (status != OK) {
             return "HTTP " + status;
         }
-        return operation instanceof BenchOperation.Put || body.toString(US_ASCII).contains("\"kvs\"")
+        return operation instanceof BenchOperation.Put
+                        || body.toString(US_ASCII).contains("\"kvs\"")
                 ? null
                 : "key is missing";
     }

@@ -16,7 +16,8 @@ final class RestDialect implements HttpDialect {
     @Override
     public Request request(BenchOperation operation) {
         return switch (operation) {
-            case BenchOperation.Put(byte[] key, byte[] value) -> new Request(HttpMethod.PUT, uri(key), Buffer.buffer(value));
+            case BenchOperation.Put(byte[] key, byte[] value) ->
+                new Request(HttpMethod.PUT, uri(key), Buffer.buffer(value));
             case BenchOperation.Get(byte[] key, boolean serializable) ->
                 new Request(HttpMethod.GET, uri(key) + (serializable ? "?consistency=stale" : ""), Buffer.buffer());
             case BenchOperation.CompareAndSet _,

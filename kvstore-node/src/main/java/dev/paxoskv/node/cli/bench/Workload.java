@@ -36,7 +36,8 @@ enum Workload {
             case GET -> new BenchOperation.Get(space.randomKey(random), false);
             case MIX -> (random.nextInt(10) < PUTS_OF_TEN ? PUT : GET).next(random, space);
             case SERIALIZABLE_GET -> new BenchOperation.Get(space.randomKey(random), true);
-            case COMPARE_AND_SET -> new BenchOperation.CompareAndSet(space.randomKey(random), space.randomValue(random));
+            case COMPARE_AND_SET ->
+                new BenchOperation.CompareAndSet(space.randomKey(random), space.randomValue(random));
             case RANGE -> range(random, space);
             case PAGE -> random.nextInt(OPERATIONS_PER_PUT) == 0 ? PUT.next(random, space) : page(random, space);
             case WATCH -> new BenchOperation.Notify(space.randomValue(random));

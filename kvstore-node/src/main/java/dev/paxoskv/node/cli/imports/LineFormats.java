@@ -91,6 +91,7 @@ final class LineFormats {
     }
 
     private void pass(Item item, long position) throws InvalidExportException {
-        receiver.accept(item, reading == Reading.BY_FIELDS ? ExportEntries.formatOf(item) : ExportFormat.PAXOSKV, position);
+        receiver.accept(
+                item, reading == Reading.BY_FIELDS ? ExportEntries.formatOf(item) : ExportFormat.PAXOSKV, position);
     }
 }

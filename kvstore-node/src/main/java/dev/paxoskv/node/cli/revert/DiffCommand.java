@@ -2,8 +2,8 @@ package dev.paxoskv.node.cli.revert;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.paxoskv.node.cli.client.ClientCommand;
-import dev.paxoskv.node.cli.client.OutputJson;
 import dev.paxoskv.node.cli.client.OneLine;
+import dev.paxoskv.node.cli.client.OutputJson;
 import dev.paxoskv.node.cli.client.PointArguments;
 import dev.paxoskv.node.cli.common.Console;
 import dev.paxoskv.node.cli.common.ExitCode;

@@ -145,7 +145,8 @@ final class Differences {
                         + ", or is already undone");
             }
         } else {
-            description = PointArguments.describe(point, revision) + (point instanceof PointInTime.Revision ? ", " + when : "");
+            description = PointArguments.describe(point, revision)
+                    + (point instanceof PointInTime.Revision ? ", " + when : "");
         }
     }
 

@@ -6,9 +6,9 @@ import dev.paxoskv.client.internal.http.RestClient;
 import dev.paxoskv.client.internal.wire.AuthWire;
 import dev.paxoskv.node.cli.client.EndpointOptions;
 import dev.paxoskv.node.cli.client.Received;
+import dev.paxoskv.node.cli.common.CommandFailure;
 import dev.paxoskv.node.cli.common.Console;
 import dev.paxoskv.node.cli.common.ExitCode;
-import dev.paxoskv.node.cli.common.CommandFailure;
 import java.util.List;
 import java.util.function.Consumer;
 

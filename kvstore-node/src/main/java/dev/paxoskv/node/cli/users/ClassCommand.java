@@ -144,8 +144,7 @@ public final class ClassCommand {
             description = "List all classes.",
             footer = {"", "Example:", "  paxoskv class list"})
     int list(@Mixin EndpointOptions endpoints, @Mixin Output output) {
-        Received<AdminWire.ClassList> answer =
-                AdminCalls.read(endpoints, Call.get(CLASSES), AdminWire.ClassList.class);
+        Received<AdminWire.ClassList> answer = AdminCalls.read(endpoints, Call.get(CLASSES), AdminWire.ClassList.class);
         TextTable table =
                 new TextTable("NAME", "WEIGHT", "MAX-REQUESTS/S", "MAX-BYTES/S", "USERS", "ROLES", "PREFIXES");
         for (AdminWire.ClassRule rule : answer.value().classes()) {

@@ -133,8 +133,8 @@ public final class RoleCommand {
             description = "Print the permissions of a role.",
             footer = {"", "Example:", "  paxoskv role get app"})
     int get(@Mixin EndpointOptions endpoints, @Parameters(paramLabel = "NAME") String name) {
-        RoleInfo role = AdminCalls.read(endpoints, Call.get(path(name)), RoleInfo.class)
-                .value();
+        RoleInfo role =
+                AdminCalls.read(endpoints, Call.get(path(name)), RoleInfo.class).value();
         return admin.print(role.permissions().stream().map(RoleCommand::line).toList());
     }
 

@@ -98,7 +98,9 @@ class AuthResourcesTest extends HttpTestBase {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"/users/ann/roles/..", "/users/ann/roles/%2E%2e/", "/roles//permissions", "/roles/./permissions"})
+    @ValueSource(
+            strings = {"/users/ann/roles/..", "/users/ann/roles/%2E%2e/", "/roles//permissions", "/roles/./permissions"
+            })
     void revokingARightNeverDeletesAUserOrARole(String path) {
         done(jsonRequest().body("{\"name\":\"ann\"}").post(AUTH + "/users"));
         done(jsonRequest().body("{\"name\":\"permissions\"}").post(AUTH + "/roles"));

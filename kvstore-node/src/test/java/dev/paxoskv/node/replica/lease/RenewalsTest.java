@@ -3,8 +3,8 @@ package dev.paxoskv.node.replica.lease;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.paxoskv.node.api.LocalKeyValueService;
-import dev.paxoskv.node.replica.ReplicatedStore;
 import dev.paxoskv.node.replica.NodeStatus;
+import dev.paxoskv.node.replica.ReplicatedStore;
 import dev.paxoskv.node.replica.peers.RenewalBackup;
 import dev.paxoskv.node.replica.request.RequestException;
 import dev.paxoskv.node.replica.request.RequestException.Kind;

@@ -1,6 +1,5 @@
 package dev.paxoskv.node.api.rest.request;
 
-import java.util.regex.Pattern;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.paxoskv.node.service.metrics.RequestMetrics.Outcome;
@@ -23,6 +22,7 @@ import java.nio.charset.CharacterCodingException;
 import java.nio.charset.Charset;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jboss.resteasy.reactive.server.ServerExceptionMapper;
 import org.jboss.resteasy.reactive.server.ServerRequestFilter;
@@ -104,7 +104,10 @@ public class ResourceFilters {
         if (Utf8.textOrNull(exchange.target().pathAfter("")) == null) {
             throw Problem.invalid("the name in the path is not UTF-8; percent-encode its UTF-8 bytes");
         }
-        if (routing.request().method().name().equals("DELETE") && LOSES_A_NAME.matcher(RequestTarget.pathOf(routing.request().uri())).matches()) {
+        if (routing.request().method().name().equals("DELETE")
+                && LOSES_A_NAME
+                        .matcher(RequestTarget.pathOf(routing.request().uri()))
+                        .matches()) {
             throw Problem.invalid("a name in the path must not be empty, '.' or '..'");
         }
         if (used.add(resource.getResourceClass())) { // the series of its other operations start at 0
