@@ -65,4 +65,18 @@ class AotCacheIT {
             assertThat(exitCode).isZero();
         }
     }
+
+    @Test
+    void warningsOfTheJvmStayOutOfTheResult() throws Exception {
+        ProcessBuilder builder = new ProcessBuilder("../deploy/local/paxoskv", "version");
+        builder.environment().put("PAXOSKV_JAVA_OPTS", "-XX:AOTCache=" + directory.resolve("missing.aot"));
+        Path result = directory.resolve("result");
+        Path errors = directory.resolve("errors");
+        builder.redirectOutput(result.toFile()).redirectError(errors.toFile());
+
+        assertThat(builder.start().waitFor(TestCluster.PATIENCE)).isTrue();
+
+        assertThat(result).content().startsWith("paxoskv ").hasLineCount(1);
+        assertThat(errors).content().contains("AOT cache");
+    }
 }
