@@ -11,10 +11,12 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
 
 /** A server that gives prepared responses in order, and records the requests. It waits if it has no response yet. */
 public final class ScriptedNode implements AutoCloseable {
@@ -30,6 +32,7 @@ public final class ScriptedNode implements AutoCloseable {
     private final BlockingQueue<String> requests = new LinkedBlockingQueue<>();
     private final List<Socket> sockets = new CopyOnWriteArrayList<>();
     private final ExecutorService threads = Executors.newCachedThreadPool();
+    private final CompletableFuture<Void> accepting;
     private volatile String readiness = json("{}");
 
     public ScriptedNode() {
@@ -38,7 +41,7 @@ public final class ScriptedNode implements AutoCloseable {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        threads.execute(this::accept);
+        accepting = CompletableFuture.runAsync(this::accept, threads);
     }
 
     /** Single quotes in the body stand for double quotes. */
@@ -151,6 +154,8 @@ public final class ScriptedNode implements AutoCloseable {
     @Override
     public void close() throws IOException {
         server.close();
+        // the port takes connections until the thread has left accept()
+        accepting.orTimeout(1, TimeUnit.MINUTES).join();
         threads.shutdownNow();
         for (Socket socket : sockets) {
             socket.close();
