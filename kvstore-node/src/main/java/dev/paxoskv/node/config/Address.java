@@ -9,7 +9,7 @@ import java.util.regex.Pattern;
  * @param port from 1 to 65535
  */
 public record Address(String host, int port) {
-    private static final int LAST_PORT = 65_535;
+    static final int LAST_PORT = 65_535;
     private static final Pattern LOOPBACK =
             Pattern.compile("localhost|127(\\.\\d{1,3}){3}|\\[?(::|(0{1,4}:){7})0{0,3}1]?", Pattern.CASE_INSENSITIVE);
 
@@ -68,6 +68,10 @@ public record Address(String host, int port) {
 
     /** Whether only programs on this machine can connect to it. A missing host can be any. */
     public boolean isLoopback() {
+        return isLoopback(host);
+    }
+
+    static boolean isLoopback(String host) {
         return LOOPBACK.matcher(host).matches();
     }
 

@@ -6,12 +6,17 @@ import io.netty.channel.MaxMessagesRecvByteBufAllocator;
 import io.netty.channel.ServerChannel;
 import io.netty.channel.epoll.Epoll;
 import io.netty.channel.epoll.EpollEventLoopGroup;
+import io.netty.channel.epoll.EpollServerDomainSocketChannel;
 import io.netty.channel.epoll.EpollServerSocketChannel;
 import io.netty.channel.epoll.EpollSocketChannel;
 import io.netty.channel.nio.NioEventLoopGroup;
+import io.netty.channel.socket.nio.NioServerDomainSocketChannel;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.channel.socket.nio.NioSocketChannel;
+import io.netty.channel.unix.DomainSocketAddress;
 import io.netty.util.concurrent.DefaultThreadFactory;
+import java.net.SocketAddress;
+import java.net.UnixDomainSocketAddress;
 
 /**
  * Netty's sockets and their threads. On Linux, they use epoll through a native library, which needs less CPU for each request
@@ -53,5 +58,17 @@ public final class Sockets {
     /** Creates a port, which is not open yet. */
     public static ServerChannel newPort() {
         return EPOLL ? new EpollServerSocketChannel() : new NioServerSocketChannel();
+    }
+
+    /** Creates the port or the Unix socket of a listener, which is not open yet. */
+    public static ServerChannel newPort(Listener listener) {
+        if (!listener.isUnix()) {
+            return newPort();
+        }
+        return EPOLL ? new EpollServerDomainSocketChannel() : new NioServerDomainSocketChannel();
+    }
+
+    static SocketAddress unixAddress(String path) {
+        return EPOLL ? new DomainSocketAddress(path) : UnixDomainSocketAddress.of(path);
     }
 }

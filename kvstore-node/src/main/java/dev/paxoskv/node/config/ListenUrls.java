@@ -1,0 +1,58 @@
+package dev.paxoskv.node.config;
+
+import dev.paxoskv.node.network.Listener;
+import dev.paxoskv.node.network.Listener.Security;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Reads the settings that list URLs to listen on. */
+final class ListenUrls {
+    private static final Pattern TCP = Pattern.compile("http(s?)://(\\[[\\w:.%-]+]|[\\w.-]*):(\\d{1,5})/?");
+    private static final Pattern UNIX = Pattern.compile("unix(s?)://(\\P{Cntrl}+)");
+
+    private ListenUrls() {}
+
+    /**
+     * Returns a listener for each socket. One that is listed with and without TLS accepts both.
+     *
+     * @param setting the name of the setting, for messages
+     * @param hasTls whether the node has a certificate for these sockets
+     * @throws ConfigException if a URL is invalid
+     */
+    static List<Listener> parse(List<String> urls, String setting, boolean hasTls) {
+        List<Listener> listeners = new ArrayList<>();
+        for (String url : urls) {
+            Listener added = parse(url.strip(), setting);
+            if (added.security() == Security.TLS && !hasTls) {
+                throw new ConfigException(setting + " has " + url + ", which needs a certificate and its key");
+            }
+            if (listeners.stream().noneMatch(added::isSameSocket)) {
+                listeners.add(added);
+            }
+            listeners.replaceAll(each -> each.isSameSocket(added) && each.security() != added.security()
+                    ? new Listener(each.host(), each.port(), Security.BOTH)
+                    : each);
+        }
+        return List.copyOf(listeners);
+    }
+
+    private static Listener parse(String url, String setting) {
+        Matcher unix = UNIX.matcher(url);
+        if (unix.matches()) {
+            return new Listener(unix.group(2), Listener.UNIX, security(unix));
+        }
+        Matcher tcp = TCP.matcher(url);
+        if (!tcp.matches() || Integer.parseInt(tcp.group(3)) > Address.LAST_PORT) {
+            throw new ConfigException("invalid URL \"" + url + "\" in " + setting
+                    + ": expected http://HOST:PORT, https://HOST:PORT, unix://PATH or unixs://PATH");
+        }
+        String host = tcp.group(2).isEmpty() ? Binds.ALL_INTERFACES : tcp.group(2);
+        return new Listener(host, Integer.parseInt(tcp.group(3)), security(tcp));
+    }
+
+    private static Security security(Matcher url) {
+        return url.group(1).isEmpty() ? Security.PLAIN : Security.TLS;
+    }
+}
