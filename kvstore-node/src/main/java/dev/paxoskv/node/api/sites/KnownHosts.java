@@ -1,8 +1,7 @@
 package dev.paxoskv.node.api.sites;
 
-import io.netty.util.NetUtil;
+import dev.paxoskv.client.internal.input.Hosts;
 import java.util.List;
-import java.util.Locale;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -14,7 +13,7 @@ import java.util.stream.Collectors;
  * address. The {@code Host} header contains that domain then. So this class accepts IP addresses, names that cannot be
  * registered on the internet, and names in the node's certificate. Other names must be configured.
  *
- * @param names the configured names in lower case: a name, {@code *.} and a domain for all names in it, or {@code *} for any
+ * @param names the configured names: a name, {@code *.} and a domain for all names in it, or {@code *} for any
  *     name
  * @param certified whether the node's certificate is valid for a name
  */
@@ -26,18 +25,20 @@ public record KnownHosts(Set<String> names, Predicate<String> certified) {
 
     /** Creates the list from names in any case. */
     public KnownHosts {
-        names = names.stream().map(name -> name.toLowerCase(Locale.ROOT)).collect(Collectors.toUnmodifiableSet());
+        names = names.stream().map(Hosts::canonical).collect(Collectors.toUnmodifiableSet());
     }
 
     /** Whether clients may use this node by the name in a {@code Host} header, which may have a port. */
     public boolean containsHostOf(String header) {
-        int colon = header.lastIndexOf(':');
-        return contains(colon < 0 || header.endsWith("]") ? header : header.substring(0, colon));
+        return contains(Hosts.of(header));
     }
 
     /** Whether clients may use this node by a name. */
     public boolean contains(String host) {
-        String name = host.toLowerCase(Locale.ROOT);
+        if (Hosts.isIpAddress(host)) {
+            return true;
+        }
+        String name = Hosts.canonical(host);
         return names.contains("*")
                 || isSafe(name)
                 || names.contains(name)
@@ -47,8 +48,6 @@ public record KnownHosts(Set<String> names, Predicate<String> certified) {
 
     private static boolean isSafe(String name) {
         return !name.contains(".")
-                || NetUtil.isValidIpV4Address(name)
-                || NetUtil.isValidIpV6Address(name)
                 || PRIVATE_DOMAINS.stream().anyMatch(name::endsWith);
     }
 

@@ -1,5 +1,6 @@
 package dev.paxoskv.node.api.sites;
 
+import dev.paxoskv.client.internal.input.Hosts;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpRequest;
 import io.vertx.core.http.HttpMethod;
@@ -42,7 +43,7 @@ public final class WebPages {
         int defaultPort = origin.startsWith("https:") ? HTTPS_PORT : HTTP_PORT;
         HostAndPort from = scheme < 0 ? null : HostAndPort.parseAuthority(origin.substring(scheme + 3), defaultPort);
         int port = host.port() > 0 ? host.port() : defaultPort;
-        return from != null && from.host().equalsIgnoreCase(host.host()) && from.port() == port;
+        return from != null && Hosts.same(from.host(), host.host()) && from.port() == port;
     }
 
     /** The gRPC port serves no page at all. */
@@ -55,6 +56,6 @@ public final class WebPages {
     private static boolean isFromThisPort(HttpRequest request) {
         String origin = request.headers().get(HttpHeaderNames.ORIGIN, "");
         String host = request.headers().get(HttpHeaderNames.HOST, "");
-        return host.matches(".+:\\d+") && (origin.equals("http://" + host) || origin.equals("https://" + host));
+        return host.matches(".+:\\d+") && origin.matches("https?://.+") && Hosts.sameAddress(origin.substring(origin.indexOf("://") + 3), host);
     }
 }

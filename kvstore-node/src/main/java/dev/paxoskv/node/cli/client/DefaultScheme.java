@@ -4,21 +4,19 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import dev.paxoskv.client.internal.http.Endpoints;
 import dev.paxoskv.client.internal.http.Http;
+import dev.paxoskv.client.internal.input.Hosts;
 import dev.paxoskv.node.cli.common.Settings;
 import dev.paxoskv.node.cli.common.TlsClientOptions;
 import java.io.IOException;
 import java.net.Socket;
 import java.net.URI;
 import java.util.List;
-import java.util.regex.Pattern;
 
 /**
  * Chooses the scheme for endpoints that have none. Certificates mean https. The exception is a node on this machine that
  * has no TLS, if only variables name the certificates, because a shell may have them for another cluster.
  */
 public final class DefaultScheme {
-    private static final Pattern LOOPBACK = Pattern.compile("localhost|127(\\.\\d{1,3}){3}|\\[::1]");
-
     /** A TLS record of 5 bytes that ends like the head of a request. Each server rejects it at once, in its own protocol. */
     private static final byte[] PROBE = {0x16, 3, 1, 0, 5, '?', '\r', '\n', '\r', '\n'};
 
@@ -39,7 +37,7 @@ public final class DefaultScheme {
                 plain.stream().filter(each -> !endpoints.contains(each)).toList();
         if (tls.isOnlyFromVariables(settings)
                 && open.stream()
-                        .allMatch(each -> LOOPBACK.matcher(Endpoints.host(each)).matches())
+                        .allMatch(each -> Hosts.isLoopback(Endpoints.host(each)))
                 && open.stream().anyMatch(DefaultScheme::lacksTls)) {
             settings.warn(list
                     + " has no TLS, so PAXOSKV_CACERT and PAXOSKV_CERT are ignored; write http:// before the address");

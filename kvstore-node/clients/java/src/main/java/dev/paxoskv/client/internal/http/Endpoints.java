@@ -1,5 +1,6 @@
 package dev.paxoskv.client.internal.http;
 
+import dev.paxoskv.client.internal.input.Hosts;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.util.Arrays;
@@ -109,7 +110,7 @@ public final class Endpoints {
 
     /** Returns the host, with the brackets of an IPv6 address. {@link URI#getHost} knows no names with underscores. */
     public static String host(URI endpoint) {
-        return endpoint.getRawAuthority().replaceFirst(":\\d+$", "");
+        return Hosts.of(endpoint.getRawAuthority());
     }
 
     public static boolean hasPort(URI endpoint) {

@@ -2,6 +2,7 @@ package dev.paxoskv.client.internal.http;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
+import dev.paxoskv.client.internal.input.Hosts;
 import java.io.BufferedInputStream;
 import java.io.Closeable;
 import java.io.EOFException;
@@ -122,7 +123,7 @@ final class HttpConnection implements Closeable {
         if (tls == null) {
             throw new SSLHandshakeException("there are no TLS settings for " + host);
         }
-        SSLSocket socket = (SSLSocket) tls.createSocket(plain, host, port, true);
+        SSLSocket socket = (SSLSocket) tls.createSocket(plain, Hosts.canonical(host), port, true);
         SSLParameters parameters = socket.getSSLParameters();
         parameters.setEndpointIdentificationAlgorithm("HTTPS"); // verifies that the certificate is for this host
         socket.setSSLParameters(parameters);

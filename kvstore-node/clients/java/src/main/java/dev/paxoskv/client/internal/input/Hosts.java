@@ -1,0 +1,99 @@
+package dev.paxoskv.client.internal.input;
+
+import java.net.InetAddress;
+import java.net.UnknownHostException;
+import java.util.Locale;
+import java.util.StringJoiner;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads and compares hosts: names, and IP addresses with or without brackets. Case, one final dot and the notation of an IPv6
+ * address make no difference. Never asks a name server.
+ *
+ * <p>Resolve a name as it was written, because its final dot turns the search domains off.
+ */
+public final class Hosts {
+    private static final Pattern NAME = Pattern.compile("[\\w-]++(?:\\.[\\w-]++)*+\\.?");
+    private static final Pattern IPV4 = Pattern.compile("\\d{1,3}(\\.\\d{1,3}){3}");
+    private static final Pattern IPV6 = Pattern.compile("(\\p{XDigit}*:[\\p{XDigit}:.]+)(%.*)?");
+    private static final String IPV6_LOOPBACK = "0:0:0:0:0:0:0:1";
+
+    private Hosts() {}
+
+    /** Returns the form that all spellings of a host share, which is also the one for TLS. It has no brackets and no zone. */
+    public static String canonical(String host) {
+        String address = address(host);
+        if (address != null) {
+            return address;
+        }
+        String name = host.toLowerCase(Locale.ROOT);
+        if (!name.endsWith(".") || name.endsWith("..")) {
+            return name;
+        }
+        String relative = name.substring(0, name.length() - 1);
+        return isIpAddress(relative) ? name : relative; // resolvers look "10.0.0.1." up as a name
+    }
+
+    public static boolean same(String one, String other) {
+        return canonical(one).equals(canonical(other));
+    }
+
+    /** Whether this is a DNS name, possibly with underscores. */
+    public static boolean isName(String host) {
+        return NAME.matcher(host).matches();
+    }
+
+    public static boolean isIpAddress(String host) {
+        return address(host) != null;
+    }
+
+    public static boolean isLoopback(String host) {
+        String address = address(host);
+        return address == null ? same(host, "localhost") : address.startsWith("127.") || address.equals(IPV6_LOOPBACK);
+    }
+
+    /** Whether a name is in a domain, at any depth. The domain itself is not. */
+    public static boolean isBelow(String host, String domain) {
+        return canonical(host).endsWith("." + canonical(domain));
+    }
+
+    /** Returns the host of {@code HOST[:PORT]} as it is written. An IPv6 address needs brackets, and keeps them. */
+    public static String of(String authority) {
+        int colon = authority.lastIndexOf(':');
+        return colon < 0 || authority.endsWith("]") ? authority : authority.substring(0, colon);
+    }
+
+    /** Whether two texts of the form {@code HOST[:PORT]} have the same host and port. */
+    public static boolean sameAddress(String one, String other) {
+        return same(of(one), of(other))
+                && one.substring(of(one).length()).equals(other.substring(of(other).length()));
+    }
+
+    private static @Nullable String address(String host) {
+        if (host.indexOf(':') < 0) {
+            return IPV4.matcher(host).matches() ? ipv4(host) : null;
+        }
+        boolean bracketed = host.startsWith("[") && host.endsWith("]");
+        Matcher ipv6 = IPV6.matcher(bracketed ? host.substring(1, host.length() - 1) : host);
+        try {
+            // with brackets, Java accepts only a literal
+            return ipv6.matches() ? InetAddress.getAllByName("[" + ipv6.group(1) + "]")[0].getHostAddress() : null;
+        } catch (UnknownHostException malformed) {
+            return null;
+        }
+    }
+
+    private static @Nullable String ipv4(String host) {
+        StringJoiner address = new StringJoiner(".");
+        for (String part : host.split("\\.", -1)) {
+            int number = Integer.parseInt(part);
+            if (number > 255) {
+                return null;
+            }
+            address.add(Integer.toString(number));
+        }
+        return address.toString();
+    }
+}
