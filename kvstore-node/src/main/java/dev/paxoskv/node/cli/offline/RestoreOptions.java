@@ -11,6 +11,7 @@ import dev.paxoskv.node.recovery.Restore;
 import dev.paxoskv.node.recovery.RestoreResult;
 import dev.paxoskv.node.recovery.RevisionBump;
 import dev.paxoskv.node.snapshot.SnapshotSink;
+import dev.paxoskv.node.storage.NewVolume;
 import dev.paxoskv.node.storage.StorageException;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -88,7 +89,7 @@ public final class RestoreOptions {
 
     private boolean isUnusedAndWritable() {
         try (Stream<Path> files = Files.list(directory)) {
-            return Files.isWritable(directory) && files.allMatch(file -> file.endsWith("lost+found"));
+            return Files.isWritable(directory) && files.allMatch(file -> NewVolume.mayContain(String.valueOf(file.getFileName())));
         } catch (NoSuchFileException _) {
             Path above = directory.toAbsolutePath();
             while (above != null && !Files.exists(above)) {

@@ -2,6 +2,7 @@ package dev.paxoskv.node.storage.mvstore;
 
 import dev.paxoskv.node.paxos.model.MemberId;
 import dev.paxoskv.node.storage.HistoryFile;
+import dev.paxoskv.node.storage.NewVolume;
 import dev.paxoskv.node.storage.StorageException;
 import dev.paxoskv.node.storage.StorageOptions;
 import dev.paxoskv.node.storage.mvstore.chunk.NewestChunk;
@@ -20,10 +21,9 @@ import java.util.concurrent.TimeUnit;
 
 /** Opens and formats data directories. Their files: the store file, {@link NewestChunk}, journal files, {@code LOCK}. */
 final class DataDirectory {
-    /** Files that a new volume may contain. */
+    /** Files that a start leaves if it ends before the store file exists. */
     private static final Set<String> HARMLESS = Set.of(
             DirectoryLock.FILE_NAME,
-            "lost+found",
             StoreFile.NEW,
             SpaceReserve.FILE,
             SpaceReserve.NEW,
@@ -128,6 +128,7 @@ final class DataDirectory {
     /** Rejects a directory that contains files, except those of a new volume and these names. */
     static void requireEmpty(Disk disk, String... expected) throws IOException {
         SortedSet<String> names = disk.list();
+        names.removeIf(NewVolume::mayContain);
         names.removeAll(HARMLESS);
         names.removeAll(Set.of(expected));
         if (names.isEmpty()) {
