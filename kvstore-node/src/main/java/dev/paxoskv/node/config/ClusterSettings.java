@@ -10,7 +10,7 @@ import java.util.Locale;
 
 /** Validates the settings that decide how a node gets a cluster. */
 final class ClusterSettings {
-    private static final int MAX_NAME = 63;
+    private static final int MAX_NAME = 253;
 
     private ClusterSettings() {}
 

@@ -1,5 +1,6 @@
 package dev.paxoskv.node.config;
 
+import dev.paxoskv.client.internal.input.Hosts;
 import dev.paxoskv.node.input.Sizes;
 import dev.paxoskv.node.memory.MemoryPlan;
 import dev.paxoskv.node.paxos.Tuning;
@@ -8,6 +9,7 @@ import dev.paxoskv.node.paxos.formation.ListedPeer;
 import dev.paxoskv.node.replica.ReplicaOptions;
 import dev.paxoskv.node.replica.space.SpaceLimits;
 import dev.paxoskv.node.service.auth.IssuerOptions;
+import dev.paxoskv.node.service.auth.TokenOptions;
 import dev.paxoskv.node.statemachine.command.Limits;
 import dev.paxoskv.node.storage.StorageListener;
 import dev.paxoskv.node.storage.StorageOptions;
@@ -32,10 +34,14 @@ import java.util.function.Consumer;
  * @param hasSwaggerUi whether its HTTP port serves web pages to try the API
  * @param hasConsole whether its HTTP port serves the web console
  * @param hasGrpcOnHttpPort whether its HTTP port serves gRPC
- * @param tls how it secures its ports; empty for plain text
+ * @param decompressesBodies whether REST decompresses bodies
+ * @param clientUrls the URLs that etcd's clients get for it; empty if they follow from its address
+ * @param tls how it secures its ports for clients; empty for plain text
+ * @param peerTls how it secures connections between members; empty for plain text
  * @param isUnprotected whether it would listen beyond the loopback interface with neither TLS nor {@code --insecure}
  * @param auditFile where it writes the audit log; empty for none
  * @param formation how it gets a cluster
+ * @param isStrictReconfig whether it rejects changes of the members that endanger the quorum
  * @param engine the name of the storage engine
  * @param storage how it uses its data directory
  * @param space how much of its volume and heap its data may use
@@ -43,8 +49,10 @@ import java.util.function.Consumer;
  * @param transport the settings of the connections to its peers
  * @param retention how long an old revision stays readable; zero for no limit
  * @param maxRevisions the number of revisions that stay readable; 0 for no limit
+ * @param progressInterval the time between progress notifications of an idle watch; zero to follow the retention
  * @param scrub when and how fast it reads its data to find damage
  * @param issuers others whose tokens clients can log in with
+ * @param tokens the tokens that a login returns
  * @param flaws what keeps it from founding a cluster
  */
 public record NodeConfig(
@@ -54,10 +62,14 @@ public record NodeConfig(
         boolean hasSwaggerUi,
         boolean hasConsole,
         boolean hasGrpcOnHttpPort,
+        boolean decompressesBodies,
+        List<String> clientUrls,
         Optional<TlsOptions> tls,
+        Optional<TlsOptions> peerTls,
         boolean isUnprotected,
         Optional<Path> auditFile,
         FormationPlan formation,
+        boolean isStrictReconfig,
         String engine,
         StorageOptions storage,
         SpaceLimits space,
@@ -65,8 +77,10 @@ public record NodeConfig(
         TransportOptions transport,
         Duration retention,
         long maxRevisions,
+        Duration progressInterval,
         ScrubOptions scrub,
         List<IssuerOptions> issuers,
+        TokenOptions tokens,
         Flaws flaws) {
 
     /** The default data directory. */
@@ -94,20 +108,25 @@ public record NodeConfig(
             boolean isAlone = formation.mode() == FormationPlan.Mode.STATIC
                     && topology.nodes().size() == 1
                     && formation.seeds().isEmpty();
-            Optional<TlsOptions> tls = TlsSettings.options(settings.tls(), topology.self(), isAlone, flaws);
-            boolean isOpen = tls.isPresent() || settings.insecure();
-            Binds binds = Binds.of(topology, settings, isOpen);
+            TlsSettings.Sides tls = TlsSettings.read(settings, topology.self(), isAlone, flaws);
+            Binds binds = Binds.of(
+                    topology, settings, tls.clients().isPresent(), tls.peers().isPresent());
+            boolean exposesPeers = !binds.peers().stream().allMatch(socket -> Hosts.isLoopback(socket.host()));
             return new NodeConfig(
                     topology,
                     binds,
                     HostNames.of(topology.self(), settings),
-                    settings.swaggerUi().orElse(binds.http().isLoopback()),
+                    settings.swaggerUi().orElse(binds.hasLocalHttp()),
                     settings.console(),
                     settings.grpcOnHttpPort(),
-                    tls,
-                    !isOpen && binds.areBeyondLoopback(),
+                    settings.decompressBodies(),
+                    NamedMembers.clientUrls(settings),
+                    tls.clients(),
+                    tls.peers(),
+                    !settings.insecure() && (binds.exposePlaintext() || (exposesPeers && tls.haveUnverifiedPeers())),
                     settings.auditFile(),
                     formation,
+                    settings.cluster().strictReconfigCheck(),
                     settings.engine().strip().toLowerCase(Locale.ROOT),
                     storage,
                     space(settings, storage),
@@ -115,10 +134,12 @@ public record NodeConfig(
                     TransportOptions.defaults(),
                     settings.compaction().retention(),
                     notNegative(settings.compaction().maxRevisions()),
+                    settings.watchProgressInterval(),
                     new ScrubOptions(
                             settings.storage().scrubInterval(),
                             settings.storage().scrubBytesPerSecond()),
                     IssuerSettings.options(settings),
+                    tokens(settings.login()),
                     flaws.found());
         } catch (IllegalArgumentException outOfRange) {
             throw new ConfigException("invalid setting: " + outOfRange.getMessage());
@@ -154,6 +175,18 @@ public record NodeConfig(
                     + " MiB, got " + cacheBytes + " bytes");
         }
         return new StorageOptions((int) settings.segmentBytes(), (int) cacheMebibytes, StorageListener.NONE);
+    }
+
+    private static TokenOptions tokens(NodeSettings.Login login) {
+        Path signing = login.privateKeyFile().orElse(null);
+        if (signing != null && login.publicKeyFile().isEmpty()) {
+            throw new ConfigException("paxoskv.login.private-key-file needs paxoskv.login.public-key-file");
+        }
+        return new TokenOptions(
+                login.ttl(),
+                login.publicKeyFile()
+                        .map(file -> TokenOptions.Keys.read(login.algorithm().strip(), file, signing))
+                        .orElse(null));
     }
 
     private static long tailEntries(NodeSettings.Storage settings) {
@@ -211,6 +244,11 @@ public record NodeConfig(
         boolean byFlags = settings.id().isPresent()
                 || settings.addr().isPresent()
                 || settings.peers().isPresent();
+        Optional<String> members = settings.cluster().members();
+        if (members.isPresent() && (byFlags || settings.clusterFile().isPresent())) {
+            throw new ConfigException(
+                    "paxoskv.cluster.members cannot be combined with a cluster file, --id, --addr and --peers");
+        }
         if (settings.clusterFile().isPresent()) {
             if (byFlags) {
                 throw new ConfigException("the cluster file cannot be combined with --id, --addr and --peers");
@@ -238,7 +276,8 @@ public record NodeConfig(
                 .orElse(new Address("localhost", DEFAULT_PEER_PORT));
         Path directory =
                 data.orElse(settings.name().map(name -> Path.of("data", name)).orElse(DEFAULT_DATA));
-        return new Topology(1, directory, List.of(Topology.Addresses.fromPeer(1, peer)));
+        return members.map(list -> NamedMembers.read(list, settings, directory))
+                .orElseGet(() -> new Topology(1, directory, List.of(NamedMembers.own(1, peer, settings))));
     }
 
     /** Whether other machines can send requests to a client port without a client certificate. */

@@ -48,6 +48,21 @@ public interface NodeSettings {
     /** The local address on which all three servers listen, regardless of the public addresses. */
     Optional<String> listen();
 
+    /** The URLs on which the node listens for clients, instead of its client gRPC address. */
+    Optional<List<String>> listenClientUrls();
+
+    /** The URLs on which it serves HTTP clients, without gRPC. */
+    Optional<List<String>> listenClientHttpUrls();
+
+    /** The URLs on which it listens for peers, instead of its peer address. */
+    Optional<List<String>> listenPeerUrls();
+
+    /** The URLs on which it serves only probes and metrics. */
+    Optional<List<String>> listenMetricsUrls();
+
+    /** The URLs that etcd's clients get for this member. */
+    Optional<List<String>> advertiseClientUrls();
+
     /** Whether the servers may listen beyond the loopback interface without TLS. */
     @WithDefault("false")
     @WithConverter(StrictBoolean.class)
@@ -70,6 +85,11 @@ public interface NodeSettings {
     @WithConverter(StrictBoolean.class)
     boolean grpcOnHttpPort();
 
+    /** Whether bodies with a {@code Content-Encoding} are decompressed; otherwise they are stored as sent. */
+    @WithDefault("true")
+    @WithConverter(StrictBoolean.class)
+    boolean decompressBodies();
+
     /** The storage engine: {@code mvstore}, or {@code memory} for temporary data. */
     @WithDefault("mvstore")
     String engine();
@@ -85,6 +105,18 @@ public interface NodeSettings {
 
     /** The TLS settings of the ports. */
     Tls tls();
+
+    /** Separate TLS settings for peers. */
+    PeerTls peerTls();
+
+    /** The tokens that a login returns. */
+    Login login();
+
+    /** The time between two progress notifications of an idle watch that requests them; 0 to follow the retention. */
+    @WithName("watch.progress-interval")
+    @WithDefault("0")
+    @WithConverter(DurationSetting.class)
+    Duration watchProgressInterval();
 
     /** An OpenID Connect provider whose tokens clients can log in with. */
     Oidc oidc();
@@ -106,6 +138,20 @@ public interface NodeSettings {
 
     /** When old revisions are deleted. */
     Compaction compaction();
+
+    /** The limits for requests. */
+    RequestLimits limits();
+
+    /** The limits for requests. */
+    interface RequestLimits {
+
+        /** The number of operations in a transaction. */
+        OptionalInt maxTxnOps();
+
+        /** The size of a request. */
+        @WithConverter(SizeSetting.class)
+        Optional<Long> maxRequestBytes();
+    }
 
     /** When old revisions are deleted. */
     interface Compaction {
@@ -154,10 +200,93 @@ public interface NodeSettings {
         @WithConverter(StrictBoolean.class)
         Optional<Boolean> protectAdministration();
 
+        /** The common names of which a certificate needs one. */
+        Optional<List<String>> allowedNames();
+
+        /** The hosts for one of which a certificate must be valid. */
+        Optional<List<String>> allowedHosts();
+
+        /** Whether a client is the user that its certificate names. */
+        @WithDefault("true")
+        @WithConverter(StrictBoolean.class)
+        boolean certificateLogin();
+
+        /** Whether the node creates its certificate for clients. */
+        @WithDefault("false")
+        @WithConverter(StrictBoolean.class)
+        boolean selfSigned();
+
+        /** How long a self-signed certificate is valid. */
+        @WithDefault("365d")
+        @WithConverter(DurationSetting.class)
+        Duration selfSignedValidity();
+
+        /** The oldest version of TLS, for clients and peers. */
+        @WithDefault("TLS1.2")
+        String minVersion();
+
+        /** The newest version. */
+        @WithDefault("TLS1.3")
+        String maxVersion();
+
+        /** The allowed cipher suites, for clients and peers. */
+        Optional<List<String>> cipherSuites();
+
         /** The interval at which the files are checked for changes. */
         @WithDefault("10s")
         @WithConverter(DurationSetting.class)
         Duration reloadInterval();
+    }
+
+    /** Separate TLS settings for peers. With any of them, the files and names in {@link Tls} are only for clients. */
+    interface PeerTls {
+
+        /** False for plain text between members, although clients use TLS. */
+        @WithDefault("true")
+        @WithConverter(StrictBoolean.class)
+        boolean enabled();
+
+        /** The node's certificate, followed by intermediate CA certificates. */
+        Optional<Path> certFile();
+
+        /** Its private key. */
+        Optional<Path> keyFile();
+
+        /** The CA certificates that verify members. */
+        Optional<Path> caFile();
+
+        /** Certificate revocation lists for members. */
+        Optional<Path> crlFile();
+
+        /** The common names of which a certificate needs one. */
+        Optional<List<String>> allowedNames();
+
+        /** The hosts for one of which a certificate must be valid. */
+        Optional<List<String>> allowedHosts();
+
+        /** Whether the node creates its certificate, and verifies no member. */
+        @WithDefault("false")
+        @WithConverter(StrictBoolean.class)
+        boolean selfSigned();
+    }
+
+    /** The tokens that a login returns. */
+    interface Login {
+
+        /** How long a token is valid. */
+        @WithDefault("5m")
+        @WithConverter(DurationSetting.class)
+        Duration ttl();
+
+        /** The public key or certificate that verifies JSON Web Tokens in etcd's format. */
+        Optional<Path> publicKeyFile();
+
+        /** The private key that signs them. */
+        Optional<Path> privateKeyFile();
+
+        /** The algorithm of their signature. */
+        @WithDefault("RS256")
+        String algorithm();
     }
 
     /** An OpenID Connect provider whose tokens clients can log in with. */
@@ -212,6 +341,14 @@ public interface NodeSettings {
         /** {@code static}, {@code join} or {@code managed}. */
         @WithDefault("static")
         String mode();
+
+        /** The names and peer addresses of all nodes, including this one: {@code a=host:3000,b=host:3001}. */
+        Optional<String> members();
+
+        /** Whether changes of the members are rejected if they endanger the quorum. */
+        @WithDefault("true")
+        @WithConverter(StrictBoolean.class)
+        boolean strictReconfigCheck();
 
         /** Peer addresses of nodes that may know a cluster: {@code host:3000,host:3001}. */
         Optional<String> seeds();

@@ -23,7 +23,7 @@ public record Topology(int label, Path data, List<Addresses> nodes) {
      *
      * @param label its number
      * @param peer for its peers
-     * @param http for HTTP clients
+     * @param http for HTTP clients; equal to the next one if the node has no HTTP port
      * @param grpc for gRPC clients
      */
     public record Addresses(int label, Address peer, Address http, Address grpc) {
@@ -44,6 +44,19 @@ public record Topology(int label, Path data, List<Addresses> nodes) {
                     .withGrpc(grpc);
         }
 
+        /** Returns the addresses of another node whose ports for clients are unknown. */
+        static Addresses onlyPeer(int label, Address peer) {
+            return new Addresses(label, peer, peer, peer);
+        }
+
+        private boolean isOnlyPeer() {
+            return equals(onlyPeer(label, peer));
+        }
+
+        private List<Address> sockets() {
+            return http.equals(grpc) ? List.of(peer, grpc) : List.of(peer, http, grpc);
+        }
+
         Addresses withHttp(Address other) {
             return new Addresses(label, peer, other, grpc);
         }
@@ -53,7 +66,7 @@ public record Topology(int label, Path data, List<Addresses> nodes) {
         }
 
         ListedPeer listed() {
-            return new ListedPeer(label, peer.toString(), http.toString(), grpc.toString());
+            return isOnlyPeer() ? new ListedPeer(label, peer.toString(), "", "") : new ListedPeer(label, peer.toString(), http.toString(), grpc.toString());
         }
     }
 
@@ -74,7 +87,7 @@ public record Topology(int label, Path data, List<Addresses> nodes) {
                 throw new ConfigException("node " + node.label() + " is listed twice; give every node its own number");
             }
             Set<Integer> ports = new HashSet<>();
-            for (Address address : List.of(node.peer(), node.http(), node.grpc())) {
+            for (Address address : node.isOnlyPeer() && node.label() != label ? List.of(node.peer()) : node.sockets()) {
                 if (!ports.add(address.port())) {
                     throw new ConfigException("node " + node.label() + " uses port " + address.port()
                             + " twice; use different ports for peers, HTTP and client gRPC");

@@ -26,6 +26,7 @@ public final class Variables {
             "JAVA_OPTS",
             "KEYTOOL_PASSWORD",
             "LAUNCHER",
+            "MEMORY_LIMIT",
             "CACERT",
             "CERT",
             "CONTEXT",
@@ -106,7 +107,7 @@ public final class Variables {
         String name = variable.substring(PREFIX.length());
         return KNOWN.contains(name)
                 || name.startsWith(OF_OPERATOR)
-                || name.matches("ALLOWED_HOSTS_\\d+_") // an element of a list
+                || KNOWN.contains(name.replaceFirst("_\\d+_$", "")) // an element of a list
                 || OF_SERVICE.matcher(variable).matches()
                 || (variable.endsWith("_PORT") && SERVICE_URL.matcher(value).matches());
     }

@@ -16,9 +16,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Finds out who the client of a request is. The other services check its permissions. */
 public final class Logins {
-    /** How long a token is valid after it was issued, or used. */
-    public static final Duration TOKEN_LIFE = Authenticator.TOKEN_LIFE;
-
     private final ReplicatedStore node;
     private final Authenticator authenticator;
     private final NodeTls tls;
@@ -101,6 +98,11 @@ public final class Logins {
         if (request.principal().user().isEmpty()) {
             throw new DeniedException(request.isAnonymous() ? ErrorCode.USER_NAME_EMPTY : ErrorCode.INVALID_TOKEN);
         }
+    }
+
+    /** How long a new token is valid. */
+    public Duration tokenLife() {
+        return authenticator.tokenLife();
     }
 
     /** Issues a token. Fails with a {@code DeniedException} if the password is wrong, or if authentication is disabled. */

@@ -14,14 +14,16 @@ import javax.net.ssl.X509ExtendedTrustManager;
 /** Verifies certificates with the current CA certificates and revocation lists. Thread-safe. */
 final class CurrentTrustManager extends X509ExtendedTrustManager {
     private final Supplier<Revocations> revocations;
+    private final TlsPolicy policy;
     private volatile X509ExtendedTrustManager current;
     private volatile List<X509Certificate> authorities;
 
     CurrentTrustManager(List<X509Certificate> authorities) {
-        this(authorities, () -> Revocations.NONE);
+        this(authorities, () -> Revocations.NONE, TlsPolicy.DEFAULT);
     }
 
-    CurrentTrustManager(List<X509Certificate> authorities, Supplier<Revocations> revocations) {
+    CurrentTrustManager(List<X509Certificate> authorities, Supplier<Revocations> revocations, TlsPolicy policy) {
+        this.policy = policy;
         this.revocations = revocations;
         this.authorities = authorities;
         current = TlsContexts.trusting(authorities);
@@ -39,42 +41,42 @@ final class CurrentTrustManager extends X509ExtendedTrustManager {
     @Override
     public void checkClientTrusted(X509Certificate[] chain, String authType, SSLEngine engine)
             throws CertificateException {
-        current.checkClientTrusted(chain, authType, engine);
-        requireNotRevoked(chain);
+        current().checkClientTrusted(chain, authType, engine);
+        requireAllowed(chain);
         withholdTicket(engine.getHandshakeSession());
     }
 
     @Override
     public void checkServerTrusted(X509Certificate[] chain, String authType, SSLEngine engine)
             throws CertificateException {
-        current.checkServerTrusted(chain, authType, engine);
-        requireNotRevoked(chain);
+        current().checkServerTrusted(chain, authType, engine);
+        requireAllowed(chain);
     }
 
     @Override
     public void checkClientTrusted(X509Certificate[] chain, String authType, Socket socket)
             throws CertificateException {
-        current.checkClientTrusted(chain, authType, socket);
-        requireNotRevoked(chain);
+        current().checkClientTrusted(chain, authType, socket);
+        requireAllowed(chain);
     }
 
     @Override
     public void checkServerTrusted(X509Certificate[] chain, String authType, Socket socket)
             throws CertificateException {
-        current.checkServerTrusted(chain, authType, socket);
-        requireNotRevoked(chain);
+        current().checkServerTrusted(chain, authType, socket);
+        requireAllowed(chain);
     }
 
     @Override
     public void checkClientTrusted(X509Certificate[] chain, String authType) throws CertificateException {
-        current.checkClientTrusted(chain, authType);
-        requireNotRevoked(chain);
+        current().checkClientTrusted(chain, authType);
+        requireAllowed(chain);
     }
 
     @Override
     public void checkServerTrusted(X509Certificate[] chain, String authType) throws CertificateException {
-        current.checkServerTrusted(chain, authType);
-        requireNotRevoked(chain);
+        current().checkServerTrusted(chain, authType);
+        requireAllowed(chain);
     }
 
     /**
@@ -90,10 +92,21 @@ final class CurrentTrustManager extends X509ExtendedTrustManager {
         }
     }
 
-    private void requireNotRevoked(X509Certificate[] chain) throws CertificateException {
+    private void requireAllowed(X509Certificate[] chain) throws CertificateException {
         if (revocations.get().includeAny(List.of(chain))) {
             throw new CertificateException("the certificate of " + chain[0].getSubjectX500Principal() + " is revoked");
         }
+        if (!policy.allows(chain[0])) {
+            throw new CertificateException(
+                    "the certificate of " + chain[0].getSubjectX500Principal() + " has none of the allowed names");
+        }
+    }
+
+    private X509ExtendedTrustManager current() throws CertificateException {
+        if (authorities.isEmpty()) {
+            throw new CertificateException("this node has no CA certificates");
+        }
+        return current;
     }
 
     @Override

@@ -4,8 +4,11 @@ import dev.paxoskv.client.internal.tls.CertificateHosts;
 import dev.paxoskv.client.internal.tls.CertificateRules;
 import dev.paxoskv.client.internal.tls.Credentials;
 import dev.paxoskv.client.internal.tls.TlsException;
+import dev.paxoskv.node.tls.CertificateSource.PemFiles;
+import dev.paxoskv.node.tls.CertificateSource.SelfSigned;
 import java.nio.file.Path;
 import java.security.cert.X509Certificate;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -17,16 +20,23 @@ final class NodeCertificate {
     private NodeCertificate() {}
 
     /**
-     * Reads the certificate and its key.
+     * Reads or creates the certificate and its key.
      *
      * @throws TlsException if they cannot be read, or if the validity period, the host or a usage for servers is wrong
      */
     static Credentials read(TlsOptions options) throws TlsException {
-        Credentials credentials = Credentials.read(options.certificate(), options.key());
+        return switch (options.certificate()) {
+            case PemFiles(Path certificate, Path key) -> read(certificate, key, options.host());
+            case SelfSigned(List<String> hosts, int days) ->
+                LocalAuthority.selfSigned(new LocalAuthority.Subject("paxoskv", hosts, 0, days));
+        };
+    }
+
+    private static Credentials read(Path file, Path key, String host) throws TlsException {
+        Credentials credentials = Credentials.read(file, key);
         X509Certificate certificate = credentials.certificate();
-        Path file = options.certificate();
-        if (!options.host().isEmpty() && !CertificateHosts.include(certificate, options.host())) {
-            throw new TlsException("the certificate in " + file + " is not valid for " + options.host()
+        if (!host.isEmpty() && !CertificateHosts.include(certificate, host)) {
+            throw new TlsException("the certificate in " + file + " is not valid for " + host
                     + ", the address for other members: add this host to its subject alternative names");
         }
         Optional<String> missing = CertificateRules.missingServerUsage(certificate, "the certificate in " + file);
@@ -37,7 +47,9 @@ final class NodeCertificate {
     }
 
     /** Returns why a node cannot connect to other members with this certificate; empty if its usages permit that. */
-    static Optional<String> missingClientUsage(X509Certificate certificate, Path file) {
-        return CertificateRules.missingClientUsage(certificate, "the certificate in " + file);
+    static Optional<String> missingClientUsage(X509Certificate certificate, TlsOptions options) {
+        return options.authorities() == null
+                ? Optional.empty()
+                : CertificateRules.missingClientUsage(certificate, "the certificate in " + options.certificate());
     }
 }

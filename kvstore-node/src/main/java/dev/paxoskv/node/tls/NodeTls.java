@@ -15,8 +15,10 @@ import io.netty.handler.ssl.ClientAuth;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslContextBuilder;
 import io.netty.handler.ssl.SslProvider;
+import io.netty.handler.ssl.util.InsecureTrustManagerFactory;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -32,7 +34,6 @@ public final class NodeTls implements AutoCloseable {
     /** Plain text everywhere. */
     public static final NodeTls OFF = new NodeTls(null, false);
 
-    private static final String[] PROTOCOLS = {"TLSv1.3", "TLSv1.2"};
     /**
      * The time in seconds during which a client can resume a session without a new verification. It is short, because
      * certificates expire and CA certificates can be removed. Connections between nodes are long-lived, so they lose
@@ -40,7 +41,12 @@ public final class NodeTls implements AutoCloseable {
      */
     public static final int SESSION_SECONDS = 1;
 
+    /** For clients; null for plain text. */
     private final @Nullable TlsIdentity identity;
+
+    /** For peers; null for plain text. */
+    private final @Nullable TlsIdentity peers;
+
     private final @Nullable SslContext outgoing;
     private final boolean optional;
     private final boolean protectsAdministration;
@@ -65,32 +71,46 @@ public final class NodeTls implements AutoCloseable {
      * @param protectsAdministration whether administration needs the certificate of the user root even without users
      */
     public NodeTls(@Nullable TlsIdentity identity, boolean optional, boolean protectsAdministration) {
+        this(identity, identity, optional, protectsAdministration);
+    }
+
+    private NodeTls(
+            @Nullable TlsIdentity identity,
+            @Nullable TlsIdentity peers,
+            boolean optional,
+            boolean protectsAdministration) {
         this.identity = identity;
+        this.peers = peers;
         this.optional = optional;
         this.protectsAdministration = protectsAdministration;
-        outgoing = identity == null
-                ? null
-                : build(SslContextBuilder.forClient()
-                        .keyManager(identity.keyManager())
-                        .trustManager(identity.trustManager()));
+        outgoing = peers == null ? null : forPeers(SslContextBuilder.forClient().keyManager(peers.keyManager()), peers);
     }
 
     /**
      * Returns TLS as configured; reloads changed files until it is closed.
      *
-     * @param options empty for plain text
+     * @param clients empty for plain text
+     * @param peers empty for plain text
      * @throws TlsException if a file cannot be used
      */
-    public static NodeTls of(Optional<TlsOptions> options) throws TlsException {
-        if (options.isEmpty()) {
-            return OFF;
-        }
-        TlsIdentity identity = new TlsIdentity(options.get());
-        identity.follow();
-        return new NodeTls(
-                identity,
-                options.get().mode() == TlsOptions.Mode.OPTIONAL,
-                options.get().protectsAdministration());
+    public static NodeTls of(Optional<TlsOptions> clients, Optional<TlsOptions> peers) throws TlsException {
+        TlsIdentity forClients = identityOf(clients);
+        TlsIdentity forPeers = peers.equals(clients) ? forClients : identityOf(peers);
+        NodeTls tls = new NodeTls(
+                forClients,
+                forPeers,
+                clients.or(() -> peers).filter(side -> side.mode() == TlsOptions.Mode.OPTIONAL).isPresent(),
+                clients.filter(TlsOptions::protectsAdministration).isPresent());
+        tls.identities().forEach(TlsIdentity::follow);
+        return tls;
+    }
+
+    private static @Nullable TlsIdentity identityOf(Optional<TlsOptions> options) throws TlsException {
+        return options.isEmpty() ? null : new TlsIdentity(options.get());
+    }
+
+    private Stream<TlsIdentity> identities() {
+        return Stream.concat(Stream.ofNullable(identity), Stream.ofNullable(peers)).distinct();
     }
 
     /** Whether administration needs the certificate of the user root even while authentication is disabled. */
@@ -113,21 +133,26 @@ public final class NodeTls implements AutoCloseable {
         return optional && identity != null ? Optional.of(forClients(identity, choices)) : Optional.empty();
     }
 
-    /** Returns the URL scheme of this node, which should be the same for all members. */
+    /** Returns the URL scheme for clients, which should be the same for all members. */
     public String scheme() {
         return https().isPresent() ? "https" : "http";
     }
 
+    /** Returns the URL scheme for peers. */
+    public String peerScheme() {
+        return peers == null || optional ? "http" : "https";
+    }
+
     /** Secures the server for peers before it is built. Peers need certificates. */
     public NettyServerBuilder secure(NettyServerBuilder server) {
-        if (identity == null) {
+        if (peers == null) {
             return server;
         }
-        SslContext context = build(SslContextBuilder.forServer(identity.keyManager())
-                .trustManager(identity.trustManager())
-                .clientAuth(ClientAuth.REQUIRE));
-        server.addTransportFilter(new MemberVerification(identity.trustManager()))
-                .intercept(new CallGuard(MemberVerification::rejectionOf));
+        SslContext context = forPeers(SslContextBuilder.forServer(peers.keyManager()).clientAuth(ClientAuth.REQUIRE), peers);
+        if (!isSelfSigned(peers)) {
+            server.addTransportFilter(new MemberVerification(peers.trustManager()))
+                    .intercept(new CallGuard(MemberVerification::rejectionOf));
+        }
         return optional
                 ? PortProtocols.grpc(context).orPlaintext(PortProtocols.grpc()).serve(server)
                 : server.sslContext(context);
@@ -135,12 +160,15 @@ public final class NodeTls implements AutoCloseable {
 
     /** Whether the certificate of a connected member has expired by this time, or is revoked. */
     public boolean hasLapsed(SSLSession member, Instant now) {
+        if (peers != null && isSelfSigned(peers)) {
+            return false;
+        }
         try {
             List<X509Certificate> chain = Stream.of(member.getPeerCertificates())
                     .map(X509Certificate.class::cast)
                     .toList();
             return now.isAfter(chain.getFirst().getNotAfter().toInstant())
-                    || (identity != null && identity.isRevoked(chain));
+                    || (peers != null && peers.isRevoked(chain));
         } catch (SSLPeerUnverifiedException none) {
             return true;
         }
@@ -160,9 +188,9 @@ public final class NodeTls implements AutoCloseable {
         return optional ? tls.orPlaintext(plaintext) : tls;
     }
 
-    /** Returns the certificate of a client, if it is valid now; else null. */
+    /** Returns the certificate of a client, if it is valid now and identifies a user; else null. */
     public @Nullable X509Certificate clientOf(SSLSession session) {
-        Presented client = identity == null ? Presented.NOTHING : Presented.in(session, identity.clientTrustManager());
+        Presented client = identity == null || !identity.options().policy().identifiesUsers() ? Presented.NOTHING : Presented.in(session, identity.clientTrustManager());
         return client.isValid() ? client.chain().getFirst() : null;
     }
 
@@ -175,7 +203,10 @@ public final class NodeTls implements AutoCloseable {
      */
     public Optional<String> rejectionOf(@Nullable SSLSession session) {
         boolean isRequired = identity != null && identity.options().requiresClientCertificate();
-        if (identity == null || !(isRequired || hasRevocationLists())) {
+        if (identity == null || !(isRequired || identity.options().revocationLists() != null)) {
+            return Optional.empty();
+        }
+        if (session == null && identity.options().policy().hasPlainListener()) {
             return Optional.empty();
         }
         Presented client = session == null ? Presented.NOTHING : client(session, identity);
@@ -201,34 +232,41 @@ public final class NodeTls implements AutoCloseable {
         return new CallGuard(connection -> rejectionOf(connection.get(Grpc.TRANSPORT_ATTR_SSL_SESSION)));
     }
 
-    /** Returns when the node's current certificate expires; empty without TLS. */
+    /** Returns when the first of the node's current certificates expires; empty without TLS. */
     public Optional<Instant> certificateExpiry() {
-        return Optional.ofNullable(identity)
-                .map(current -> current.certificate().getNotAfter().toInstant());
+        return identities().map(current -> current.certificate().getNotAfter().toInstant()).min(Comparator.naturalOrder());
     }
 
     /** Whether the node has a file with revocation lists. */
     public boolean hasRevocationLists() {
-        return identity != null && identity.options().revocationLists() != null;
+        return identities().anyMatch(side -> side.options().revocationLists() != null);
     }
 
     /** Returns when the first of the current revocation lists expires; empty if none does. */
     public Optional<Instant> revocationsExpiry() {
-        return identity == null ? Optional.empty() : identity.revocationsExpiry();
+        return identities().flatMap(side -> side.revocationsExpiry().stream()).min(Comparator.naturalOrder());
     }
 
     private static SslContext forClients(TlsIdentity identity, ApplicationProtocolConfig protocols) {
-        try {
-            return SslContextBuilder.forServer(identity.keyManager())
-                    .trustManager(identity.clientTrustManager())
-                    .clientAuth(ClientAuth.OPTIONAL)
-                    .applicationProtocolConfig(protocols)
-                    .protocols(PROTOCOLS)
-                    .sessionTimeout(SESSION_SECONDS)
-                    .build();
-        } catch (SSLException unsupported) {
-            throw new IllegalStateException("this Java does not support TLS", unsupported);
+        return build(
+                SslContextBuilder.forServer(identity.keyManager())
+                        .trustManager(identity.clientTrustManager())
+                        .clientAuth(identity.options().verifiesClients() ? ClientAuth.OPTIONAL : ClientAuth.NONE)
+                        .applicationProtocolConfig(protocols),
+                identity.options().policy());
+    }
+
+    private static SslContext forPeers(SslContextBuilder context, TlsIdentity peers) {
+        if (isSelfSigned(peers)) {
+            context.trustManager(InsecureTrustManagerFactory.INSTANCE);
+        } else {
+            context.trustManager(peers.trustManager());
         }
+        return build(GrpcSslContexts.configure(context, SslProvider.JDK), peers.options().policy());
+    }
+
+    private static boolean isSelfSigned(TlsIdentity side) {
+        return side.options().certificate() instanceof CertificateSource.SelfSigned;
     }
 
     /**
@@ -245,15 +283,15 @@ public final class NodeTls implements AutoCloseable {
     /** Stops watching the files. */
     @Override
     public void close() {
-        if (identity != null) {
-            identity.close();
-        }
+        identities().forEach(TlsIdentity::close);
     }
 
-    private static SslContext build(SslContextBuilder context) {
+    private static SslContext build(SslContextBuilder context, TlsPolicy policy) {
+        if (!policy.cipherSuites().isEmpty()) {
+            context.ciphers(policy.cipherSuites());
+        }
         try {
-            return GrpcSslContexts.configure(context, SslProvider.JDK)
-                    .protocols(PROTOCOLS)
+            return context.protocols(policy.protocols())
                     .sessionTimeout(SESSION_SECONDS)
                     .build();
         } catch (SSLException unsupported) {

@@ -5,9 +5,11 @@ import dev.paxoskv.client.internal.tls.CurrentKeyManager;
 import dev.paxoskv.client.internal.tls.Pem;
 import dev.paxoskv.client.internal.tls.Revocations;
 import dev.paxoskv.client.internal.tls.TlsException;
+import dev.paxoskv.node.tls.CertificateSource.PemFiles;
 import java.nio.file.Path;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.HashSet;
 import java.util.List;
@@ -20,6 +22,7 @@ import java.util.stream.Stream;
 import javax.net.ssl.X509ExtendedKeyManager;
 import javax.net.ssl.X509ExtendedTrustManager;
 import org.jboss.logging.Logger;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A node's certificate and key, the CA certificates that it trusts, and their revocation lists. Reloads the files when they
@@ -27,6 +30,9 @@ import org.jboss.logging.Logger;
  */
 public final class TlsIdentity implements AutoCloseable {
     private static final Logger LOG = Logger.getLogger(TlsIdentity.class);
+
+    /** A self-signed certificate is replaced this long before it expires. */
+    private static final Duration RENEWAL = Duration.ofDays(1);
 
     private final TlsOptions options;
     private final CurrentKeyManager keys;
@@ -48,15 +54,18 @@ public final class TlsIdentity implements AutoCloseable {
     TlsIdentity(TlsOptions options, Credentials credentials) throws TlsException {
         this.options = options;
         keys = new CurrentKeyManager(credentials);
-        members = new CurrentTrustManager(Pem.certificates(options.authorities()), () -> revocations);
+        members = trusting(options.authorities());
         Path clientAuthorities = options.clientAuthorities();
-        clients = clientAuthorities == null
-                ? members
-                : new CurrentTrustManager(Pem.certificates(clientAuthorities), () -> revocations);
+        clients = clientAuthorities == null ? members : trusting(clientAuthorities);
         revocations = readRevocations();
         if (isRevoked(credentials.chain())) {
             throw new TlsException("the certificate in " + options.certificate() + " is revoked: issue a new one");
         }
+    }
+
+    private CurrentTrustManager trusting(@Nullable Path authorities) throws TlsException {
+        return new CurrentTrustManager(
+                authorities == null ? List.of() : Pem.certificates(authorities), () -> revocations, options.policy());
     }
 
     /** Presents the current certificate. */
@@ -81,20 +90,25 @@ public final class TlsIdentity implements AutoCloseable {
 
     /** Returns why this node cannot connect to other members; empty if the usages of its certificate permit that. */
     public Optional<String> missingClientUsage() {
-        return NodeCertificate.missingClientUsage(certificate(), options.certificate());
+        return NodeCertificate.missingClientUsage(certificate(), options);
     }
 
     /** Reports each file of certificates that has a truncated block, which is ignored. */
     public void findTruncatedFiles(Consumer<String> problems) throws TlsException {
-        Pem.certificates(options.certificate(), problems);
-        Pem.certificates(options.authorities(), problems);
+        if (options.certificate() instanceof PemFiles files) {
+            Pem.certificates(files.certificate(), problems);
+        }
+        Path authorities = options.authorities();
+        if (authorities != null) {
+            Pem.certificates(authorities, problems);
+        }
         Path clientAuthorities = options.clientAuthorities();
         if (clientAuthorities != null) {
             Pem.certificates(clientAuthorities, problems);
         }
     }
 
-    TlsOptions options() {
+    public TlsOptions options() {
         return options;
     }
 
@@ -146,16 +160,25 @@ public final class TlsIdentity implements AutoCloseable {
     }
 
     private void reloadMember() throws TlsException {
+        if (options.certificate() instanceof PemFiles files) {
+            reloadFiles(files);
+        } else if (Instant.now().plus(RENEWAL).isAfter(certificate().getNotAfter().toInstant())) {
+            keys.present(NodeCertificate.read(options));
+        }
+    }
+
+    private void reloadFiles(PemFiles files) throws TlsException {
+        Path trusted = options.authorities();
         Credentials credentials = NodeCertificate.read(options);
-        List<X509Certificate> authorities = Pem.reload(options.authorities(), members.authorities());
+        List<X509Certificate> authorities = trusted == null ? List.of() : Pem.reload(trusted, members.authorities());
         boolean isRenewed = !credentials.equals(keys.credentials());
         if (isRenewed) {
-            if (!Pem.reload(options.certificate(), keys.credentials().chain()).equals(credentials.chain())) {
+            if (!Pem.reload(files.certificate(), keys.credentials().chain()).equals(credentials.chain())) {
                 throw new TlsException(options.certificate() + " changed while it was read");
             }
             requireNoLossOfTrust(credentials, authorities);
         }
-        boolean hasOtherAuthorities = trust(members, authorities, options.authorities());
+        boolean hasOtherAuthorities = trusted != null && trust(members, authorities, trusted);
         if (isRenewed) {
             keys.present(credentials);
             LOG.infof(
@@ -176,7 +199,7 @@ public final class TlsIdentity implements AutoCloseable {
         if (isRevoked(next.chain())) {
             throw new TlsException("the certificate in " + options.certificate() + " is revoked: issue a new one");
         }
-        Optional<String> missing = NodeCertificate.missingClientUsage(next.certificate(), options.certificate());
+        Optional<String> missing = NodeCertificate.missingClientUsage(next.certificate(), options);
         if (missing.isPresent() && missingClientUsage().isEmpty()) {
             throw new TlsException(missing.get());
         }
@@ -194,8 +217,11 @@ public final class TlsIdentity implements AutoCloseable {
     }
 
     private Optional<String> distrust(Credentials credentials, List<X509Certificate> authorities) {
+        if (authorities.isEmpty()) {
+            return Optional.empty();
+        }
         try {
-            new CurrentTrustManager(authorities)
+            new CurrentTrustManager(authorities, () -> Revocations.NONE, options.policy())
                     .checkClientTrusted(credentials.chain().toArray(X509Certificate[]::new), "UNKNOWN");
             return Optional.empty();
         } catch (CertificateException rejected) {

@@ -5,11 +5,11 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The TLS settings of a node.
+ * The TLS settings of one certificate of a node, which serves its clients, its peers, or both.
  *
- * @param certificate the PEM file with the node's certificate, followed by intermediate CA certificates
- * @param key the PEM file with its private key
- * @param authorities the PEM file with the CA certificates that verify members, and by default clients
+ * @param certificate where it comes from
+ * @param authorities the PEM file with the CA certificates that verify members, and by default clients; null if the
+ *     certificate is self-signed or only for clients
  * @param mode whether to accept plain text too
  * @param protectsAdministration whether administration needs the certificate of the user root even without users
  * @param reloadInterval how often the files are checked for changes
@@ -17,18 +17,19 @@ import org.jspecify.annotations.Nullable;
  * @param clientAuthorities the PEM file with the only CA certificates that verify clients; null for those of the members
  * @param revocationLists the file with revocation lists for members and clients; null for none
  * @param requiresClientCertificate whether clients without a valid certificate are rejected
+ * @param policy what else a connection needs
  */
 public record TlsOptions(
-        Path certificate,
-        Path key,
-        Path authorities,
+        CertificateSource certificate,
+        @Nullable Path authorities,
         Mode mode,
         boolean protectsAdministration,
         Duration reloadInterval,
         String host,
         @Nullable Path clientAuthorities,
         @Nullable Path revocationLists,
-        boolean requiresClientCertificate) {
+        boolean requiresClientCertificate,
+        TlsPolicy policy) {
 
     /** Whether plain text is accepted. */
     public enum Mode {
@@ -58,6 +59,11 @@ public record TlsOptions(
             Mode mode,
             boolean protectsAdministration,
             Duration reloadInterval) {
-        this(certificate, key, authorities, mode, protectsAdministration, reloadInterval, "", null, null, false);
+        this(new CertificateSource.PemFiles(certificate, key), authorities, mode, protectsAdministration, reloadInterval, "", null, null, false, TlsPolicy.DEFAULT);
+    }
+
+    /** Whether there are CA certificates for clients. Without them, a server asks for no certificate. */
+    public boolean verifiesClients() {
+        return authorities != null || clientAuthorities != null;
     }
 }

@@ -308,7 +308,7 @@ class NodeConfigTest {
         rejects(Map.of("id", "0", "addr", ":5001"), "1 or more");
         rejects(Map.of("id", "1", "addr", ":1500"), "configure it");
         rejects(Map.of("id", "1", "addr", ":5001", "http-addr", "localhost:5001"), "5001");
-        rejects(Map.of("id", "1", "addr", ":5001", "http-addr", ":5001"), "5001", "twice");
+        rejects(Map.of("id", "1", "addr", ":5001", "peer-addr", ":5001"), "5001", "twice");
         Map<String, String> both = fromFile(THREE, 0);
         both.put("id", "1");
         rejects(both, "cannot be combined");

@@ -11,6 +11,7 @@ import dev.paxoskv.node.released.Release;
 import dev.paxoskv.node.replica.NodeStatus;
 import dev.paxoskv.node.replica.ReplicatedStore;
 import dev.paxoskv.node.service.auth.Authenticator;
+import dev.paxoskv.node.service.auth.TokenOptions;
 import dev.paxoskv.node.statemachine.AuthState;
 import dev.paxoskv.node.statemachine.ReadView;
 import dev.paxoskv.node.statemachine.command.Operation;
@@ -170,7 +171,7 @@ class ReleasedDataTest {
         if (!view.auth().isEnabled()) {
             return;
         }
-        try (Authenticator authenticator = new Authenticator(new ViewOnly(view), List.of())) {
+        try (Authenticator authenticator = new Authenticator(new ViewOnly(view), List.of(), TokenOptions.DEFAULT)) {
             assertThat(authenticator
                             .authenticate("app:password of app")
                             .get(1, TimeUnit.MINUTES)

@@ -17,6 +17,7 @@ import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Objects;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -57,14 +58,15 @@ class CertificateChecksTest {
 
     @Test
     void aTruncatedBundleChangesNoAuthorityAndBlocksNoRenewal() throws IOException {
-        String whole = Files.readString(options.authorities());
+        Path authorities = Objects.requireNonNull(options.authorities());
+        String whole = Files.readString(authorities);
         String cut = whole.substring(0, 100);
         String other = Files.readString(new TestAuthority(directory, "other").certificate());
-        Files.writeString(options.authorities(), whole + other + cut);
+        Files.writeString(authorities, whole + other + cut);
         identity.reload();
         assertThat(identity.trustManager().getAcceptedIssuers()).hasSize(1);
 
-        Files.writeString(options.authorities(), whole + cut);
+        Files.writeString(authorities, whole + cut);
         assertThat(adopts(authority.node())).isTrue();
     }
 

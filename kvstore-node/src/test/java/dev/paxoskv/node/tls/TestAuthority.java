@@ -130,8 +130,7 @@ public final class TestAuthority {
     /** Returns the options of a node at 127.0.0.1 that trusts this CA. */
     public TlsOptions options(Issued node, @Nullable Path clients, @Nullable Path lists, boolean requiresCertificate) {
         return new TlsOptions(
-                node.certificate(),
-                node.key(),
+                new CertificateSource.PemFiles(node.certificate(), node.key()),
                 certificate(),
                 Mode.REQUIRED,
                 false,
@@ -139,7 +138,8 @@ public final class TestAuthority {
                 "127.0.0.1",
                 clients,
                 lists,
-                requiresCertificate);
+                requiresCertificate,
+                TlsPolicy.DEFAULT);
     }
 
     /** Returns a current revocation list as PEM. */

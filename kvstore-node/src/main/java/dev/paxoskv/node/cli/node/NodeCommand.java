@@ -4,18 +4,23 @@ import dev.paxoskv.node.cli.common.CommandFailure;
 import dev.paxoskv.node.cli.common.ExitCode;
 import dev.paxoskv.node.config.ConfigException;
 import dev.paxoskv.node.config.NodeConfig;
+import dev.paxoskv.node.config.Topology;
 import dev.paxoskv.node.runtime.QuarkusHost;
 import dev.paxoskv.node.runtime.Server;
+import dev.paxoskv.node.storage.EtcdDirectory;
 import dev.paxoskv.node.storage.StorageException;
+import io.quarkus.runtime.ImageMode;
 import io.quarkus.runtime.LaunchMode;
 import io.quarkus.runtime.configuration.ConfigUtils;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.LinkedHashSet;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 import org.jspecify.annotations.Nullable;
@@ -138,8 +143,6 @@ public final class NodeCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        NodeCommand.class.getClassLoader().setPackageAssertionStatus("dev.paxoskv", true);
-        limitEarlyLog();
         if (data != null && data.isBlank()) {
             throw new CommandFailure(ExitCode.USAGE, "--data is empty; name a directory, or omit the option");
         }
@@ -162,13 +165,46 @@ public final class NodeCommand implements Callable<Integer> {
         tls.settings().forEach(NodeCommand::set);
         issuers.settings().forEach(NodeCommand::set);
         set("audit-file", auditFile);
+        return run(_ -> {});
+    }
+
+    /**
+     * Runs a node with the settings of this process, and returns the exit code.
+     *
+     * @param check can reject the configuration before anything is opened
+     */
+    public static int run(Consumer<NodeConfig> check) {
+        if (!ImageMode.current().isNativeImage()) {
+            NodeCommand.class.getClassLoader().setPackageAssertionStatus("dev.paxoskv", true);
+        }
+        limitEarlyLog();
         NodeConfig config = config();
+        System.setProperty("decompress-bodies.enabled", Boolean.toString(config.decompressesBodies()));
+        rejectDataOfEtcd(config.dataDirectory(), config);
+        check.accept(config);
         // in development mode the servers keep their ports across reloads
         if (LaunchMode.current() != LaunchMode.DEVELOPMENT) {
             PortCheck.check(config);
         }
         configureHttp(config);
         return runNode(config);
+    }
+
+    /** Fails with the commands for a migration, if the directory has only data of etcd. */
+    public static void rejectDataOfEtcd(Path directory, NodeConfig config) {
+        Topology.Addresses own = config.topology().self();
+        try {
+            EtcdDirectory.reject(
+                    directory,
+                    new EtcdDirectory.Successor(
+                            config.name(), own.peer().toString(), own.http().toString(), own.grpc().toString()));
+        } catch (StorageException ofEtcd) {
+            throw new CommandFailure(ExitCode.ERROR, "cannot start the node: " + ofEtcd.getMessage());
+        }
+        if (EtcdDirectory.hasDataOfEtcd(directory)) {
+            Logger.getLogger(NodeCommand.class.getName())
+                    .warning(directory + " also has data of etcd, which this node does not serve");
+        }
     }
 
     /**

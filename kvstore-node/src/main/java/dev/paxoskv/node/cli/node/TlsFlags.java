@@ -46,6 +46,15 @@ final class TlsFlags {
             description = "Reject members and clients that these certificate revocation lists name (PEM or DER).")
     private @Nullable String tlsCrl;
 
+    @Option(names = "--peer-tls-cert", paramLabel = "FILE", description = "A separate certificate for peers (PEM).")
+    private @Nullable String peerCert;
+
+    @Option(names = "--peer-tls-key", paramLabel = "FILE", description = "The private key of that certificate (PEM).")
+    private @Nullable String peerKey;
+
+    @Option(names = "--peer-tls-ca", paramLabel = "FILE", description = "The CA certificates that verify such certificates (PEM).")
+    private @Nullable String peerCa;
+
     /** The settings by name; null for those that were not given. */
     Map<String, @Nullable String> settings() {
         Map<String, @Nullable String> settings = new LinkedHashMap<>();
@@ -56,6 +65,9 @@ final class TlsFlags {
         settings.put("tls.client-cert-auth", clientCertAuth ? "true" : null);
         settings.put("tls.client-ca-file", tlsClientCa);
         settings.put("tls.crl-file", tlsCrl);
+        settings.put("peer-tls.cert-file", peerCert);
+        settings.put("peer-tls.key-file", peerKey);
+        settings.put("peer-tls.ca-file", peerCa);
         return settings;
     }
 }

@@ -30,9 +30,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Finds out who a client is, from a password or a token. Any thread may call; no call blocks. */
 public final class Authenticator implements AutoCloseable {
-    /** How long a token is valid after it was issued, or used. */
-    public static final Duration TOKEN_LIFE = Tokens.LIFE;
-
     private static final Duration KEY_CHECKS = Duration.ofSeconds(10);
     private static final String MAC = "HmacSHA256";
     private static final int MAC_KEY_BYTES = 32;
@@ -49,6 +46,8 @@ public final class Authenticator implements AutoCloseable {
     private final LongSupplier millis;
     private final Passwords passwords;
     private final Tokens tokens;
+    private final Duration tokenLife;
+    private final @Nullable SharedKeyTokens shared;
     private final AtomicLong nextKeyCheck = new AtomicLong();
 
     /** Passwords have another thread, so that wrong ones do not delay clients whose password is remembered. */
@@ -68,8 +67,8 @@ public final class Authenticator implements AutoCloseable {
      *
      * @param issuers others whose tokens clients can log in with
      */
-    public Authenticator(ReplicatedStore node, List<IssuerOptions> issuers) {
-        this(node, Passwords.ITERATIONS, System::currentTimeMillis, issuers);
+    public Authenticator(ReplicatedStore node, List<IssuerOptions> issuers, TokenOptions options) {
+        this(node, Passwords.ITERATIONS, System::currentTimeMillis, issuers, options);
     }
 
     /**
@@ -79,10 +78,18 @@ public final class Authenticator implements AutoCloseable {
      * @param millis the time, by which tokens expire
      */
     public Authenticator(ReplicatedStore node, int iterations, LongSupplier millis, List<IssuerOptions> issuers) {
+        this(node, iterations, millis, issuers, TokenOptions.DEFAULT);
+    }
+
+    Authenticator(
+            ReplicatedStore node, int iterations, LongSupplier millis, List<IssuerOptions> issuers, TokenOptions options) {
         this.node = node;
         this.millis = millis;
         passwords = new Passwords(iterations);
-        tokens = new Tokens(millis);
+        tokenLife = options.life();
+        tokens = new Tokens(millis, tokenLife);
+        TokenOptions.Keys keys = options.keys();
+        shared = keys == null ? null : new SharedKeyTokens(keys, tokenLife, millis);
         issued = new IssuedTokens(issuers, millis);
         issued.start(TokenIssuer.PAUSE);
     }
@@ -93,6 +100,11 @@ public final class Authenticator implements AutoCloseable {
         return new SecretKeySpec(key, MAC);
     }
 
+    /** How long a new token is valid. */
+    public Duration tokenLife() {
+        return tokenLife;
+    }
+
     /** The hash of a new password, for the log. */
     public CompletableFuture<byte[]> hash(String password) {
         return passwords.hash(password);
@@ -101,16 +113,17 @@ public final class Authenticator implements AutoCloseable {
     /** Returns the principal of a token, or {@link Principal#INVALID} if the token is not valid. */
     public Principal ofToken(String token) {
         if (IssuedTokens.isOne(token)) {
-            return issued.verify(token, node.auth());
+            Principal known = issued.verify(token, node.auth());
+            return shared != null && known.equals(Principal.INVALID) ? shared.verify(token, node.auth()) : known;
         }
         Principal principal = tokens.verify(token, node.auth());
         keepKeysInUse();
         return principal;
     }
 
-    /** Tells whether the token of another issuer has expired. Returns null for a token of the cluster, which has no fixed end. */
+    /** Tells whether the token of another issuer has expired. Returns null for a token of the cluster, whose streams outlive it. */
     public @Nullable BooleanSupplier expiryOf(String token) {
-        if (!IssuedTokens.isOne(token)) {
+        if (!IssuedTokens.isOne(token) || (shared != null && shared.wasVerified(token))) {
             return null;
         }
         long expiry = issued.expiryOf(token);
@@ -168,6 +181,10 @@ public final class Authenticator implements AutoCloseable {
 
     /** The first login creates the keys. This takes long, so the thread that signs does it. */
     private CompletableFuture<String> issue(Principal principal) {
+        SharedKeyTokens configured = shared;
+        if (configured != null) {
+            return signer.run(() -> configured.issue(principal, node.auth()));
+        }
         if (tokens.isKnown(node.auth())) {
             return sign(principal);
         }

@@ -1,13 +1,10 @@
 package dev.paxoskv.node.service.auth;
 
 import com.google.common.collect.MapMaker;
+import dev.paxoskv.node.tls.CommonName;
 import dev.paxoskv.node.tls.NodeTls;
 import java.security.cert.X509Certificate;
 import java.util.Map;
-import javax.naming.NamingException;
-import javax.naming.directory.Attribute;
-import javax.naming.ldap.LdapName;
-import javax.naming.ldap.Rdn;
 import javax.net.ssl.SSLSession;
 import org.jspecify.annotations.Nullable;
 
@@ -33,27 +30,8 @@ public final class Certificates {
             return known;
         }
         X509Certificate certificate = tls.clientOf(session);
-        String user = certificate == null
-                ? ""
-                : commonName(certificate.getSubjectX500Principal().getName());
+        String user = certificate == null ? "" : CommonName.of(certificate);
         USERS.put(session, user);
         return user;
-    }
-
-    /** The most specific common name, like etcd: the last one, because {@link LdapName} begins at the end of the text. */
-    static String commonName(String subject) {
-        try {
-            String found = "";
-            for (Rdn part : new LdapName(subject).getRdns()) {
-                if (part.size() == 0) {
-                    return ""; // a comma at the end
-                }
-                Attribute name = part.toAttributes().get("CN");
-                found = name == null ? found : String.valueOf(name.get());
-            }
-            return found;
-        } catch (NamingException | RuntimeException unreadable) { // the latter for a lone #
-            return "";
-        }
     }
 }

@@ -1,5 +1,6 @@
 package dev.paxoskv.node.service.auth;
 
+import dev.paxoskv.client.internal.input.Hosts;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.net.URISyntaxException;
@@ -39,9 +40,9 @@ final class HttpsProxy {
 
     /** An entry names a host and its subdomains. */
     private static boolean isExempt(URI url, String entries) {
-        String host = String.valueOf(url.getHost()).toLowerCase(Locale.ROOT);
-        return Stream.of(entries.toLowerCase(Locale.ROOT).split(",", -1))
+        String host = String.valueOf(url.getHost());
+        return Stream.of(entries.split(",", -1))
                 .map(entry -> entry.strip().replaceFirst("^\\*?\\.", ""))
-                .anyMatch(entry -> entry.equals("*") || host.equals(entry) || host.endsWith("." + entry));
+                .anyMatch(entry -> entry.equals("*") || Hosts.same(host, entry) || Hosts.isBelow(host, entry));
     }
 }

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.core.json.JsonReadFeature;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.ObjectReader;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import dev.paxoskv.client.internal.input.Hosts;
 import dev.paxoskv.client.internal.input.TextReader;
 import dev.paxoskv.node.tls.ClientTls;
 import java.io.IOException;
@@ -175,8 +176,7 @@ final class KeySource {
     /** Without TLS, an attacker in the network could replace the keys. */
     private static URI uri(String url) throws IOException {
         URI uri = URI.create(url);
-        String host = String.valueOf(uri.getHost());
-        boolean local = host.equals("localhost") || host.equals("127.0.0.1") || host.equals("[::1]");
+        boolean local = Hosts.isLoopback(String.valueOf(uri.getHost()));
         if (!url.startsWith("https://") && !local) {
             throw new IOException(url + " must be an https URL");
         }

@@ -53,6 +53,7 @@ final class Tokens {
     private static final int SAFE_KEYS = 16;
 
     private final LongSupplier millis;
+    private final Duration life;
     private final int capacity;
     private final RemoteUses elsewhere;
 
@@ -63,12 +64,13 @@ final class Tokens {
     private final Map<String, Verified> verified = new ConcurrentHashMap<>();
 
     /** Tokens that expire by this clock. */
-    Tokens(LongSupplier millis) {
-        this(millis, MAX_VERIFIED);
+    Tokens(LongSupplier millis, Duration life) {
+        this(millis, life, MAX_VERIFIED);
     }
 
     /** The same with another number of tokens to remember. */
-    Tokens(LongSupplier millis, int capacity) {
+    Tokens(LongSupplier millis, Duration life, int capacity) {
+        this.life = life;
         this.capacity = capacity;
         this.millis = millis;
         elsewhere = new RemoteUses(5 * capacity);
@@ -117,7 +119,7 @@ final class Tokens {
         byte[] user = principal.user().getBytes(UTF_8);
         byte[] content = ByteBuffer.allocate(FIXED_BYTES + user.length)
                 .putLong(idOf(publicKey()))
-                .putLong(millis.getAsLong() + LIFE.toMillis())
+                .putLong(millis.getAsLong() + life.toMillis())
                 .putLong(principal.credential())
                 .put(user)
                 .array();
@@ -155,13 +157,13 @@ final class Tokens {
         }
         if (known.used().get() != now) {
             known.used().set(now);
-            known.expiry().set(Math.max(expiry, now + LIFE.toMillis()));
+            known.expiry().set(Math.max(expiry, now + life.toMillis()));
         }
         return known.principal();
     }
 
     private Stream<Verified> recent() {
-        long since = millis.getAsLong() - RECENT.toMillis();
+        long since = millis.getAsLong() - Math.min(RECENT.toMillis(), life.toMillis());
         return verified.values().stream().filter(known -> known.used().get() >= since);
     }
 
@@ -172,14 +174,14 @@ final class Tokens {
 
     /** Extends the tokens with these digests. */
     void usedElsewhere(List<Long> digests) {
-        elsewhere.extend(digests, millis.getAsLong() + LIFE.toMillis());
+        elsewhere.extend(digests, millis.getAsLong() + life.toMillis());
     }
 
     /** The digests of the tokens that a use at any member keeps valid, with their expiry. */
     Map<Long, Long> extensions() {
         Map<Long, Long> all = elsewhere.copy();
         verified.values()
-                .forEach(known -> all.merge(known.digest(), known.used().get() + LIFE.toMillis(), Math::max));
+                .forEach(known -> all.merge(known.digest(), known.used().get() + life.toMillis(), Math::max));
         long now = millis.getAsLong();
         all.values().removeIf(expiry -> expiry < now);
         return all;
@@ -187,7 +189,7 @@ final class Tokens {
 
     /** Takes the extensions of an earlier process. Ignores an expiry that only damage or a wrong clock can explain. */
     void restore(Map<Long, Long> extensions) {
-        long latest = millis.getAsLong() + LIFE.plus(RECENT).toMillis();
+        long latest = millis.getAsLong() + life.plus(RECENT).toMillis();
         extensions.forEach((digest, expiry) -> {
             if (expiry <= latest) {
                 elsewhere.extend(List.of(digest), expiry);

@@ -6,6 +6,7 @@ import dev.paxoskv.node.cluster.Await;
 import dev.paxoskv.node.fuzzing.FuzzTarget;
 import dev.paxoskv.node.statemachine.AuthState;
 import dev.paxoskv.node.statemachine.command.Principal;
+import dev.paxoskv.node.tls.CommonName;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -25,7 +26,7 @@ public final class AuthTargets {
 
     /** All targets. */
     public static List<FuzzTarget> all() {
-        Tokens tokens = new Tokens(System::currentTimeMillis);
+        Tokens tokens = new Tokens(System::currentTimeMillis, Tokens.LIFE);
         try (TestIssuer issuer = new TestIssuer()) {
             return List.of(
                     new FuzzTarget(
@@ -43,7 +44,7 @@ public final class AuthTargets {
                             "subject of a certificate",
                             List.of("CN=alice,O=kv".getBytes(UTF_8), "O=a\\,b+OU=#0401,CN=\"x\"".getBytes(UTF_8)),
                             Set.of(),
-                            input -> Certificates.commonName(new String(input, UTF_8))));
+                            input -> CommonName.in(new String(input, UTF_8))));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

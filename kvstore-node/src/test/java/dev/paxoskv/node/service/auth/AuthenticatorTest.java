@@ -16,6 +16,7 @@ import dev.paxoskv.node.statemachine.command.Operation.OnBehalf;
 import dev.paxoskv.node.statemachine.command.Operation.SwitchAuth;
 import dev.paxoskv.node.statemachine.command.Principal;
 import dev.paxoskv.node.statemachine.command.Reply;
+import dev.paxoskv.node.tls.CommonName;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -67,7 +68,7 @@ class AuthenticatorTest {
         Principal alice = otherNode.ofToken(token);
         assertThat(alice.user()).isEqualTo("alice");
         assertThat(node.ofToken(token)).isEqualTo(alice);
-        millis.addAndGet(Authenticator.TOKEN_LIFE.toMillis() + 1);
+        millis.addAndGet(Tokens.LIFE.toMillis() + 1);
         assertThat(otherNode.ofToken(token)).isEqualTo(Principal.INVALID);
         assertThat(node.ofToken(token)).isEqualTo(Principal.INVALID);
     }
@@ -77,7 +78,7 @@ class AuthenticatorTest {
         String token = node.login("alice", "päss:word").join();
         Principal alice = node.ofToken(token);
         for (int i = 0; i < 100; i++) {
-            millis.addAndGet(Authenticator.TOKEN_LIFE.toMillis());
+            millis.addAndGet(Tokens.LIFE.toMillis());
             assertThat(node.ofToken(token)).isEqualTo(alice);
         }
         assertThat(otherNode.ofToken(token)).as("a node that saw no use").isEqualTo(Principal.INVALID);
@@ -139,7 +140,7 @@ class AuthenticatorTest {
 
     @Test
     void aTokenInUseOutlastsManyOthers() {
-        Tokens tokens = new Tokens(millis::get, 4);
+        Tokens tokens = new Tokens(millis::get, Tokens.LIFE, 4);
         write(new Operation.AddTokenKey(tokens.publicKey()));
         Principal alice = new Principal("alice", 1);
         String used = tokens.issue(alice);
@@ -167,7 +168,7 @@ class AuthenticatorTest {
         node.authenticate("alice:päss:word").join();
         node.close(); // no more passwords can be hashed
         for (int i = 0; i < 100; i++) {
-            millis.addAndGet(Authenticator.TOKEN_LIFE.toMillis());
+            millis.addAndGet(Tokens.LIFE.toMillis());
             assertThat(node.authenticate("alice:päss:word").join().user()).isEqualTo("alice");
         }
     }
@@ -255,12 +256,12 @@ class AuthenticatorTest {
 
     @Test
     void certificatesNameTheirUserInTheCommonName() {
-        assertThat(Certificates.commonName("CN=alice,O=kv")).isEqualTo("alice");
-        assertThat(Certificates.commonName("O=kv,CN=a\\,b")).isEqualTo("a,b");
-        assertThat(Certificates.commonName("O=CN\\=root")).isEmpty();
-        assertThat(Certificates.commonName("CN=alice,")).isEmpty();
-        assertThat(Certificates.commonName("CN=Alice,CN=Users,DC=corp,DC=com")).isEqualTo("Alice");
-        assertThat(Certificates.commonName("CN=alice+1.2.840.113549.1.9.1=#1603614062,O=kv"))
+        assertThat(CommonName.in("CN=alice,O=kv")).isEqualTo("alice");
+        assertThat(CommonName.in("O=kv,CN=a\\,b")).isEqualTo("a,b");
+        assertThat(CommonName.in("O=CN\\=root")).isEmpty();
+        assertThat(CommonName.in("CN=alice,")).isEmpty();
+        assertThat(CommonName.in("CN=Alice,CN=Users,DC=corp,DC=com")).isEqualTo("Alice");
+        assertThat(CommonName.in("CN=alice+1.2.840.113549.1.9.1=#1603614062,O=kv"))
                 .isEqualTo("alice");
     }
 }

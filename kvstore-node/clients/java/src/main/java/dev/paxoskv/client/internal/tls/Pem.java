@@ -18,6 +18,7 @@ import java.security.cert.CertificateFactory;
 import java.security.cert.X509CRL;
 import java.security.cert.X509Certificate;
 import java.security.spec.PKCS8EncodedKeySpec;
+import java.security.spec.X509EncodedKeySpec;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
@@ -131,6 +132,31 @@ public final class Pem {
             throw new TlsException(file + " has no valid revocation list: expected DER, or PEM with a line"
                     + " -----BEGIN X509 CRL-----");
         }
+    }
+
+    /**
+     * Returns the public key of a file, or that of its first certificate.
+     *
+     * @throws TlsException if it has neither
+     */
+    public static PublicKey publicKey(Path file) throws TlsException {
+        for (Block block : blocks(content(file), file, ignored -> {})) {
+            if (block.label().equals("PUBLIC KEY")) {
+                return decodePublic(block.bytes(file), file);
+            }
+        }
+        return certificates(file).get(0).getPublicKey();
+    }
+
+    private static PublicKey decodePublic(byte[] encoded, Path file) throws TlsException {
+        for (String algorithm : List.of("RSA", "EC", "EdDSA")) {
+            try {
+                return KeyFactory.getInstance(algorithm).generatePublic(new X509EncodedKeySpec(encoded));
+            } catch (GeneralSecurityException other) {
+                // the next algorithm may fit
+            }
+        }
+        throw new TlsException(file + " has no public key for RSA, ECDSA or EdDSA");
     }
 
     /**

@@ -97,7 +97,7 @@ public class AuthResource {
     public CompletionStage<Token> login(RoutingContext http, Login body) {
         return services.logins()
                 .login(context(http), body.user(), body.password())
-                .thenApply(token -> new Token(token, Logins.TOKEN_LIFE.toSeconds()));
+                .thenApply(token -> new Token(token, services.logins().tokenLife().toSeconds()));
     }
 
     static Changed changed(AuthReply reply) {

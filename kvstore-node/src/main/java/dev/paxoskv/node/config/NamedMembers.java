@@ -1,0 +1,97 @@
+package dev.paxoskv.node.config;
+
+import dev.paxoskv.client.internal.input.Hosts;
+import dev.paxoskv.node.config.Topology.Addresses;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/**
+ * A cluster given by names and peer addresses: {@code a=host:3000,b=host:3001}. The nodes are numbered in the order of their
+ * names, so that the order of the list does not matter. Each node knows only its own addresses for clients.
+ */
+final class NamedMembers {
+    private NamedMembers() {}
+
+    /**
+     * Creates a topology.
+     *
+     * @throws ConfigException if the list is invalid, or lacks this node
+     */
+    static Topology read(String list, NodeSettings settings, Path data) {
+        SortedMap<String, Address> peers = parse(list);
+        String name = settings.name().orElse("");
+        Address own = peers.get(name);
+        if (own == null) {
+            throw new ConfigException(
+                    "--name must be one of the listed members " + peers.keySet() + ", got \"" + name + "\"");
+        }
+        Address advertised = settings.peerAddr()
+                .map(text -> Address.parse(text, "--peer-addr"))
+                .orElse(own);
+        if (!Hosts.sameAddress(own.toString(), advertised.toString())) {
+            throw new ConfigException("the list of members has " + name + " at " + own + ", but its peer address is "
+                    + advertised + "; correct one of them");
+        }
+        List<Addresses> nodes = new ArrayList<>();
+        peers.forEach((member, peer) -> {
+            int label = nodes.size() + 1;
+            if (peer.host().isEmpty() && !member.equals(name)) {
+                throw new ConfigException("the member " + member + " has no host: use " + member + "=host" + peer);
+            }
+            nodes.add(member.equals(name) ? own(label, peer, settings) : Addresses.onlyPeer(label, peer));
+        });
+        return new Topology(peers.headMap(name).size() + 1, data, nodes);
+    }
+
+    /** Returns the addresses of this node. With URLs to listen on, it has one address for all clients, and no HTTP port. */
+    static Addresses own(int label, Address peer, NodeSettings settings) {
+        if (settings.listenClientUrls().isEmpty()) {
+            return Addresses.fromPeer(label, peer);
+        }
+        Address clients = settings.grpcAddr()
+                .or(() -> firstAddress(settings))
+                .map(text -> Address.parse(text, "the address for clients"))
+                .orElseGet(() -> Addresses.fromPeer(label, peer).grpc());
+        return new Addresses(label, peer, clients, clients);
+    }
+
+    /** Returns the URLs that etcd's clients get; empty if they follow from the address. */
+    static List<String> clientUrls(NodeSettings settings) {
+        List<String> urls = settings.advertiseClientUrls().orElse(List.of());
+        ListenUrls.parse(urls, "advertise-client-urls", true);
+        return urls.stream().map(String::strip).distinct().toList();
+    }
+
+    private static Optional<String> firstAddress(NodeSettings settings) {
+        List<String> urls = Stream.concat(
+                        clientUrls(settings).stream(), settings.listenClientUrls().orElse(List.of()).stream())
+                .toList();
+        return ListenUrls.parse(urls, "listen-client-urls", true).stream()
+                .filter(socket -> socket.port() > 0)
+                .map(socket -> socket.host() + ":" + socket.port())
+                .findFirst();
+    }
+
+    private static SortedMap<String, Address> parse(String list) {
+        SortedMap<String, Address> peers = new TreeMap<>();
+        for (String entry : list.split(",", -1)) {
+            if (entry.isBlank()) {
+                continue;
+            }
+            String[] parts = entry.strip().split("=", 2);
+            if (parts.length < 2 || parts[0].isEmpty()) {
+                throw new ConfigException("paxoskv.cluster.members must be a list such as a=host:3000,b=host:3001; \""
+                        + entry + "\" has no name");
+            }
+            if (peers.put(parts[0], Address.parse(parts[1], "the address of " + parts[0])) != null) {
+                throw new ConfigException("the member " + parts[0] + " is listed twice; give it one peer address");
+            }
+        }
+        return peers;
+    }
+}

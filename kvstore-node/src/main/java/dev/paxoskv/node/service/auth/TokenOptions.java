@@ -1,0 +1,61 @@
+package dev.paxoskv.node.service.auth;
+
+import dev.paxoskv.client.internal.tls.Pem;
+import dev.paxoskv.client.internal.tls.TlsException;
+import java.nio.file.Path;
+import java.security.PrivateKey;
+import java.security.PublicKey;
+import java.time.Duration;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The tokens that a node issues for a login.
+ *
+ * @param life how long a token is valid
+ * @param keys those of JSON Web Tokens; null if each node signs with a key of its own
+ */
+public record TokenOptions(Duration life, @Nullable Keys keys) {
+    public static final TokenOptions DEFAULT = new TokenOptions(Tokens.LIFE, null);
+
+    /**
+     * Checks the life.
+     *
+     * @throws IllegalArgumentException if it is less than a second
+     */
+    public TokenOptions {
+        if (life.toSeconds() < 1) {
+            throw new IllegalArgumentException("paxoskv.login.ttl must be at least 1s");
+        }
+    }
+
+    /**
+     * A key pair that all members share.
+     *
+     * @param algorithm its name in RFC 7518, such as {@code RS256}
+     * @param signing null if only another program issues tokens
+     */
+    public record Keys(String algorithm, PublicKey verifying, @Nullable PrivateKey signing) {
+
+        /**
+         * Reads PEM files.
+         *
+         * @throws IllegalArgumentException if they cannot be read, or do not fit each other or the algorithm
+         */
+        public static Keys read(String algorithm, Path publicKey, @Nullable Path privateKey) {
+            try {
+                PublicKey verifying = Pem.publicKey(publicKey);
+                Keys keys = new Keys(algorithm, verifying, privateKey == null ? null : Pem.key(privateKey, verifying));
+                SharedKeyTokens.check(keys);
+                return keys;
+            } catch (TlsException unusable) {
+                throw new IllegalArgumentException("cannot use the keys for tokens: " + unusable.getMessage(), unusable);
+            }
+        }
+
+        /** Omits the keys, whose text can contain the secret. */
+        @Override
+        public String toString() {
+            return algorithm;
+        }
+    }
+}
