@@ -4,6 +4,7 @@ import dev.paxoskv.node.cli.archive.ArchiveCommand;
 import dev.paxoskv.node.cli.bench.BenchCommand;
 import dev.paxoskv.node.cli.common.Console;
 import dev.paxoskv.node.cli.context.ContextCommand;
+import dev.paxoskv.node.cli.etcd.EtcdCommand;
 import dev.paxoskv.node.cli.insight.DiagnoseCommand;
 import dev.paxoskv.node.cli.insight.HoldersCommand;
 import dev.paxoskv.node.cli.insight.TopCommand;
@@ -88,6 +89,7 @@ final class Subcommands {
             "context",
             "bench",
             "node",
+            "etcd",
             "local",
             "log",
             "snapshot",
@@ -150,6 +152,7 @@ final class Subcommands {
             case "context" -> ContextCommand.commandLine(console);
             case "bench" -> new BenchCommand(console);
             case "node" -> new NodeCommand();
+            case "etcd" -> EtcdCommand.commandLine(console, PaxosKv.VERSION);
             case "local" -> new LocalCommand(console);
             case "log" -> LogCommand.commandLine(console);
             case "snapshot" -> SnapshotCommand.commandLine(console);

@@ -4,14 +4,13 @@ import dev.paxoskv.node.paxos.formation.FormationPlan;
 import dev.paxoskv.node.paxos.formation.FormationPlan.Mode;
 import dev.paxoskv.node.paxos.formation.ListedPeer;
 import dev.paxoskv.node.paxos.formation.PeerList;
+import dev.paxoskv.node.paxos.model.Member;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 
 /** Validates the settings that decide how a node gets a cluster. */
 final class ClusterSettings {
-    private static final int MAX_NAME = 253;
-
     private ClusterSettings() {}
 
     /**
@@ -49,9 +48,8 @@ final class ClusterSettings {
     }
 
     private static String name(String text) {
-        if (text.length() > MAX_NAME || !text.matches("[A-Za-z0-9][A-Za-z0-9._-]*")) {
-            throw new ConfigException("a name can have letters, digits, '.', '_' and '-', at most " + MAX_NAME
-                    + " characters, and must start with a letter or digit; got \"" + text + "\"");
+        if (!Member.isName(text)) {
+            throw new ConfigException("a name must have " + Member.NAME_RULE + "; got \"" + text + "\"");
         }
         return text;
     }

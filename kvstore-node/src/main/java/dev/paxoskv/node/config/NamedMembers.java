@@ -2,6 +2,7 @@ package dev.paxoskv.node.config;
 
 import dev.paxoskv.client.internal.input.Hosts;
 import dev.paxoskv.node.config.Topology.Addresses;
+import dev.paxoskv.node.paxos.model.Member;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,27 +16,29 @@ import java.util.stream.Stream;
  * names, so that the order of the list does not matter. Each node knows only its own addresses for clients.
  */
 final class NamedMembers {
+    private static final int MAX_URL = 1024;
+
     private NamedMembers() {}
 
     /**
-     * Creates a topology.
+     * Creates a topology. A list that contradicts this node is only a flaw, because that of a member may be outdated.
      *
-     * @throws ConfigException if the list is invalid, or lacks this node
+     * @throws ConfigException if the list is invalid, or the name or address of this node is missing
      */
-    static Topology read(String list, NodeSettings settings, Path data) {
+    static Topology read(String list, NodeSettings settings, Path data, Flaws.Collector flaws) {
         SortedMap<String, Address> peers = parse(list);
         String name = settings.name().orElse("");
-        Address own = peers.get(name);
-        if (own == null) {
+        Address listed = peers.get(name);
+        Address own = settings.peerAddr().map(text -> Address.parse(text, "--peer-addr")).orElse(listed);
+        if (own == null || name.isEmpty()) {
             throw new ConfigException(
                     "--name must be one of the listed members " + peers.keySet() + ", got \"" + name + "\"");
         }
-        Address advertised = settings.peerAddr()
-                .map(text -> Address.parse(text, "--peer-addr"))
-                .orElse(own);
-        if (!Hosts.sameAddress(own.toString(), advertised.toString())) {
-            throw new ConfigException("the list of members has " + name + " at " + own + ", but its peer address is "
-                    + advertised + "; correct one of them");
+        if (listed == null || !Hosts.sameAddress(own.toString(), listed.toString())) {
+            flaws.add("the list of members " + peers + " lacks " + name + "=" + own
+                    + "; correct the list, or the name or peer address of this node");
+            peers.values().remove(own);
+            peers.put(name, own);
         }
         List<Addresses> nodes = new ArrayList<>();
         peers.forEach((member, peer) -> {
@@ -63,6 +66,10 @@ final class NamedMembers {
     /** Returns the URLs that etcd's clients get; empty if they follow from the address. */
     static List<String> clientUrls(NodeSettings settings) {
         List<String> urls = settings.advertiseClientUrls().orElse(List.of());
+        if (urls.size() > Member.MAX_CLIENT_URLS || urls.stream().anyMatch(url -> url.length() > MAX_URL)) {
+            throw new ConfigException("advertise-client-urls can have " + Member.MAX_CLIENT_URLS + " URLs of " + MAX_URL
+                    + " characters at most");
+        }
         ListenUrls.parse(urls, "advertise-client-urls", true);
         return urls.stream().map(String::strip).distinct().toList();
     }

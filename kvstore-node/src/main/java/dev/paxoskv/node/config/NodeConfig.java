@@ -41,6 +41,7 @@ import java.util.function.Consumer;
  * @param isUnprotected whether it would listen beyond the loopback interface with neither TLS nor {@code --insecure}
  * @param auditFile where it writes the audit log; empty for none
  * @param formation how it gets a cluster
+ * @param foundingDelay how long it listens for members of an existing cluster before it founds one
  * @param isStrictReconfig whether it rejects changes of the members that endanger the quorum
  * @param engine the name of the storage engine
  * @param storage how it uses its data directory
@@ -69,6 +70,7 @@ public record NodeConfig(
         boolean isUnprotected,
         Optional<Path> auditFile,
         FormationPlan formation,
+        Duration foundingDelay,
         boolean isStrictReconfig,
         String engine,
         StorageOptions storage,
@@ -126,6 +128,7 @@ public record NodeConfig(
                     !settings.insecure() && (binds.exposePlaintext() || (exposesPeers && tls.haveUnverifiedPeers())),
                     settings.auditFile(),
                     formation,
+                    settings.cluster().foundingDelay(),
                     settings.cluster().strictReconfigCheck(),
                     settings.engine().strip().toLowerCase(Locale.ROOT),
                     storage,
@@ -160,7 +163,8 @@ public record NodeConfig(
         return new SpaceLimits(
                 settings.storage().quota().orElse(Long.MAX_VALUE),
                 settings.storage().reserve().orElse(usual),
-                MemoryPlan.ofProcess().dataBytes());
+                MemoryPlan.ofProcess().dataBytes(),
+                settings.storage().dataQuota().orElse(Long.MAX_VALUE));
     }
 
     private static StorageOptions storage(NodeSettings.Storage settings) {
@@ -276,7 +280,7 @@ public record NodeConfig(
                 .orElse(new Address("localhost", DEFAULT_PEER_PORT));
         Path directory =
                 data.orElse(settings.name().map(name -> Path.of("data", name)).orElse(DEFAULT_DATA));
-        return members.map(list -> NamedMembers.read(list, settings, directory))
+        return members.map(list -> NamedMembers.read(list, settings, directory, flaws))
                 .orElseGet(() -> new Topology(1, directory, List.of(NamedMembers.own(1, peer, settings))));
     }
 

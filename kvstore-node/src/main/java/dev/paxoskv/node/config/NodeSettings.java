@@ -139,20 +139,6 @@ public interface NodeSettings {
     /** When old revisions are deleted. */
     Compaction compaction();
 
-    /** The limits for requests. */
-    RequestLimits limits();
-
-    /** The limits for requests. */
-    interface RequestLimits {
-
-        /** The number of operations in a transaction. */
-        OptionalInt maxTxnOps();
-
-        /** The size of a request. */
-        @WithConverter(SizeSetting.class)
-        Optional<Long> maxRequestBytes();
-    }
-
     /** When old revisions are deleted. */
     interface Compaction {
 
@@ -346,9 +332,14 @@ public interface NodeSettings {
         Optional<String> members();
 
         /** Whether changes of the members are rejected if they endanger the quorum. */
-        @WithDefault("true")
+        @WithDefault("false")
         @WithConverter(StrictBoolean.class)
         boolean strictReconfigCheck();
+
+        /** How long a node with an empty directory listens for members of an existing cluster before it founds one. */
+        @WithDefault("0s")
+        @WithConverter(DurationSetting.class)
+        Duration foundingDelay();
 
         /** Peer addresses of nodes that may know a cluster: {@code host:3000,host:3001}. */
         Optional<String> seeds();
@@ -380,6 +371,10 @@ public interface NodeSettings {
         /** The maximum size of the data; by default the size of the volume minus the reserve. */
         @WithConverter(SizeSetting.class)
         Optional<Long> quota();
+
+        /** The maximum size of the keys, the values and their history, without the log. */
+        @WithConverter(SizeSetting.class)
+        Optional<Long> dataQuota();
 
         /** The bytes of the volume that new data cannot use. */
         @WithConverter(SizeSetting.class)

@@ -355,9 +355,8 @@ class NodeConfigTest {
         rejects(Map.of("cluster.mode", "join", "name", "n4", "cluster.seeds", ":3000"), "host:3000");
         rejects(Map.of("cluster.mode", "join", "name", "n4", "cluster.seeds", "a"), "seed must be host:port");
         rejects(Map.of("cluster.mode", "join", "name", "n4", "cluster.seeds", "a:1,".repeat(65)), "65 seeds");
-        rejects(Map.of("name", "n 4"), "n 4");
-        rejects(Map.of("name", "-n"), "-n");
-        rejects(Map.of("name", "n".repeat(64)), "at most 63");
+        rejects(Map.of("name", "n\t4"), "control characters");
+        rejects(Map.of("name", "n".repeat(254)), "253");
         rejects(Map.of("alpha", "0"), "alpha");
     }
 

@@ -1,0 +1,111 @@
+package dev.paxoskv.node.cli.etcd;
+
+import dev.paxoskv.node.api.probes.EtcdProbe;
+import dev.paxoskv.node.cli.common.CommandFailure;
+import dev.paxoskv.node.cli.common.Console;
+import dev.paxoskv.node.cli.common.ExitCode;
+import dev.paxoskv.node.cli.node.NodeCommand;
+import dev.paxoskv.node.config.ConfigException;
+import dev.paxoskv.node.config.NodeConfig;
+import dev.paxoskv.node.storage.EtcdDirectory;
+import io.quarkus.runtime.configuration.ConfigUtils;
+import io.smallrye.config.SmallRyeConfig;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import java.util.stream.Stream;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+
+/** {@code paxoskv etcd}: runs a node from etcd's flags, so that tools which start etcd can start PaxosKV. */
+@Command(
+        name = "etcd",
+        description = "Run a node from etcd's flags, variables or YAML file.",
+        customSynopsis = "paxoskv etcd [--print-settings | --version] [FLAG...]",
+        footer = {
+            "",
+            "The members of a cluster must all be PaxosKV; they cannot mix with etcd.",
+            "--print-settings prints the resulting settings, and starts nothing.",
+            "",
+            "Examples:",
+            "  paxoskv etcd --data-dir data",
+            "  paxoskv etcd --config-file etcd.yaml --print-settings"
+        })
+public final class EtcdCommand implements Callable<Integer> {
+    private final Console console;
+    private final String version;
+    private List<String> arguments = List.of();
+
+    private EtcdCommand(Console console, String version) {
+        this.console = console;
+        this.version = version;
+    }
+
+    /** Returns the command for this version of PaxosKV. It takes all arguments from picocli, whose syntax is not Go's. */
+    public static CommandLine commandLine(Console console, String version) {
+        EtcdCommand command = new EtcdCommand(console, version);
+        CommandLine line = new CommandLine(command);
+        line.getCommandSpec().preprocessor((stack, _, _, _) -> {
+            command.arguments = List.copyOf(stack).reversed();
+            stack.clear();
+            return false;
+        });
+        return line;
+    }
+
+    @Override
+    public Integer call() {
+        try {
+            Invocation invocation = new Invocation(arguments);
+            if (invocation.requests("help") || invocation.requests("h")) {
+                printHelp();
+            } else if (invocation.requests("version")) {
+                // scripts read the first line to choose their flags
+                console.out().println("etcd Version: " + EtcdProbe.API_VERSION);
+                console.out().println("This is PaxosKV " + version + ", which implements the API of that version.");
+            } else {
+                return run(invocation.values(System.getenv(), this::warn), invocation.requests("print-settings"));
+            }
+            return ExitCode.OK;
+        } catch (ConfigException invalid) {
+            throw new CommandFailure(ExitCode.USAGE, String.valueOf(invalid.getMessage()));
+        }
+    }
+
+    private int run(FlagValues flags, boolean onlyPrints) {
+        SmallRyeConfig ordinary = ConfigUtils.configBuilder().addDefaultSources().build();
+        Map<String, String> settings = Translation.of(flags, name -> ordinary.getOptionalValue(name, String.class), this::warn);
+        if (onlyPrints) {
+            settings.forEach((name, value) -> console.out().println(name + "=" + value.replace("\\", "\\\\").replace("\n", "\\n")));
+            return ExitCode.OK;
+        }
+        settings.forEach(System::setProperty);
+        return NodeCommand.run(config -> rejectDataOfEtcd(flags, config));
+    }
+
+    /** Looks wherever etcd would with these flags, even if {@code PAXOSKV_DATA} names another directory. */
+    private static void rejectDataOfEtcd(FlagValues flags, NodeConfig config) {
+        String data = flags.given("data-dir").orElse(config.name() + ".etcd");
+        for (String name : List.of(data, flags.given("wal-dir").orElse(data))) {
+            if (EtcdDirectory.hasDataOfEtcd(Path.of(name))) {
+                NodeCommand.rejectDataOfEtcd(Path.of(name), config);
+                throw new CommandFailure(
+                        ExitCode.ERROR,
+                        name + " has data of both etcd and PaxosKV; move the outdated data away. Nothing was changed");
+            }
+        }
+    }
+
+    private void printHelp() {
+        console.out().println(new CommandLine(this).getUsageMessage() + "\nFlags:");
+        Stream.concat(FlagTable.GENERAL.stream(), FlagTable.SECURITY.stream()).forEach(row -> {
+            row.options().forEach(option -> console.out().println("  " + option));
+            console.out().println("      " + row.text().replace("`", ""));
+        });
+    }
+
+    private void warn(String message) {
+        console.err().println("paxoskv: warning: " + message);
+    }
+}

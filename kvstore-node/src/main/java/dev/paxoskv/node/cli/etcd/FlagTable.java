@@ -1,0 +1,157 @@
+package dev.paxoskv.node.cli.etcd;
+
+import static dev.paxoskv.node.cli.etcd.Flag.Treatment.COPIED;
+import static dev.paxoskv.node.cli.etcd.Flag.Treatment.IGNORED;
+import static dev.paxoskv.node.cli.etcd.Flag.Treatment.MAPPED;
+import static dev.paxoskv.node.cli.etcd.Flag.Treatment.REJECTED;
+
+import dev.paxoskv.client.internal.input.Spelling;
+import dev.paxoskv.node.cli.etcd.Flag.Row;
+import dev.paxoskv.node.cli.etcd.Flag.Treatment;
+import dev.paxoskv.node.cli.etcd.Flag.Type;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * All flags of etcd 3.5 to 3.7. A flag is written as {@code name} or {@code name=neutral}, and the neutral value shows its
+ * type: {@code false}, {@code 0}, {@code 0s}, or {@code ?} if the value is optional.
+ *
+ * <p>A test compares {@code src-docs/reference/etcd-flags.md} with this table.
+ */
+final class FlagTable {
+    static final List<Row> GENERAL = List.of(
+            row(MAPPED, "config-file", "reads a YAML file instead of the other flags and the variables"),
+            row(MAPPED, "name", "sets `name`; default `default`"),
+            row(MAPPED, "data-dir", "sets `data`; default `NAME.etcd`"),
+            row(MAPPED, "listen-client-urls", "sets `listen-client-urls`; default `http://localhost:2379`"),
+            row(MAPPED, "listen-peer-urls", "sets `listen-peer-urls`; default `http://localhost:2380`"),
+            row(COPIED, "listen-client-http-urls", "listen-client-http-urls"),
+            row(COPIED, "listen-metrics-urls", "listen-metrics-urls"),
+            row(MAPPED, "advertise-client-urls", "sets `advertise-client-urls`; by default the URLs to listen on"),
+            row(MAPPED, "initial-advertise-peer-urls", "sets `peer-addr` to the first URL"),
+            row(MAPPED, "initial-cluster", "sets `cluster.members`, with one URL of each member"),
+            row(MAPPED, "initial-cluster-state", "`existing` sets `cluster.mode` to `join`"),
+            row(MAPPED, "strict-reconfig-check=true", "sets `cluster.strict-reconfig-check`; default `true`"),
+            row(MAPPED, "heartbeat-interval=100 election-timeout=1000", "set `protocol.*`, in steps of 20 ms"),
+            row(MAPPED, "auto-compaction-mode auto-compaction-retention", "set `compaction.*`; by default, only clients compact"),
+            row(MAPPED, "quota-backend-bytes=0", "sets `storage.data-quota`; by default, the volume is the limit"),
+            row(COPIED, "max-txn-ops=0", "max-txn-ops"),
+            row(COPIED, "max-request-bytes=0", "max-request-bytes"),
+            row(COPIED, "snapshot-catchup-entries=0", "storage.tail-entries"),
+            row(COPIED, "watch-progress-notify-interval=0s", "watch.progress-interval"),
+            row(MAPPED, "log-level", "sets the log level"),
+            row(REJECTED, "force-new-cluster=false", "use `paxoskv recover` on the stopped node"),
+            row(REJECTED, "discovery discovery-endpoints discovery-srv discovery-srv-name discovery-token", "list the members in `--initial-cluster`"),
+            row(REJECTED, "proxy=off", "PaxosKV has no proxy mode"),
+            row(IGNORED, "initial-cluster-token", "each new cluster gets a random id"),
+            row(IGNORED, "wal-dir", "the write-ahead log is in the data directory"),
+            row(IGNORED, "unsafe-no-fsync=false", "each write is synced"),
+            row(IGNORED, "snapshot-count max-snapshots max-wals", "checkpoints follow `storage.checkpoint-bytes`"),
+            row(IGNORED, "backend-batch-interval backend-batch-limit backend-bbolt-freelist-type memory-mlock=false"
+                    + " bootstrap-defrag-threshold-megabytes compaction-batch-limit compaction-sleep-interval",
+                    "PaxosKV has another storage engine"),
+            row(IGNORED, "pre-vote=true initial-election-tick-advance=true raft-read-timeout raft-write-timeout"
+                    + " max-learners downgrade-check-time", "PaxosKV has another protocol between members"),
+            row(IGNORED, "corrupt-check-time compact-hash-check-time experimental-compact-hash-check-enabled=false"
+                    + " experimental-initial-corrupt-check=false", "the checks for corruption are always on"),
+            row(IGNORED, "feature-gates experimental-enable-lease-checkpoint=false"
+                    + " experimental-enable-lease-checkpoint-persist=false"
+                    + " experimental-stop-grpc-service-on-defrag=false"
+                    + " experimental-txn-mode-write-with-shared-buffer=true", "PaxosKV has no feature gates"),
+            row(IGNORED, "grpc-keepalive-min-time grpc-keepalive-interval grpc-keepalive-timeout"
+                    + " max-concurrent-streams socket-reuse-address=false socket-reuse-port=false",
+                    "connections have fixed options"),
+            row(IGNORED, "enable-grpc-gateway=true", "the gateway is always on, with the permissions of gRPC"),
+            row(IGNORED, "logger log-format log-outputs enable-log-rotation=false log-rotation-config-json"
+                    + " warning-apply-duration warning-unary-request-duration",
+                    "the log is text on standard output; configure it with `QUARKUS_LOG_*`"),
+            row(IGNORED, "metrics=basic", "there is one set of metrics"),
+            row(IGNORED, "enable-pprof=false enable-distributed-tracing=false distributed-tracing-address"
+                    + " distributed-tracing-instance-id distributed-tracing-sampling-rate"
+                    + " distributed-tracing-service-name", "PaxosKV has neither pprof nor tracing"),
+            row(IGNORED, "discovery-dial-timeout discovery-request-timeout discovery-keepalive-time"
+                    + " discovery-keepalive-timeout discovery-fallback discovery-proxy", "PaxosKV has no discovery"),
+            row(IGNORED, "enable-v2=false experimental-enable-v2v3 v2-deprecation proxy-dial-timeout"
+                    + " proxy-failure-wait proxy-read-timeout proxy-refresh-interval proxy-write-timeout",
+                    "PaxosKV serves only version 3 of the API"),
+            row(IGNORED, "cluster-active-size=? cluster-remove-delay=? cluster-sync-interval=? config=? force=?"
++ " max-result-buffer=? max-retry-attempts=? peer-heartbeat-interval=?"
++ " peer-election-timeout=? retry-interval=? snapshot=? v=? vv=?", "obsolete in etcd too"));
+
+    /** None of these is ever ignored. */
+    static final List<Row> SECURITY = List.of(
+            row(COPIED, "cert-file", "tls.cert-file"),
+            row(COPIED, "key-file", "tls.key-file"),
+            row(MAPPED, "trusted-ca-file", "sets `tls.client-ca-file` and `tls.client-cert-auth`"),
+            row(MAPPED, "client-cert-auth=false", "sets `tls.certificate-login`; needs `--trusted-ca-file`"),
+            row(COPIED, "client-crl-file", "tls.crl-file"),
+            row(COPIED, "client-cert-allowed-cn", "tls.allowed-names"),
+            row(COPIED, "client-cert-allowed-hostname", "tls.allowed-hosts"),
+            row(MAPPED, "auto-tls=false", "sets `tls.self-signed`, unless there is a certificate"),
+            row(COPIED, "peer-cert-file", "peer-tls.cert-file"),
+            row(COPIED, "peer-key-file", "peer-tls.key-file"),
+            row(COPIED, "peer-trusted-ca-file", "peer-tls.ca-file"),
+            row(MAPPED, "peer-client-cert-auth=false", "always on with `--peer-trusted-ca-file`, which it needs"),
+            row(COPIED, "peer-crl-file", "peer-tls.crl-file"),
+            row(COPIED, "peer-cert-allowed-cn", "peer-tls.allowed-names"),
+            row(COPIED, "peer-cert-allowed-hostname", "peer-tls.allowed-hosts"),
+            row(MAPPED, "peer-auto-tls=false", "sets `peer-tls.self-signed`, unless there is a certificate"),
+            row(MAPPED, "peer-skip-client-san-verification=false",
+                    "with either value, a certificate must name the member's advertised host, not its source address"),
+            row(MAPPED, "self-signed-cert-validity=1", "sets `tls.self-signed-validity`"),
+            row(COPIED, "cipher-suites", "tls.cipher-suites"),
+            row(COPIED, "tls-min-version", "tls.min-version"),
+            row(COPIED, "tls-max-version", "tls.max-version"),
+            row(MAPPED, "host-whitelist=*", "sets `allowed-hosts`; default `*`"),
+            row(MAPPED, "auth-token=simple", "`jwt` sets `login.*`, and needs `pub-key`"),
+            row(MAPPED, "auth-token-ttl=300", "sets `login.ttl` for `simple` tokens"),
+            row(REJECTED, "bcrypt-cost=10", "passwords are hashed with PBKDF2 at a fixed cost"),
+            row(REJECTED, "cors=*", "a node accepts no requests from web pages of other origins"),
+            row(REJECTED, "client-cert-file client-key-file", "a node is never a client of its own ports"),
+            row(REJECTED, "peer-client-cert-file peer-client-key-file", "use one peer certificate with the usages serverAuth and clientAuth"),
+            row(REJECTED, "discovery-cacert discovery-cert discovery-key discovery-user discovery-password"
+                    + " discovery-insecure-transport=true discovery-insecure-skip-tls-verify=false",
+                    "PaxosKV has no discovery"));
+
+    private static final Map<String, Flag> BY_NAME = Stream.concat(GENERAL.stream(), SECURITY.stream())
+            .flatMap(row -> row.flags().stream())
+            .collect(Collectors.toUnmodifiableMap(Flag::name, flag -> flag));
+
+    private FlagTable() {}
+
+    /** Finds a flag, also by the name with {@code experimental-} that it had before etcd 3.7. */
+    static Optional<Flag> find(String name) {
+        return Optional.ofNullable(BY_NAME.get(name))
+                .or(() -> Optional.ofNullable(BY_NAME.get(name.replaceFirst("^experimental-", ""))));
+    }
+
+    static boolean isForSecurity(Flag flag) {
+        return SECURITY.stream().anyMatch(row -> row.flags().contains(flag));
+    }
+
+    /** Returns the end of a message about an unknown name; empty if no flag is similar. */
+    static String suggestion(String name) {
+        return Spelling.closest(name, BY_NAME.keySet())
+                .map(similar -> "; did you mean " + similar + "?")
+                .orElse("");
+    }
+
+    private static Row row(Treatment treatment, String flags, String effect) {
+        return new Row(Stream.of(flags.split(" "))
+                .map(flag -> (flag + "=").split("=", -1))
+                .map(parts -> new Flag(parts[0], typeOf(parts[1]), parts[1], treatment, effect))
+                .toList());
+    }
+
+    private static Type typeOf(String neutral) {
+        return switch (neutral) {
+            case "true", "false" -> Type.BOOLEAN;
+            case "?" -> Type.OPTIONAL_TEXT;
+            case "0s" -> Type.DURATION;
+            default -> neutral.matches("\\d+") ? Type.NUMBER : Type.TEXT;
+        };
+    }
+}

@@ -1,0 +1,112 @@
+package dev.paxoskv.node.cli.etcd;
+
+import dev.paxoskv.node.config.ConfigException;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/** Translates the flags for TLS and logins. Where etcd would ignore one, for example without an https URL, this fails. */
+final class SecurityFlags {
+    private static final int DAYS_PER_YEAR = 365;
+    private static final int MOST_YEARS = 200;
+    private static final Map<String, String> OF_JWT = Map.of(
+            "pub-key", "login.public-key-file",
+            "priv-key", "login.private-key-file",
+            "sign-method", "login.algorithm",
+            "ttl", "login.ttl");
+
+    private SecurityFlags() {}
+
+    static void translate(FlagValues flags, Settings settings) {
+        settings.setDefault("insecure", true); // the scheme of each URL says whether plain text is wanted
+        settings.set("allowed-hosts", flags.given("host-whitelist"), "*");
+        clients(flags, settings);
+        peers(flags, settings);
+        if (flags.isActive("self-signed-cert-validity")) {
+            int years = Math.clamp(flags.number("self-signed-cert-validity"), 1, MOST_YEARS);
+            settings.set("tls.self-signed-validity", years * DAYS_PER_YEAR + "d");
+        }
+        tokens(flags, settings);
+    }
+
+    private static void clients(FlagValues flags, Settings settings) {
+        require(flags, "key-file", "cert-file");
+        require(flags, "cert-file", "key-file");
+        require(flags, "trusted-ca-file", "client-cert-auth", "client-crl-file", "client-cert-allowed-cn", "client-cert-allowed-hostname");
+        if (!flags.isActive("auto-tls")) {
+            require(flags, "cert-file", "trusted-ca-file");
+        } else if (!flags.isActive("cert-file")) {
+            settings.set("tls.self-signed", true);
+        }
+        if (!flags.isActive("cert-file") && !flags.isActive("auto-tls")) {
+            return;
+        }
+        if (!hasTls(flags, "listen-client-urls", "listen-client-http-urls", "listen-metrics-urls")) {
+            throw new ConfigException("--cert-file and --auto-tls need an https URL in --listen-client-urls");
+        }
+        settings.setDefault("tls.protect-administration", false);
+        // in etcd, a CA alone demands a certificate, and --client-cert-auth makes its name a user
+        flags.given("trusted-ca-file").ifPresent(file -> {
+            settings.set("tls.client-ca-file", file);
+            settings.set("tls.client-cert-auth", true);
+            settings.set("tls.certificate-login", flags.given("client-cert-auth"), false);
+        });
+    }
+
+    private static void peers(FlagValues flags, Settings settings) {
+        require(flags, "peer-key-file", "peer-cert-file");
+        require(flags, "peer-cert-file", "peer-key-file", "peer-trusted-ca-file");
+        require(flags, "peer-trusted-ca-file", "peer-cert-file", "peer-client-cert-auth", "peer-crl-file", "peer-cert-allowed-cn", "peer-cert-allowed-hostname");
+        if (!flags.isActive("peer-cert-file") && !flags.isActive("peer-auto-tls")) {
+            if (hasTls(flags, "listen-peer-urls", "initial-advertise-peer-urls", "initial-cluster")) {
+                throw new ConfigException("peer URLs with https need --peer-cert-file or --peer-auto-tls");
+            }
+            settings.set("peer-tls.enabled", false);
+        } else if (!hasTls(flags, "listen-peer-urls") || flags.text("listen-peer-urls").contains("http://")) {
+            throw new ConfigException("--peer-cert-file and --peer-auto-tls need https in all --listen-peer-urls");
+        } else if (!flags.isActive("peer-cert-file")) {
+            settings.set("peer-tls.self-signed", true);
+        }
+    }
+
+    private static void tokens(FlagValues flags, Settings settings) {
+        List<String> words = flags.list("auth-token");
+        if (words.equals(List.of("simple"))) {
+            if (flags.given("auth-token-ttl").isPresent() && flags.number("auth-token-ttl") != 0) {
+                settings.set("login.ttl", flags.number("auth-token-ttl") + "s");
+            }
+            return;
+        }
+        if (words.indexOf("jwt") != 0 || words.stream().noneMatch(word -> word.startsWith("pub-key="))) {
+            throw invalidToken(flags);
+        }
+        if (flags.isActive("auth-token-ttl")) {
+            throw new ConfigException("--auth-token-ttl is only for simple tokens; add ttl=DURATION to --auth-token");
+        }
+        for (String option : words.subList(1, words.size())) {
+            String[] parts = option.split("=", 2);
+            String setting = OF_JWT.get(parts[0]);
+            if (setting == null || parts.length < 2 || parts[1].isEmpty()) {
+                throw invalidToken(flags);
+            }
+            settings.set(setting, parts[1]);
+        }
+    }
+
+    private static ConfigException invalidToken(FlagValues flags) {
+        return new ConfigException("invalid --auth-token \"" + flags.text("auth-token")
+                + "\": expected simple, or jwt,pub-key=FILE[,priv-key=FILE][,sign-method=RS256][,ttl=5m]");
+    }
+
+    private static boolean hasTls(FlagValues flags, String... lists) {
+        return Stream.of(lists).map(flags::text).anyMatch(urls -> urls.contains("https://") || urls.contains("unixs://"));
+    }
+
+    private static void require(FlagValues flags, String needed, String... dependents) {
+        for (String dependent : dependents) {
+            if (flags.isActive(dependent) && !flags.isActive(needed)) {
+                throw new ConfigException("--" + dependent + " needs --" + needed);
+            }
+        }
+    }
+}
