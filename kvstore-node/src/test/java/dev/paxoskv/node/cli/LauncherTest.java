@@ -79,6 +79,12 @@ class LauncherTest {
         return run.lines();
     }
 
+    @Test
+    void aLinkNamedEtcdStartsANode() throws Exception {
+        Path link = Files.createSymbolicLink(copy.resolve("etcd"), copy.resolve(ENTRY_POINT));
+        assertThat(launch(link, "--name", "snapshot").lines()).contains(G1).endsWith("etcd", "--name", "snapshot");
+    }
+
     private void withACache() throws Exception {
         file("opt/aot/node.options", "");
     }

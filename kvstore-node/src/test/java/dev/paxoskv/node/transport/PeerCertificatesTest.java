@@ -2,8 +2,10 @@ package dev.paxoskv.node.transport;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.paxoskv.node.cli.etcd.Translated;
 import dev.paxoskv.node.tls.NodeTls;
 import dev.paxoskv.node.tls.TestAuthority;
+import dev.paxoskv.node.tls.TestAuthority.Extension;
 import dev.paxoskv.node.tls.TestAuthority.Issued;
 import dev.paxoskv.node.tls.TlsIdentity;
 import dev.paxoskv.peer.v1.ConnectRequest;
@@ -77,6 +79,36 @@ class PeerCertificatesTest {
             }
             assertThat(node.events.awaitDisconnected()).contains("expired or revoked");
             assertThat(member.events.awaitDisconnected()).contains("expired or revoked");
+        }
+    }
+
+    @Test
+    void separateCertificatesNeedTheCaForPeersAndAnAllowedName() throws IOException, InterruptedException {
+        TestAuthority cluster = new TestAuthority(directory, "cluster");
+        TestAuthority clients = new TestAuthority(directory, "clients");
+        Issued member = cluster.issue("member", Extension.LOOPBACK);
+        Issued server = clients.issue("member", Extension.LOOPBACK);
+        String flags = Translated.peerTls(member, cluster) + Translated.clientTls(server)
+                + " --peer-cert-allowed-cn=member --trusted-ca-file=" + clients.certificate();
+        try (NodeTls tls = Translated.of(flags).tls();
+                TestNode node = new TestNode(TestNode.CLUSTER, 1, PeerTransportTest.OPTIONS, tls)) {
+            node.start();
+            assertThat(isAdmitted(node, context(member, cluster))).isTrue();
+            assertThat(isAdmitted(node, context(server, cluster))).isFalse();
+            assertThat(isAdmitted(node, context(cluster.node(), cluster))).isFalse();
+        }
+    }
+
+    @Test
+    void membersWithSelfSignedCertificatesConnect() throws IOException, InterruptedException {
+        Translated flags = Translated.of("--peer-auto-tls --listen-peer-urls=https://127.0.0.1:2380");
+        try (NodeTls one = flags.tls();
+                NodeTls two = flags.tls();
+                TestNode a = new TestNode(TestNode.CLUSTER, 1, PeerTransportTest.OPTIONS, one);
+                TestNode b = new TestNode(TestNode.CLUSTER, 2, PeerTransportTest.OPTIONS, two)) {
+            PeerTransportTest.connect(a, b);
+            assertThat(one.peerScheme()).isEqualTo("https");
+            assertThat(one.scheme()).isEqualTo("http");
         }
     }
 

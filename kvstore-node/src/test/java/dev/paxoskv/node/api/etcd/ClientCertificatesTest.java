@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
+import dev.paxoskv.node.cli.etcd.Translated;
 import dev.paxoskv.node.cluster.Await;
 import dev.paxoskv.node.tls.ClientTls;
 import dev.paxoskv.node.tls.NodeTls;
@@ -37,6 +38,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests which certificates the client gRPC port accepts, with real handshakes. */
@@ -174,6 +176,33 @@ class ClientCertificatesTest {
                     "the client presents its new certificate",
                     Duration.ofMinutes(1),
                     () -> http(etcd, sockets, protocol, PUT).startsWith("HTTP/1.1 200 "));
+        }
+    }
+
+    @Test
+    void aClientNeedsAnAllowedHost() throws IOException {
+        String flags = " --client-cert-allowed-hostname=127.0.0.1 --trusted-ca-file=" + cluster.certificate();
+        try (NodeTls tls = Translated.of(Translated.clientTls(cluster.node()) + flags).tls();
+                LocalEtcd etcd = new LocalEtcd(0, tls)) {
+            assertThat(put(etcd, cluster.node().client(cluster))).isEqualTo(Status.Code.OK);
+            assertThat(put(etcd, cluster.user("alice").client(cluster))).isNotEqualTo(Status.Code.OK);
+            assertThat(put(etcd, anonymous)).isEqualTo(Status.Code.UNAUTHENTICATED);
+        }
+    }
+
+    /** The node has an EC key and no CA, so it ignores the certificate of the client. */
+    @ParameterizedTest
+    @CsvSource({
+        "--tls-min-version=TLS1.3, TLSv1.3, TLSv1.2",
+        "--tls-max-version=TLS1.2, TLSv1.2, TLSv1.3",
+        "--cipher-suites=TLS_ECDHE_RSA_WITH_CHACHA20_POLY1305, TLSv1.3, TLSv1.2"
+    })
+    void restrictsVersionsAndCipherSuites(String flag, String accepted, String rejected) throws IOException {
+        ClientTls client = cluster.user("alice").client(cluster);
+        try (NodeTls tls = Translated.of(flag + Translated.clientTls(cluster.node())).tls();
+                LocalEtcd etcd = new LocalEtcd(0, tls)) {
+            assertThat(http(etcd, sockets(client), rejected, PUT)).isEmpty();
+            assertThat(http(etcd, sockets(client), accepted, PUT)).startsWith("HTTP/1.1 200 ");
         }
     }
 

@@ -1,0 +1,83 @@
+package dev.paxoskv.node.cli.etcd;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+
+import dev.paxoskv.node.config.ConfigException;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class ConfigFileTest {
+    @TempDir
+    Path directory;
+
+    private String file(String content) throws IOException {
+        return "--config-file=" + Files.writeString(directory.resolve("etcd.yaml"), content);
+    }
+
+    @Test
+    void meansTheSameAsFlags() throws IOException {
+        Translated fromFile = Translated.of(file("""
+            data-dir:
+            proxy: off
+            listen-client-urls: https://a:1
+            listen-peer-urls: https://a:2
+            watch-progress-notify-interval: 5000000000
+            client-transport-security: &tls
+              cert-file: c
+              key-file: k
+              trusted-ca-file: ca
+              client-cert-auth: yes
+            peer-transport-security:
+              <<: *tls
+              key-file: pk
+              allowed-cn: [x, y]
+            """));
+        assertThat(fromFile).isEqualTo(Translated.of("""
+            --listen-client-urls=https://a:1 --listen-peer-urls=https://a:2 --watch-progress-notify-interval=5000000000ns
+            --cert-file=c --key-file=k --trusted-ca-file=ca --client-cert-auth
+            --peer-cert-file=c --peer-key-file=pk --peer-trusted-ca-file=ca --peer-cert-allowed-cn=x,y
+            """));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"name: no", "\ufeff---\r\nName:\t'no'\t# x\r\n---\r\n", "{\n\t\"name\":\"no\"\n}"})
+    void readsSpellings(String content) throws IOException {
+        assertThat(Translated.of(file(content))).isEqualTo(Translated.of("--name=no"));
+    }
+
+    @Test
+    void replacesFlagsAndVariablesExceptForSecurity() throws IOException {
+        String file = file("name: a\nhearbeat-interval: 200");
+        Translated result = Translated.of(file + " --name=b", Map.of("ETCD_NAME", "c", "ETCD_DATA_DIR", "d"));
+        assertThat(result.settings()).containsEntry("paxoskv.data", "a.etcd");
+        assertThat(result.warnings()).hasSize(3).anyMatch(line -> line.endsWith("did you mean heartbeat-interval?"));
+        assertThatExceptionOfType(ConfigException.class)
+                .isThrownBy(() -> Translated.of(file, Map.of("ETCD_CLIENT_CERT_AUTH", "true")))
+                .withMessageContaining("move it into the file");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        ETCD_NAME=a                                       | key: value
+        name: [a                                          | cannot read
+        name: {a: b}                                      | a single value in line 1
+        {name: a, name: b}                                | another value
+        max-txn-ops: many                                 | invalid max-txn-ops in line 1
+        client-transport-security: {trusted-ca: ca}       | unknown key trusted-ca
+        client-security: {trusted-ca-file: ca}            | unknown key client-security
+        allowed-cn: a                                     | indentation
+        discovery-config: {endpoints: [a]}                | not supported
+        """)
+    void rejects(String content, String message) throws IOException {
+        String file = file(content);
+        assertThatExceptionOfType(ConfigException.class).isThrownBy(() -> Translated.of(file)).withMessageContaining(message);
+    }
+}

@@ -1,0 +1,150 @@
+package dev.paxoskv.node.cli.etcd;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+
+import dev.paxoskv.node.config.ConfigException;
+import dev.paxoskv.node.config.NodeConfig;
+import dev.paxoskv.node.network.Listener;
+import dev.paxoskv.node.paxos.formation.ListedPeer;
+import dev.paxoskv.node.tls.TestAuthority;
+import dev.paxoskv.node.tls.TlsOptions;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class TranslationTest {
+
+    @Test
+    void hasTheDefaultsOfEtcd() {
+        Translated plain = Translated.of("");
+        NodeConfig config = plain.config();
+        assertThat(config.dataDirectory()).isEqualTo(Path.of("default.etcd"));
+        assertThat(config.binds().clients()).extracting(Listener::toString).containsExactly("localhost:2379");
+        assertThat(config.binds().peers()).extracting(Listener::toString).containsExactly("localhost:2380");
+        assertThat(config.binds().http()).isEmpty();
+        assertThat(config.retention()).isZero();
+        assertThat(config.maxRevisions()).isZero();
+        assertThat(config.isStrictReconfig()).isTrue();
+        assertThat(plain.warnings()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        -name a --name b --                                             | name                    | b
+        --data-dir=/a=b,c                                               | data                    | /a=b,c
+        --strict-reconfig-check=F                                       | cluster.strict-reconfig-check | false
+        --auto-compaction-retention 1                                   | compaction.retention    | 1h
+        --auto-compaction-retention 1h30m                               | compaction.retention    | 1h30m
+        --auto-compaction-mode=revision --auto-compaction-retention=100 | compaction.max-revisions | 100
+        --auto-compaction-mode=revision --auto-compaction-retention=100 | compaction.retention    | 0
+        --quota-backend-bytes=8.589934592e+09                           | storage.data-quota      | 8589934592
+        --max-txn-ops=0x100                                             | max-txn-ops             | 256
+        --max-request-bytes=2_000_000                                   | max-request-bytes       | 2000000
+        --heartbeat-interval=29 --election-timeout=271                  | protocol.missed-rounds  | 14
+        --experimental-watch-progress-notify-interval=5s                | watch.progress-interval | 5s
+        --auth-token-ttl=60 --cors=* --proxy=off --bcrypt-cost=10       | login.ttl               | 60s
+        --listen-peer-urls=http://localhost:0                           | peer-addr               | localhost:2380
+        --listen-peer-urls=http://127.0.0.1:65000                       | peer-addr               | 127.0.0.1:65000
+        --initial-cluster=default=http://0.0.0.0:2380                   | peer-addr               | 0.0.0.0:2380
+        --initial-cluster=default=http://[fd00::1]:2380                 | cluster.founding-delay  | 3s
+        --initial-cluster-state=existing                                | cluster.mode            | join
+        --initial-cluster-state=existing --initial-cluster==http://b:1,default=http://a:1 | cluster.seeds | b:1
+        """)
+    void maps(String line, String setting, String value) {
+        Translated result = Translated.of(line);
+        assertThat(result.settings()).containsEntry("paxoskv." + setting, value);
+        assertThat(result.config().flaws().problems()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        --data-dri=d                                   | did you mean data-dir?
+        --name --client-cert-auth                      | --name needs a value
+        --auto-tls false                               | is not a flag
+        --auto-tls=maybe                               | true or false
+        --quota-backend-bytes=8GB                      | whole number
+        --watch-progress-notify-interval=5             | has no unit
+        --heartbeat-interval=500                       | 5 times
+        --initial-cluster-state=old                    | new or existing
+        --initial-cluster=default=a:2380               | invalid URL
+        --initial-cluster=http://a:2380                | needs a name
+        --initial-cluster=default=https://a:2380       | need --peer-cert-file
+        --listen-client-urls=https://localhost:2379    | needs a certificate
+        --force-new-cluster                            | paxoskv recover
+        --discovery-srv=example.org                    | --initial-cluster
+        --client-cert-auth                             | needs --trusted-ca-file
+        --trusted-ca-file=ca                           | needs --cert-file
+        --cert-file=c --key-file=k                     | need an https URL
+        --peer-auto-tls                                | need https
+        --peer-auto-tls --peer-client-cert-auth        | needs --peer-trusted-ca-file
+        --peer-auto-tls --peer-cert-allowed-cn=a       | needs --peer-trusted-ca-file
+        --cipher-suites=TLS_RSA_WITH_RC4_128_SHA       | no usable suite
+        --tls-min-version=TLS1.1                       | TLS1.2 or TLS1.3
+        --auth-token=jwt,priv-key=k,sign-method=HS256  | pub-key=FILE
+        --bcrypt-cost=14                               | not supported
+        """)
+    void rejects(String line, String message) {
+        assertThatExceptionOfType(ConfigException.class)
+                .isThrownBy(() -> Translated.of(line).config())
+                .withMessageContaining(message);
+    }
+
+    @Test
+    void readsVariablesLikeEtcd() {
+        Translated result = Translated.of("", Map.of("ETCD_NAME", "a\r", "ETCD_DATA_DIR", "", "ETCD_OTHER", "secret"));
+        assertThat(result.settings()).containsEntry("paxoskv.data", "a.etcd");
+        assertThat(result.warnings()).containsExactly("ETCD_OTHER names no flag, and is ignored");
+        assertThatExceptionOfType(ConfigException.class)
+                .isThrownBy(() -> Translated.of("--name=a", Map.of("ETCD_NAME", "a")))
+                .withMessageContaining("both set");
+    }
+
+    @Test
+    void ordinarySettingsOverrideOnlyDefaults() {
+        Map<String, String> image = Map.of("paxoskv.data", "/image");
+        assertThat(Translated.of("", image).settings()).containsEntry("paxoskv.data", "/image");
+        assertThat(Translated.of("--data-dir=d", image).settings()).containsEntry("paxoskv.data", "d");
+    }
+
+    @Test
+    void numbersMembersByName() {
+        assertThat(Translated.of("--name=b --initial-cluster=c=http://c:1,b=http://b:1,a=http://a:1").config().peers())
+                .containsExactly(
+                        new ListedPeer(1, "a:1", "", ""),
+                        new ListedPeer(2, "b:1", "localhost:2379", "localhost:2379"),
+                        new ListedPeer(3, "c:1", "", ""));
+    }
+
+    @Test
+    void anOutdatedListOnlyPreventsANewCluster() {
+        NodeConfig config = Translated.of("--name=a --initial-cluster=a=http://old:1 --initial-advertise-peer-urls=http://new:1").config();
+        assertThat(config.formation().own().peer()).isEqualTo("new:1");
+        assertThatExceptionOfType(ConfigException.class).isThrownBy(config.flaws()::requireNoneToFound);
+    }
+
+    @Test
+    void understandsKubeadm(@TempDir Path directory) throws IOException {
+        TestAuthority ca = new TestAuthority(directory, "etcd-ca");
+        Translated result = Translated.of(Translated.clientTls(ca.node()) + Translated.peerTls(ca.node(), ca)
+                + " --trusted-ca-file=" + ca.certificate() + " --client-cert-auth=true --peer-client-cert-auth=true"
+                + " --name=cp1 --initial-cluster=cp1=https://127.0.0.1:2380 --advertise-client-urls=https://10.0.0.1:2379"
+                + " --listen-client-urls=https://127.0.0.1:2379,https://10.0.0.1:2379"
+                + " --listen-metrics-urls=http://127.0.0.1:2381 --snapshot-count=10000"
+                + " --feature-gates=InitialCorruptCheck=true --watch-progress-notify-interval=5s");
+        NodeConfig config = result.config();
+        TlsOptions clients = config.tls().orElseThrow();
+        assertThat(clients.protectsAdministration()).isFalse();
+        assertThat(clients.policy().identifiesUsers()).isTrue();
+        assertThat(clients.policy().hasPlainListener()).isFalse();
+        assertThat(config.admitsRemoteClientsWithoutCertificate()).isFalse();
+        assertThat(config.peerTls().orElseThrow().certificate()).isNotEqualTo(clients.certificate());
+        assertThat(config.clientUrls()).containsExactly("https://10.0.0.1:2379");
+        assertThat(config.progressInterval()).hasSeconds(5);
+        assertThat(result.warnings()).hasSize(2).allMatch(warning -> warning.contains("is ignored"));
+    }
+}
