@@ -5,6 +5,7 @@ import dev.paxoskv.node.cli.common.ExitCode;
 import dev.paxoskv.node.config.ConfigException;
 import dev.paxoskv.node.config.NodeConfig;
 import dev.paxoskv.node.config.Topology;
+import dev.paxoskv.node.network.EpollLibrary;
 import dev.paxoskv.node.runtime.QuarkusHost;
 import dev.paxoskv.node.runtime.Server;
 import dev.paxoskv.node.storage.EtcdDirectory;
@@ -182,6 +183,7 @@ public final class NodeCommand implements Callable<Integer> {
         System.setProperty("decompress-bodies.enabled", Boolean.toString(config.decompressesBodies()));
         rejectDataOfEtcd(config.dataDirectory(), config);
         check.accept(config);
+        EpollLibrary.load(config.dataDirectory());
         // in development mode the servers keep their ports across reloads
         if (LaunchMode.current() != LaunchMode.DEVELOPMENT) {
             PortCheck.check(config);
