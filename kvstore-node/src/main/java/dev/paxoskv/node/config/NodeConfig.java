@@ -243,6 +243,13 @@ public record NodeConfig(
         return new Topology(named.label(), named.data(), nodes);
     }
 
+    private static Path directoryOf(String name) {
+        if (name.contains("/") || name.matches("\\.\\.?")) {
+            throw new ConfigException("the name \"" + name + "\" cannot be that of a directory: set --data");
+        }
+        return Path.of("data", name);
+    }
+
     private static Topology named(NodeSettings settings, Flaws.Collector flaws) {
         Optional<Path> data = settings.data().map(Path::of);
         boolean byFlags = settings.id().isPresent()
@@ -279,7 +286,7 @@ public record NodeConfig(
                 .map(text -> Address.parse(text, "--peer-addr"))
                 .orElse(new Address("localhost", DEFAULT_PEER_PORT));
         Path directory =
-                data.orElse(settings.name().map(name -> Path.of("data", name)).orElse(DEFAULT_DATA));
+                data.orElseGet(() -> settings.name().map(NodeConfig::directoryOf).orElse(DEFAULT_DATA));
         return members.map(list -> NamedMembers.read(list, settings, directory, flaws))
                 .orElseGet(() -> new Topology(1, directory, List.of(NamedMembers.own(1, peer, settings))));
     }

@@ -86,7 +86,7 @@ public interface NodeSettings {
     boolean grpcOnHttpPort();
 
     /** Whether bodies with a {@code Content-Encoding} are decompressed; otherwise they are stored as sent. */
-    @WithDefault("true")
+    @WithDefault("false")
     @WithConverter(StrictBoolean.class)
     boolean decompressBodies();
 

@@ -356,6 +356,8 @@ class NodeConfigTest {
         rejects(Map.of("cluster.mode", "join", "name", "n4", "cluster.seeds", "a"), "seed must be host:port");
         rejects(Map.of("cluster.mode", "join", "name", "n4", "cluster.seeds", "a:1,".repeat(65)), "65 seeds");
         rejects(Map.of("name", "n\t4"), "control characters");
+        rejects(Map.of("name", "a/b"), "--data");
+        rejects(Map.of("name", ".."), "--data");
         rejects(Map.of("name", "n".repeat(254)), "253");
         rejects(Map.of("alpha", "0"), "alpha");
     }

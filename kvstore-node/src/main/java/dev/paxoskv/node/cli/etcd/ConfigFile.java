@@ -53,6 +53,10 @@ final class ConfigFile {
         try {
             StreamReader text = new StreamReader(withoutTabs(TextReader.readString(file, MAX_CHARACTERS)));
             Composer documents = new Composer(new ParserImpl(text, options), new Resolver(), options);
+            if (!documents.checkNode()) {
+                // after a failed write of the file, the defaults would serve an empty store without TLS
+                throw new ConfigException(file + " has no settings; write {} to use the defaults");
+            }
             while (documents.checkNode()) {
                 content.readSection("", documents.getNode());
             }

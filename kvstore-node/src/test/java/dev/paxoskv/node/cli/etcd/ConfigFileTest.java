@@ -67,6 +67,7 @@ class ConfigFileTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
         ETCD_NAME=a                                       | key: value
+        ''                                                | has no settings
         name: [a                                          | cannot read
         name: {a: b}                                      | a single value in line 1
         {name: a, name: b}                                | another value
