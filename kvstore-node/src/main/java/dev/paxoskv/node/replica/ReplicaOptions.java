@@ -2,6 +2,7 @@ package dev.paxoskv.node.replica;
 
 import dev.paxoskv.node.paxos.Tuning;
 import dev.paxoskv.node.statemachine.command.Limits;
+import dev.paxoskv.node.statemachine.command.RequestSize;
 import java.time.Duration;
 
 /**
@@ -15,6 +16,7 @@ import java.time.Duration;
  * @param checkpointInterval the time after which a checkpoint is made, if there were changes
  * @param tail the applied entries that stay in the log
  * @param applyQueueBytes the maximum size of the chosen entries that wait for the applier in memory
+ * @param largestRequest what this node admits from its clients, and allows the other members to write
  */
 public record ReplicaOptions(
         Tuning tuning,
@@ -24,7 +26,30 @@ public record ReplicaOptions(
         long checkpointBytes,
         Duration checkpointInterval,
         Tail tail,
-        long applyQueueBytes) {
+        long applyQueueBytes,
+        RequestSize largestRequest) {
+
+    /** Creates options for requests of the default size. */
+    public ReplicaOptions(
+            Tuning tuning,
+            Duration tick,
+            Limits limits,
+            Duration requestTimeout,
+            long checkpointBytes,
+            Duration checkpointInterval,
+            Tail tail,
+            long applyQueueBytes) {
+        this(
+                tuning,
+                tick,
+                limits,
+                requestTimeout,
+                checkpointBytes,
+                checkpointInterval,
+                tail,
+                applyQueueBytes,
+                RequestSize.DEFAULT);
+    }
 
     /**
      * The entries that the log keeps after a checkpoint, for lagging members. Entries beyond one of the limits are

@@ -11,6 +11,7 @@ import dev.paxoskv.node.replica.lease.LeaseKeeper;
 import dev.paxoskv.node.service.audit.AuditLog;
 import dev.paxoskv.node.service.auth.Authenticator;
 import dev.paxoskv.node.service.members.Membership;
+import dev.paxoskv.node.statemachine.command.RequestSize;
 import dev.paxoskv.node.tls.NodeTls;
 import dev.paxoskv.node.watch.Watches;
 import java.util.concurrent.Executor;
@@ -74,6 +75,11 @@ public final class Services implements AutoCloseable {
 
     public KeyValues keyValues() {
         return keyValues;
+    }
+
+    /** The largest request that the ports must accept. It does not change. */
+    public RequestSize largestRequest() {
+        return access.turns().largestRequest();
     }
 
     public Watching watching() {

@@ -19,6 +19,7 @@ import dev.paxoskv.node.statemachine.User;
 import dev.paxoskv.node.statemachine.command.Operation;
 import dev.paxoskv.node.statemachine.command.Reply;
 import dev.paxoskv.node.statemachine.command.RequestClass;
+import dev.paxoskv.node.statemachine.command.RequestSize;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumSet;
@@ -46,6 +47,7 @@ public final class Turns {
     private final ReplicatedStore node;
     private final LongSupplier clock;
     private final Executor nextTick;
+    private final RequestSize largestRequest;
     private final Scheduler<Turn> scheduler;
 
     /** The lanes whose turns a thread is starting. Work that ends at once would otherwise start the next in a recursion. */
@@ -91,6 +93,7 @@ public final class Turns {
         this.node = node;
         this.clock = clock;
         this.nextTick = nextTick;
+        largestRequest = options.largestRequest();
         scheduler = new Scheduler<>(
                 options.pendingBytes(), LIST_THREADS, options.requestTimeout().toNanos(), clock.getAsLong());
     }
@@ -105,6 +108,10 @@ public final class Turns {
     public void reportTo(Listener metrics) {
         listener = metrics;
         reportCounts();
+    }
+
+    RequestSize largestRequest() {
+        return largestRequest;
     }
 
     /** The current limit for the cost of the writes in flight. */

@@ -67,9 +67,12 @@ public record Limits(
     /** The first feature level with classes of requests. */
     public static final int CLASSES_LEVEL = 12;
 
+    /** The first feature level with commands of up to {@link RequestSize#MOST}, and with replies for such values. */
+    public static final int LARGE_REQUESTS_LEVEL = 14;
+
     /**
      * The total size of the stored values that the conditions and ranges of a command may examine. It is enough for 128
-     * conditions on values of the largest size.
+     * conditions on values of 1.5 MiB.
      */
     static final long MAX_EXAMINED_BYTES = 256L << 20;
 
@@ -78,6 +81,12 @@ public record Limits(
 
     /** The limits for replies are divided by this from {@link #SMALL_REPLIES_LEVEL} on. */
     private static final int REPLY_DIVISOR = 8;
+
+    /** They are multiplied by this from {@link #LARGE_REQUESTS_LEVEL} on, so that a reply can contain the largest value. */
+    private static final int LARGE_REPLY_FACTOR = 3;
+
+    /** A transaction has compares and two branches. */
+    private static final int TXN_LISTS = 3;
 
     /** A read of a view does not delay the log, so it may examine more keys by this factor. */
     private static final int READ_FACTOR = 100;
@@ -88,14 +97,12 @@ public record Limits(
     /** The maximum of {@link #maxKeptReplies()}. */
     public static final int LONGEST_WINDOW = 1 << 20;
 
-    private static final int ETCD_REQUEST_BYTES = 3 << 19;
-
     /** The same limits as etcd's, if it has them: requests of 1.5 MiB, transactions of 128 operations. */
     public static final Limits DEFAULT = new Limits(
             64 << 10,
-            ETCD_REQUEST_BYTES,
-            ETCD_REQUEST_BYTES,
-            128,
+            RequestSize.DEFAULT.bytes(),
+            RequestSize.DEFAULT.bytes(),
+            RequestSize.DEFAULT.operations(),
             8192,
             1024,
             1 << 16,
@@ -138,13 +145,34 @@ public record Limits(
                 bytes);
     }
 
+    /** Returns the same limits for requests of another size. The result has another {@link #fingerprint()}. */
+    public Limits with(RequestSize size) {
+        return new Limits(
+                maxKeyBytes,
+                size.bytes(),
+                size.bytes(),
+                size.operations(),
+                Math.max(maxTxnTotalOperations, TXN_LISTS * size.operations()),
+                maxSessions,
+                maxKeptReplies,
+                maxKeptReplyBytes,
+                maxReplyBytes,
+                maxExaminedKeys,
+                maxReadBytes);
+    }
+
+    /** Returns the limits with which commands are validated at a feature level of the cluster. */
+    public Limits atLevel(int featureLevel) {
+        return featureLevel < LARGE_REQUESTS_LEVEL ? this : with(RequestSize.MOST);
+    }
+
     /** Returns the limits of a command in the log, at a feature level of the cluster. */
     public CommandBudget commandBudget(int featureLevel) {
         return new CommandBudget(
                 replyLimit(maxReplyBytes, featureLevel),
                 featureLevel < EXAMINED_KEYS_LEVEL ? Long.MAX_VALUE : maxExaminedKeys,
                 featureLevel < EXAMINED_BYTES_LEVEL ? Long.MAX_VALUE : MAX_EXAMINED_BYTES,
-                featureLevel < COMMAND_COST_LEVEL ? Long.MAX_VALUE : maxRequestBytes,
+                featureLevel < COMMAND_COST_LEVEL ? Long.MAX_VALUE : atLevel(featureLevel).maxRequestBytes,
                 featureLevel < COMMAND_COST_LEVEL ? 0 : Long.MAX_VALUE);
     }
 
@@ -159,7 +187,8 @@ public record Limits(
     }
 
     private static long replyLimit(long bytes, int featureLevel) {
-        return featureLevel < SMALL_REPLIES_LEVEL ? bytes : bytes / REPLY_DIVISOR;
+        int factor = featureLevel < LARGE_REQUESTS_LEVEL ? 1 : LARGE_REPLY_FACTOR;
+        return featureLevel < SMALL_REPLIES_LEVEL ? bytes : bytes / REPLY_DIVISOR * factor;
     }
 
     /** Returns the limits of a range of a view. It reads each value once, so the size of the store limits their bytes. */
