@@ -3,6 +3,7 @@ package dev.paxoskv.node.service;
 import dev.paxoskv.node.replica.ReplicatedStore.Consistency;
 import dev.paxoskv.node.replica.request.StoreException;
 import dev.paxoskv.node.statemachine.command.ErrorCode;
+import dev.paxoskv.node.watch.ProgressRule;
 import dev.paxoskv.node.watch.Watches;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -16,6 +17,10 @@ public final class Watching {
     Watching(Access access, Watches watches) {
         this.access = access;
         this.watches = watches;
+    }
+
+    public ProgressRule progressRule() {
+        return watches.progressRule();
     }
 
     /**

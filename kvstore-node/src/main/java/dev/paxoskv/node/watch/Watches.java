@@ -37,6 +37,7 @@ public final class Watches implements AutoCloseable {
     private final Counts counts = new Counts();
     private final Backlog backlog;
     private final OpenWatchers watchers = new OpenWatchers();
+    private volatile ProgressRule progress = ProgressRule.WITHOUT_COMPACTION;
     private volatile boolean closed;
 
     /**
@@ -58,6 +59,15 @@ public final class Watches implements AutoCloseable {
         backlog = new Backlog(clients, backlogBytes);
         feed = new Feed(newest, this::fellBehind, this::sendInParts, this::failed);
         catchUp = new CatchUp(newest, this::fellBehind, this::sendInParts, this::joinFeed, this::failed);
+    }
+
+    /** Sets when quiet watchers are notified. Call it before the client ports are created. */
+    public void notifyBy(ProgressRule rule) {
+        progress = rule;
+    }
+
+    public ProgressRule progressRule() {
+        return progress;
     }
 
     /** Starts the threads. */

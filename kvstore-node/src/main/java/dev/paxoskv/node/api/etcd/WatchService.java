@@ -8,6 +8,7 @@ import dev.paxoskv.node.api.etcd.limits.CallLimits;
 import dev.paxoskv.node.api.limits.ClientConnection;
 import dev.paxoskv.node.paxos.model.Ballot;
 import dev.paxoskv.node.scope.Scope;
+import dev.paxoskv.node.watch.ProgressRule;
 import io.grpc.Context;
 import io.grpc.Contexts;
 import io.grpc.Metadata;
@@ -37,12 +38,13 @@ final class WatchService extends WatchGrpc.WatchImplBase implements ServerInterc
     private static final Context.Key<Boolean> NEEDS_LEADER = Context.keyWithDefault("needs-leader", false);
     private static final Context.Key<ClientConnection> CONNECTION = Context.key("connection");
     private static final int LEADER_CHECKS = 3;
-    private static final long PROGRESS_SECONDS = 600;
 
     private final Calls calls;
     private final Set<WatchStream> streams = ConcurrentHashMap.newKeySet();
     private final Set<WatchStream> needLeader = ConcurrentHashMap.newKeySet();
     private final int mostWatchers;
+    private final ProgressRule progress;
+    private volatile long reportedRevision;
     private int checksWithoutLeader;
 
     /**
@@ -54,12 +56,21 @@ final class WatchService extends WatchGrpc.WatchImplBase implements ServerInterc
     WatchService(Calls calls, ScheduledExecutorService timer, int mostWatchers) {
         this.calls = calls;
         this.mostWatchers = mostWatchers;
-        var _ = timer.scheduleAtFixedRate(this::checkLeader, 1, 1, TimeUnit.SECONDS);
-        var _ = timer.scheduleAtFixedRate(this::reportProgress, PROGRESS_SECONDS, PROGRESS_SECONDS, TimeUnit.SECONDS);
+        progress = calls.services().watching().progressRule();
+        long millis = progress.interval().toMillis();
+        var _ = timer.scheduleAtFixedRate(this::eachSecond, 1, 1, TimeUnit.SECONDS);
+        var _ = timer.scheduleWithFixedDelay(this::reportProgress, millis, millis, TimeUnit.MILLISECONDS);
     }
 
     ServerServiceDefinition definition() {
         return ServerInterceptors.intercept(bindService(), this);
+    }
+
+    private void eachSecond() {
+        checkLeader();
+        if (!streams.isEmpty() && calls.services().status().revision() - reportedRevision >= progress.revisions()) {
+            reportProgress();
+        }
     }
 
     private void checkLeader() {
@@ -70,6 +81,7 @@ final class WatchService extends WatchGrpc.WatchImplBase implements ServerInterc
     }
 
     void reportProgress() {
+        reportedRevision = calls.services().status().revision();
         streams.forEach(WatchStream::reportProgress);
     }
 
