@@ -1,6 +1,6 @@
 package dev.paxoskv.node.config;
 
-import java.util.regex.Pattern;
+import dev.paxoskv.client.internal.input.Hosts;
 
 /**
  * A host and a port.
@@ -10,8 +10,6 @@ import java.util.regex.Pattern;
  */
 public record Address(String host, int port) {
     static final int LAST_PORT = 65_535;
-    private static final Pattern LOOPBACK =
-            Pattern.compile("localhost|127(\\.\\d{1,3}){3}|\\[?(::|(0{1,4}:){7})0{0,3}1]?", Pattern.CASE_INSENSITIVE);
 
     /**
      * Checks the port.
@@ -68,11 +66,7 @@ public record Address(String host, int port) {
 
     /** Whether only programs on this machine can connect to it. A missing host can be any. */
     public boolean isLoopback() {
-        return isLoopback(host);
-    }
-
-    static boolean isLoopback(String host) {
-        return LOOPBACK.matcher(host).matches();
+        return Hosts.isLoopback(host);
     }
 
     @Override

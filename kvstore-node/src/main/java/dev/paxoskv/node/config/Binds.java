@@ -1,5 +1,6 @@
 package dev.paxoskv.node.config;
 
+import dev.paxoskv.client.internal.input.Hosts;
 import dev.paxoskv.node.network.Listener;
 import dev.paxoskv.node.network.Listener.Security;
 import java.util.List;
@@ -134,6 +135,6 @@ public record Binds(
     }
 
     private static boolean isRemote(Listener listener) {
-        return !listener.isUnix() && !Address.isLoopback(listener.host());
+        return !listener.isUnix() && !Hosts.isLoopback(listener.host());
     }
 }

@@ -1,5 +1,6 @@
 package dev.paxoskv.node.network;
 
+import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFactory;
 import io.netty.channel.ChannelHandlerContext;
@@ -18,12 +19,18 @@ import io.quarkus.arc.ArcContainer;
 import io.quarkus.runtime.StartupEvent;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpConnection;
+import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.impl.VertxInternal;
+import io.vertx.core.net.NetServerOptions;
+import io.vertx.core.net.SocketAddress;
 import io.vertx.core.net.impl.ConnectionBase;
 import io.vertx.core.spi.transport.Transport;
 import jakarta.enterprise.event.Observes;
+import java.net.InetSocketAddress;
 import java.util.concurrent.ThreadFactory;
 import java.util.function.Consumer;
+import javax.net.ssl.SSLSession;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Netty's channels below the HTTP server, which the API of Vert.x hides.
@@ -54,6 +61,21 @@ public final class HttpChannels implements Transport {
         return ((ConnectionBase) connection).channel();
     }
 
+    /** The TLS session of the client, also if its request came through a {@link LocalPort}; null for plain text. */
+    public static @Nullable SSLSession sessionOf(HttpServerRequest request) {
+        Channel channel = of(request.connection());
+        return channel.hasAttr(LocalPort.ORIGIN) ? channel.attr(LocalPort.ORIGIN).get().session() : request.sslSession();
+    }
+
+    /** Lets the requests of a local connection have the address and the session of their client. */
+    static void setOrigin(Channel accepted, LocalPort.Origin origin) {
+        accepted.attr(LocalPort.ORIGIN).set(origin);
+        accepted.attr(ConnectionBase.REMOTE_ADDRESS_OVERRIDE)
+                .set(origin.address() instanceof InetSocketAddress client
+                        ? SocketAddress.inetSocketAddress(client)
+                        : SocketAddress.inetSocketAddress(0, "localhost"));
+    }
+
     /** Otherwise the port would silently lack its limits. Compares names, because dev mode loads this class again. */
     static void requireUse(@Observes StartupEvent start, Vertx vertx) {
         if (!((VertxInternal) vertx).transport().getClass().getName().equals(HttpChannels.class.getName())) {
@@ -71,11 +93,21 @@ public final class HttpChannels implements Transport {
 
     @Override
     public ChannelFactory<ServerChannel> serverChannelFactory(boolean domainSocket) {
+        if (LocalPort.isUsed()) {
+            return LocalPort::new;
+        }
         return () -> {
             ServerChannel port = new NioServerSocketChannel();
             port.pipeline().addFirst(new Announcer());
             return port;
         };
+    }
+
+    @Override
+    public void configure(NetServerOptions options, boolean domainSocket, ServerBootstrap server) {
+        if (!LocalPort.isUsed()) { // Netty would warn of the options of TCP for each local connection
+            Transport.super.configure(options, domainSocket, server);
+        }
     }
 
     @Override

@@ -17,6 +17,7 @@ import io.netty.channel.ChannelHandler;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.handler.codec.ByteToMessageDecoder;
+import io.netty.handler.codec.http2.Http2ConnectionHandler;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.handler.ssl.SslHandshakeCompletionEvent;
@@ -64,18 +65,17 @@ public final class PortProtocols {
     /**
      * Both gRPC and HTTP/1.1, in plain text.
      *
-     * @param calls the number of concurrent calls of a gRPC connection
+     * @param http2 adjusts gRPC's handler of a connection that speaks HTTP/2, before its first frame is read
      * @param attributes adds to the attributes that the calls of a gRPC connection share
      * @param http takes over a connection that speaks HTTP/1.1, before its first byte is read
      */
     public static PortProtocols grpcOrHttp(
-            int calls, BiFunction<Attributes, Channel, Attributes> attributes, Consumer<Channel> http) {
+            Consumer<Http2ConnectionHandler> http2, BiFunction<Attributes, Channel, Attributes> attributes, Consumer<Channel> http) {
         PortProtocols grpc = grpc();
         return new PortProtocols(connection ->
                 new FirstBytes(HTTP_2, HTTP_SILENCE_SECONDS, (context, begun, isGrpc) -> {
                     if (isGrpc) {
-                        // gRPC enforces its limit only if the client confirms the settings
-                        connection.connection().remote().maxActiveStreams(calls);
+                        http2.accept(connection);
                         Attributes shared = attributes.apply(
                                 InternalProtocolNegotiationEvent.getAttributes(begun), context.channel());
                         grpc.follow(

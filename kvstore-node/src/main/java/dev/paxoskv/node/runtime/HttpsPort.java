@@ -1,6 +1,7 @@
 package dev.paxoskv.node.runtime;
 
 import dev.paxoskv.node.api.etcd.http.HttpPort;
+import dev.paxoskv.node.network.LocalPort;
 import dev.paxoskv.node.tls.NodeTls;
 import dev.paxoskv.node.tls.TlsIdentity;
 import io.netty.channel.socket.SocketChannel;
@@ -53,7 +54,9 @@ final class HttpsPort implements HttpServerOptionsCustomizer {
 
     @Override
     public void customizeHttpServer(HttpServerOptions options) {
-        tls.https().ifPresent(identity -> secure(options, identity));
+        if (!LocalPort.isUsed()) { // otherwise, the client ports have decrypted the requests
+            tls.https().ifPresent(identity -> secure(options, identity));
+        }
     }
 
     private static void secure(HttpServerOptions options, TlsIdentity identity) {

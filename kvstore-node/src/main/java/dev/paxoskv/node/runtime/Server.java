@@ -3,9 +3,10 @@ package dev.paxoskv.node.runtime;
 import dev.paxoskv.client.internal.wire.MemberStatus;
 import dev.paxoskv.node.api.etcd.EtcdServer;
 import dev.paxoskv.node.api.sites.KnownHosts;
-import dev.paxoskv.node.config.Address;
+import dev.paxoskv.node.config.Binds;
 import dev.paxoskv.node.config.NodeConfig;
 import dev.paxoskv.node.memory.MemoryPlan;
+import dev.paxoskv.node.network.Listener;
 import dev.paxoskv.node.replica.ReplicatedStore.Consistency;
 import dev.paxoskv.node.replica.lease.LeaseKeeper;
 import dev.paxoskv.node.replica.peers.TokenUses;
@@ -27,8 +28,10 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
@@ -105,8 +108,7 @@ public final class Server {
         endpoint.serveReports(services.overview()::answer);
         etcd = new EtcdServer(services, new RequestMetrics(registry), etcdMetrics, tls, audit, knownHosts);
         peers = new PeerServer(
-                config.peerBind().host(),
-                config.peerBind().port(),
+                config.binds().peers(),
                 endpoint,
                 config.transport().maxFrameBytes(),
                 channels);
@@ -121,14 +123,16 @@ public final class Server {
      */
     public static Server start(NodeConfig config) throws IOException {
         Server started = new Server(config, NodeTls.of(config.tls()), auditLog(config));
-        Address clients = config.grpcBind();
+        Binds binds = config.binds();
+        EtcdServer.Ports ports =
+                new EtcdServer.Ports(binds.clients(), binds.httpClients(), binds.metrics(), binds.http().isEmpty());
         try {
             started.watches.start();
             // meanwhile, the node opens its data, which takes long if there are many keys
             Thread.ofPlatform()
                     .name("etcd-prepare")
                     .daemon(true)
-                    .start(() -> started.etcd.prepare(clients.host(), clients.port()));
+                    .start(() -> started.etcd.prepare(ports));
             started.node.start(started.services.overview().chronicle());
             started.services.overview().chronicle().start();
             if (!config.engine().equals("memory")) {
@@ -139,7 +143,7 @@ public final class Server {
             }
             started.leases.start();
             started.peers.start();
-            started.listenWhenLoaded(clients);
+            started.listenWhenLoaded(ports);
             started.gc.start(GC_INTERVAL, MemoryPlan.ofProcess()::usedDataBytes);
             started.openAccess.start();
             started.readyFile.start();
@@ -149,35 +153,40 @@ public final class Server {
         }
         LOG.infof(
                 "%s: client gRPC on %s, peers on %s, data in %s",
-                config.name(), clients, config.peerBind(), config.dataDirectory());
+                config.name(), text(binds.clients()), text(binds.peers()), config.dataDirectory());
         current = started;
         return started;
     }
 
     /**
      * Opens the gRPC port only when the data is loaded. etcd's clients skip a member that refuses connections, but do not
-     * repeat a write that it rejects. The HTTP port opens earlier, for probes and metrics.
+     * repeat a write that it rejects. The HTTP port and the ports for metrics open earlier, for probes.
      */
-    private void listenWhenLoaded(Address clients) throws IOException {
-        etcd.prepare(clients.host(), clients.port());
+    private void listenWhenLoaded(EtcdServer.Ports ports) throws IOException {
+        etcd.prepare(ports);
+        etcd.startMetrics();
         node.loaded()
                 .copy()
                 .completeOnTimeout(null, SHORT_LOAD.toMillis(), TimeUnit.MILLISECONDS)
                 .join();
-        if (node.loaded().isDone() || !etcd.isPrepared()) {
-            etcd.start(clients.host(), clients.port());
+        if (node.loaded().isDone()) {
+            etcd.startIfPrepared();
         } else {
             LOG.infof("%s: votes while it loads its data; the client gRPC port opens afterwards", config.name());
-            var _ = node.loaded().thenRun(() -> listen(clients));
+            var _ = node.loaded().thenRun(this::listen);
         }
     }
 
-    private void listen(Address clients) {
+    private void listen() {
         try {
-            etcd.startIfPrepared(clients.host(), clients.port());
+            etcd.startIfPrepared();
         } catch (IOException failure) {
             fail(String.valueOf(failure.getMessage()));
         }
+    }
+
+    private static String text(List<Listener> listeners) {
+        return listeners.stream().map(Listener::toString).collect(Collectors.joining(" and "));
     }
 
     private static AuditLog auditLog(NodeConfig config) throws IOException {

@@ -39,6 +39,12 @@ final class PeerConnections extends ChannelInboundHandlerAdapter {
         this.isMember = isMember;
     }
 
+    /** All ports for peers have this handler. An annotation would need reflection. */
+    @Override
+    public boolean isSharable() {
+        return true;
+    }
+
     @Override
     public void channelRead(ChannelHandlerContext context, Object accepted) {
         Connection added = new Connection((Channel) accepted);

@@ -3,19 +3,22 @@ package dev.paxoskv.node.transport;
 import dev.paxoskv.node.memory.MemoryPlan;
 import dev.paxoskv.node.network.FastRetransmission;
 import dev.paxoskv.node.network.LargeFrames;
+import dev.paxoskv.node.network.Listener;
 import dev.paxoskv.node.network.Sockets;
 import io.grpc.Server;
 import io.grpc.ServerInterceptors;
+import io.grpc.ServerStreamTracer;
 import io.grpc.netty.NettyServerBuilder;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.ServerChannel;
 import java.io.IOException;
-import java.net.InetSocketAddress;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The gRPC server for peers, with its own port. With TLS, peers need certificates.
+ * The gRPC server for peers, with its own ports. With TLS, peers need certificates.
  *
  * <p>It runs on the thread of the outgoing connections, so that a message and its response need one wake-up.
  */
@@ -30,21 +33,19 @@ public final class PeerServer {
     private static final int MAX_RESETS = 200;
     private static final int RESETS_SECONDS = 30;
 
-    private final Server server;
+    private final List<Server> servers = new ArrayList<>();
 
     /**
      * Creates a server that is not listening.
      *
-     * @param host the address to listen on
-     * @param port the port
+     * @param listeners the TCP ports, which share all limits
      * @param endpoint the service
      * @param maxFrameBytes the maximum size of a message
      * @param channels has the thread and the TLS settings; the caller closes it after {@link #stop}
      */
-    public PeerServer(String host, int port, PeerEndpoint endpoint, int maxFrameBytes, PeerChannels channels) {
+    public PeerServer(List<Listener> listeners, PeerEndpoint endpoint, int maxFrameBytes, PeerChannels channels) {
         this(
-                host,
-                port,
+                listeners,
                 endpoint,
                 maxFrameBytes,
                 channels,
@@ -53,31 +54,36 @@ public final class PeerServer {
 
     /** @param firstMessageBytes the memory limit for the incomplete first messages of all calls */
     PeerServer(
-            String host,
-            int port,
+            List<Listener> listeners,
             PeerEndpoint endpoint,
             int maxFrameBytes,
             PeerChannels channels,
             int firstMessageBytes) {
         PeerConnections connections = new PeerConnections(endpoint::isMember);
         endpoint.beforeSnapshot(caller -> connections.move(caller.address(), channels.snapshotLoop()));
-        NettyServerBuilder builder = NettyServerBuilder.forAddress(new InetSocketAddress(host, port));
+        ServerStreamTracer.Factory firstMessages = FirstMessageLimit.factory(connections, firstMessageBytes);
+        for (Listener listener : listeners) {
+            servers.add(builder(listener, connections, channels)
+                    .maxInboundMessageSize(maxFrameBytes)
+                    .addStreamTracerFactory(firstMessages)
+                    .addService(ServerInterceptors.intercept(endpoint, new Caller.Interceptor()))
+                    .build());
+        }
+    }
+
+    private static NettyServerBuilder builder(Listener listener, PeerConnections connections, PeerChannels channels) {
+        NettyServerBuilder builder = NettyServerBuilder.forAddress(listener.address());
         FastRetransmission.forAccepted().forEach(builder::withChildOption);
         builder.withChildOption(ChannelOption.RCVBUF_ALLOCATOR, LargeFrames.reads());
-        server = channels.tls()
-                .secure(builder)
+        return (listener.security() == Listener.Security.PLAIN ? builder : channels.tls().secure(builder))
                 .channelFactory(() -> port(connections))
                 .bossEventLoopGroup(channels.loop())
                 .workerEventLoopGroup(channels.loop())
                 .directExecutor()
-                .maxInboundMessageSize(maxFrameBytes)
                 .keepAliveTime(SILENCE_SECONDS, TimeUnit.SECONDS)
                 .keepAliveTimeout(PING_TIMEOUT_SECONDS, TimeUnit.SECONDS)
                 .maxConcurrentCallsPerConnection(MAX_CALLS)
-                .maxRstFramesPerWindow(MAX_RESETS, RESETS_SECONDS)
-                .addStreamTracerFactory(FirstMessageLimit.factory(connections, firstMessageBytes))
-                .addService(ServerInterceptors.intercept(endpoint, new Caller.Interceptor()))
-                .build();
+                .maxRstFramesPerWindow(MAX_RESETS, RESETS_SECONDS);
     }
 
     private static ServerChannel port(PeerConnections connections) {
@@ -88,19 +94,23 @@ public final class PeerServer {
 
     /** Starts to listen. */
     public void start() throws IOException {
-        server.start();
+        for (Server server : servers) {
+            server.start();
+        }
     }
 
-    /** Returns the port. */
+    /** Returns the first port. */
     int port() {
-        return server.getPort();
+        return servers.getFirst().getPort();
     }
 
     /** Closes the port and all connections. */
     public void stop(Duration patience) {
-        server.shutdownNow();
+        servers.forEach(Server::shutdownNow);
         try {
-            server.awaitTermination(patience.toMillis(), TimeUnit.MILLISECONDS);
+            for (Server server : servers) {
+                server.awaitTermination(patience.toMillis(), TimeUnit.MILLISECONDS);
+            }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }

@@ -1,17 +1,24 @@
 package dev.paxoskv.node.api.etcd;
 
+import dev.paxoskv.node.api.etcd.http.HttpLimits;
 import dev.paxoskv.node.api.etcd.http.HttpPort;
+import dev.paxoskv.node.api.etcd.http.Probes;
+import dev.paxoskv.node.api.etcd.http.RestRelay;
 import dev.paxoskv.node.api.etcd.http.WebPageGuard;
 import dev.paxoskv.node.api.etcd.limits.CallLimits;
 import dev.paxoskv.node.api.etcd.limits.ClientLimits;
-import dev.paxoskv.node.api.etcd.limits.ConnectionLimit;
 import dev.paxoskv.node.api.etcd.limits.CountedCalls;
+import dev.paxoskv.node.api.etcd.limits.LeaderRequirement;
 import dev.paxoskv.node.api.etcd.limits.MalformedMessages;
+import dev.paxoskv.node.api.limits.MemoryLimits;
 import dev.paxoskv.node.api.limits.PortBudgets;
+import dev.paxoskv.node.api.limits.UnreadAnswers;
 import dev.paxoskv.node.api.sites.KnownHosts;
+import dev.paxoskv.node.network.Listener;
 import dev.paxoskv.node.network.Sockets;
 import dev.paxoskv.node.paxos.model.Ballot;
 import dev.paxoskv.node.replica.NodeStatus;
+import dev.paxoskv.node.scope.Budget;
 import dev.paxoskv.node.service.Services;
 import dev.paxoskv.node.service.audit.AuditLog;
 import dev.paxoskv.node.service.metrics.EtcdMetrics;
@@ -23,12 +30,10 @@ import io.grpc.ServerInterceptor;
 import io.grpc.ServerInterceptors;
 import io.grpc.ServerServiceDefinition;
 import io.grpc.ServerStreamTracer;
-import io.grpc.netty.NettyServerBuilder;
 import io.netty.channel.EventLoopGroup;
-import io.netty.channel.ServerChannel;
 import java.io.IOException;
-import java.net.InetSocketAddress;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -38,21 +43,33 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The gRPC server for clients, with the API of etcd v3. Methods of unknown services return UNIMPLEMENTED. Like in etcd, the
- * same port serves HTTP/1.1: {@link HttpPort}. The port has its own event loops and limits, separate from those for peers
+ * same ports serve other requests: {@link HttpPort}. They share event loops and limits, separate from those for peers
  * and REST.
  *
- * <p>A request is limited to 1.5 MiB of keys and values, and a message to 2 MiB. {@link ClientLimits} has the other limits.
+ * <p>{@link ClientLimits} has the limits.
  * Clients may send a ping every 5 s, even without active calls.
  *
- * <p>Call {@link #start} once, and {@link #stop} at the end, before the store stops. {@link #prepare} is optional.
+ * <p>Start it once, and call {@link #stop} at the end, before the store stops.
  * Thread-safe.
  */
 public final class EtcdServer {
 
     private static final int EVENT_LOOP_THREADS = 2;
-    private static final int MAX_MESSAGE_BYTES = 2 << 20;
 
-    private static final long KEEPALIVE_SECONDS = 5;
+    // The ports for metrics have small limits of their own, so that clients and probes cannot crowd each other out.
+    private static final int METRICS_CONNECTIONS = 1000;
+    private static final int METRICS_STREAMS = 16;
+    private static final int METRICS_BYTES = 4 << 20;
+
+    /**
+     * The sockets of the server.
+     *
+     * @param clients for all requests
+     * @param httpClients for all requests but gRPC
+     * @param metrics only for metrics and probes
+     * @param serveRest whether the sockets for clients serve REST too
+     */
+    public record Ports(List<Listener> clients, List<Listener> httpClients, List<Listener> metrics, boolean serveRest) {}
 
     private final Services services;
     private final RequestMetrics metrics;
@@ -103,58 +120,55 @@ public final class EtcdServer {
     }
 
     /**
-     * Creates what {@link #start} needs for the same address. In a new process this takes long, because it loads many classes.
+     * Creates the server for these ports. In a new process this takes long, because it loads many classes.
      * So a thread can do it while the node opens its data.
      */
-    public synchronized void prepare(String host, int port) {
-        InetSocketAddress address = new InetSocketAddress(host, port);
-        if (prepared == null && running == null && !stopped && !address.isUnresolved()) {
-            prepared = new Running(address, this);
+    public synchronized void prepare(Ports ports) {
+        if (prepared == null && running == null && !stopped) {
+            prepared = new Running(ports, this);
         }
     }
 
-    /**
-     * Starts to listen.
-     *
-     * @param host the address to listen on
-     * @param port the port; 0 for any free port
-     * @return the port
-     * @throws IOException if it cannot listen; the message says where, why, and what to do
-     */
+    /** Opens the ports for metrics of a prepared server. Probes must be answered while the node still loads its data. */
+    public synchronized void startMetrics() throws IOException {
+        for (ClientPort port : Objects.requireNonNull(prepared).metricsPorts) {
+            port.open("metrics");
+        }
+    }
+
+    /** Starts to listen for clients on one port, 0 for any free one, and returns that port. */
     public synchronized int start(String host, int port) throws IOException {
         if (running != null) {
             throw new IllegalStateException("the client gRPC server has been started already");
         }
-        InetSocketAddress address = new InetSocketAddress(host, port);
-        if (address.isUnresolved()) {
-            throw new IOException("cannot listen for gRPC clients on " + host + ":" + port
-                    + ": there is no such host; configure an address of this machine, or 0.0.0.0 for all of them");
+        Listener only = new Listener(host, port, Listener.Security.TLS);
+        Running started = new Running(new Ports(List.of(only), List.of(), List.of(), false), this);
+        open(started);
+        return started.clientPorts.getFirst().server().getPort();
+    }
+
+    /**
+     * Opens the ports for clients. Does nothing after a stop.
+     *
+     * @throws IOException if it cannot listen; the message says where, why, and what to do
+     */
+    public synchronized void startIfPrepared() throws IOException {
+        if (prepared != null) {
+            open(prepared);
         }
-        Running started = prepared == null ? new Running(address, this) : prepared;
+    }
+
+    private void open(Running started) throws IOException {
         prepared = null;
         try {
-            started.server.start();
+            for (ClientPort port : started.clientPorts) {
+                port.open("client gRPC");
+            }
         } catch (IOException e) {
             started.end();
-            throw new IOException(
-                    "cannot listen for gRPC clients on " + host + ":" + port + ": " + reason(e)
-                            + "; stop what uses that port, or give this node another client gRPC port",
-                    e);
+            throw e;
         }
         running = started;
-        return started.server.getPort();
-    }
-
-    /** Whether {@link #prepare} has succeeded, and the server was neither started nor stopped. */
-    public synchronized boolean isPrepared() {
-        return prepared != null;
-    }
-
-    /** Like {@link #start}, but does nothing after a stop. */
-    public synchronized void startIfPrepared(String host, int port) throws IOException {
-        if (isPrepared()) {
-            start(host, port);
-        }
     }
 
     /** The services with their limits, and the tracers that these need, so that another port can share them. */
@@ -221,11 +235,6 @@ public final class EtcdServer {
         return metrics.exposition().map(own -> own + etcdMetrics.exposition(state));
     }
 
-    private static String reason(IOException failure) {
-        Throwable cause = failure.getCause();
-        return String.valueOf(cause == null ? failure.getMessage() : cause.getMessage());
-    }
-
     /** A running server and its threads. */
     private static final class Running {
 
@@ -234,62 +243,67 @@ public final class EtcdServer {
         private final HealthService health;
         private final HttpPort http;
         private final Served served;
-        private final Server server;
+        private final List<ClientPort> clientPorts = new ArrayList<>();
+        private final List<ClientPort> metricsPorts = new ArrayList<>();
 
-        Running(InetSocketAddress address, EtcdServer its) {
+        Running(Ports ports, EtcdServer its) {
             ClientLimits limits = its.limits;
             PortBudgets budgets = new PortBudgets(
                     limits.connections(), limits.calls(), limits.lastingCallsOfConnection(), limits.memory());
             budgets.report(its.metrics, "grpc");
             CallLimits callLimits = new CallLimits(budgets, its.tls);
+            LeaderRequirement leader =
+                    new LeaderRequirement(() -> !its.services.status().leader().equals(Ballot.ZERO), workers);
             EventLoops loops = new EventLoops(workers);
             health = new HealthService(its.services::status, loops, workers);
             List<ServerServiceDefinition> services = Stream.concat(
                             its.adapters(loops, workers).stream(), Stream.of(health.bindService()))
-                    .map(service -> ServerInterceptors.intercept(service, callLimits))
+                    .map(service -> ServerInterceptors.intercept(service, leader, callLimits))
                     .toList();
             GrpcMetrics calls = its.etcdMetrics.calls();
+            WebPageGuard guard = new WebPageGuard(its.hosts, its.audit);
+            Probes probes = new Probes(its.services::status, its::exposition, its.services.workers());
             http = new HttpPort(
-                    new WebPageGuard(its.hosts, its.audit),
+                    guard,
                     services.stream()
                             .map(service -> CountedCalls.of(service, calls))
                             .toList(),
-                    its.services::status,
-                    its::exposition,
-                    its.services.workers(),
-                    limits.callsOfConnection(),
-                    limits.memory());
-            NettyServerBuilder builder = its.tls
-                    .secure(http.protocols(), HttpPort.PROTOCOLS)
-                    .serve(NettyServerBuilder.forAddress(address))
-                    .channelFactory(() -> port(budgets))
-                    .bossEventLoopGroup(acceptor)
-                    .workerEventLoopGroup(workers)
-                    .directExecutor()
-                    .maxInboundMessageSize(MAX_MESSAGE_BYTES)
-                    .maxInboundMetadataSize(HttpPort.MAX_HEADER_BYTES)
-                    .maxConcurrentCallsPerConnection(limits.callsOfConnection())
-                    .maxRstFramesPerWindow(
-                            limits.resets(), (int) limits.resetWindow().toSeconds())
-                    .addStreamTracerFactory(callLimits)
-                    .permitKeepAliveTime(KEEPALIVE_SECONDS, TimeUnit.SECONDS)
-                    .permitKeepAliveWithoutCalls(true);
+                    ports.serveRest() ? new RestRelay(its.tls, limits.memory().requests()) : null,
+                    probes,
+                    new HttpLimits(budgets, limits.callsOfConnection(), its.services.largestRequest().jsonBytes()));
             served = new Served(
                     services.stream()
                             .map(service -> CountedCalls.of(MalformedMessages.rejectedBy(service), calls))
                             .toList(),
                     callLimits);
-            server = builder.addServices(served.services()).build();
+            HttpPort metrics = new HttpPort(guard, List.of(), null, probes, metricsLimits());
+            ports.clients().forEach(each -> clientPorts.add(port(each, http, served.services(), its)));
+            ports.httpClients().forEach(each -> clientPorts.add(port(each, http, List.of(), its)));
+            ports.metrics().forEach(each -> metricsPorts.add(port(each, metrics, List.of(), its)));
         }
 
-        private static ServerChannel port(PortBudgets budgets) {
-            ServerChannel port = Sockets.newPort();
-            port.pipeline().addLast(new ConnectionLimit(budgets));
-            return port;
+        private ClientPort port(Listener listener, HttpPort other, List<ServerServiceDefinition> grpc, EtcdServer its) {
+            Server server = ClientPort.builder(listener, other, its.tls, its.limits)
+                    .bossEventLoopGroup(acceptor)
+                    .workerEventLoopGroup(workers)
+                    .maxInboundMessageSize(its.services.largestRequest().messageBytes())
+                    .addStreamTracerFactory(served.tracers())
+                    .addServices(grpc)
+                    .build();
+            return new ClientPort(listener, server);
+        }
+
+        private static HttpLimits metricsLimits() {
+            MemoryLimits memory = new MemoryLimits(
+                    new Budget(METRICS_BYTES),
+                    MemoryLimits.ARRIVAL,
+                    new UnreadAnswers(METRICS_BYTES, System::nanoTime),
+                    0);
+            return new HttpLimits(new PortBudgets(METRICS_CONNECTIONS, METRICS_CONNECTIONS, 0, memory), METRICS_STREAMS, 0);
         }
 
         void drain() {
-            server.shutdown();
+            clientPorts.forEach(port -> port.server().shutdown());
             http.drain();
             health.end();
         }
@@ -298,18 +312,19 @@ public final class EtcdServer {
             long end = System.nanoTime() + patience.toNanos();
             drain();
             try {
-                if (!server.awaitTermination(patience.toMillis(), TimeUnit.MILLISECONDS)) {
-                    server.shutdownNow();
+                for (ClientPort port : clientPorts) {
+                    port.server().awaitTermination(end - System.nanoTime(), TimeUnit.NANOSECONDS);
                 }
                 http.stop(Duration.ofNanos(Math.max(0, end - System.nanoTime())));
             } catch (InterruptedException e) {
-                server.shutdownNow();
                 Thread.currentThread().interrupt();
             }
             end();
         }
 
         private void end() {
+            clientPorts.forEach(port -> port.server().shutdownNow());
+            metricsPorts.forEach(port -> port.server().shutdownNow());
             var _ = acceptor.shutdownGracefully(0, 1, TimeUnit.SECONDS);
             var _ = workers.shutdownGracefully(0, 1, TimeUnit.SECONDS);
         }

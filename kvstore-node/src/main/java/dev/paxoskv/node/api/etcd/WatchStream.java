@@ -312,11 +312,6 @@ final class WatchStream implements StreamObserver<WatchRequest>, Subscription.Cl
         return WatchResponse.newBuilder().setHeader(headers.at(revision)).setWatchId(id);
     }
 
-    /** Ends the stream with an error. Thread-safe. */
-    void endWith(Throwable failure) {
-        loop.execute(() -> fail(failure));
-    }
-
     private void fail(Throwable failure) {
         if (scope.end()) {
             observer.onError(EtcdErrors.logged(failure).asRuntimeException());

@@ -5,6 +5,7 @@ import dev.paxoskv.node.api.rest.request.Exchanges;
 import dev.paxoskv.node.api.rest.request.Problem;
 import dev.paxoskv.node.api.rest.request.RequestTarget;
 import dev.paxoskv.node.network.GrpcRequests;
+import dev.paxoskv.node.network.HttpChannels;
 import dev.paxoskv.node.service.metrics.RequestMetrics.Recorder;
 import dev.paxoskv.node.tls.NodeTls;
 import io.vertx.core.http.HttpServerRequest;
@@ -14,6 +15,7 @@ import jakarta.enterprise.event.Observes;
 import jakarta.inject.Singleton;
 import java.util.Optional;
 import java.util.Set;
+import javax.net.ssl.SSLSession;
 
 /** Rejects clients whose certificate is revoked, or that lack a required one, before they can log in. */
 @Singleton
@@ -53,10 +55,11 @@ public final class CertificateGuard {
             routing.next();
             return;
         }
+        SSLSession session = HttpChannels.sessionOf(request);
         Exchange exchange = exchanges.of(routing);
-        exchange.connection().credentials().follow(tls, request.sslSession());
+        exchange.connection().credentials().follow(tls, session);
         exchange.leaveIfCertificateLapsed();
-        Optional<String> rejection = tls.rejectionOf(request.sslSession());
+        Optional<String> rejection = tls.rejectionOf(session);
         if (rejection.isEmpty() || OPEN.contains(RequestTarget.pathOf(request.uri()))) {
             routing.next();
         } else {

@@ -8,6 +8,7 @@ import dev.paxoskv.node.api.rest.request.Problem;
 import dev.paxoskv.node.api.rest.request.RequestTarget;
 import dev.paxoskv.node.api.rest.request.Utf8;
 import dev.paxoskv.node.network.GrpcRequests;
+import dev.paxoskv.node.network.HttpChannels;
 import dev.paxoskv.node.service.Logins;
 import dev.paxoskv.node.service.RequestContext;
 import dev.paxoskv.node.service.Services;
@@ -65,7 +66,7 @@ public final class LoginGuard {
         RequestContext context = exchange.context();
         String authorization = exchange.request().getHeader(HttpHeaderNames.AUTHORIZATION);
         if (!logins.areRequired()) {
-            logins.byCertificate(context, exchange.request().sslSession());
+            logins.byCertificate(context, HttpChannels.sessionOf(exchange.request()));
             if (authorization != null && !isPublic(exchange)) {
                 logins.unchecked(context);
             }
@@ -73,7 +74,7 @@ public final class LoginGuard {
             return;
         }
         if (authorization == null) {
-            logins.byCertificate(context, exchange.request().sslSession());
+            logins.byCertificate(context, HttpChannels.sessionOf(exchange.request()));
         } else if (authorization.regionMatches(true, 0, BEARER, 0, BEARER.length())) {
             logins.byToken(context, authorization.substring(BEARER.length()).strip());
         } else if (authorization.regionMatches(true, 0, BASIC, 0, BASIC.length())) {

@@ -1,6 +1,7 @@
 package dev.paxoskv.node.api.etcd.bridge;
 
 import com.google.protobuf.MessageLite;
+import dev.paxoskv.node.api.etcd.http.CallDeadline;
 import dev.paxoskv.node.scope.Scope;
 import io.grpc.Attributes;
 import io.grpc.Context;
@@ -11,11 +12,7 @@ import io.grpc.ServerCallHandler;
 import io.grpc.ServerStreamTracer;
 import io.grpc.Status;
 import io.vertx.core.http.HttpServerRequest;
-import java.util.List;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /**
  * Gives a call of Vert.x's gRPC bridge the guarantees of grpc-java, on which the services and their limits rely:
@@ -31,8 +28,6 @@ import java.util.regex.Pattern;
 final class BridgedCall<Q, A> extends ServerCall<Q, A> {
     private static final int PREFIX_BYTES = 5;
     private static final int ENOUGH_BYTES = 32 << 10;
-    private static final Pattern TIMEOUT = Pattern.compile("(\\d{1,8})([numSMH])");
-    private static final List<TimeUnit> UNITS = List.of(TimeUnit.values());
 
     /** A request, and its size on the network. */
     record Received<Q>(int bytes, Q message) {}
@@ -63,14 +58,8 @@ final class BridgedCall<Q, A> extends ServerCall<Q, A> {
         this.http = http;
         this.tracer = tracer;
         connection = BridgedConnection.of(http);
-        Context traced = tracer.filterContext(Context.ROOT);
-        Matcher timeout = TIMEOUT.matcher(String.valueOf(http.getHeader("grpc-timeout")));
-        context = timeout.matches()
-                ? traced.withDeadlineAfter(
-                        Long.parseLong(timeout.group(1)),
-                        UNITS.get("numSMH".indexOf(timeout.group(2))),
-                        connection.loop())
-                : traced.withCancellation();
+        context = CallDeadline.of(
+                tracer.filterContext(Context.ROOT), http.getHeader(CallDeadline.HEADER.name()), connection.loop());
     }
 
     /** Starts the service, and returns the listener for the bridge. On the event loop. */

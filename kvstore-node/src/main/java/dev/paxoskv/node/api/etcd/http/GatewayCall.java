@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.google.gson.JsonObject;
 import io.grpc.Attributes;
+import io.grpc.Context;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
 import io.grpc.ServerCall;
@@ -38,8 +39,9 @@ final class GatewayCall extends ServerCall<Object, Object> {
     private long demand;
     private boolean delivering;
     private ServerCall.@Nullable Listener<Object> service;
+    private Context.@Nullable CancellableContext deadline;
     private byte[] only = {};
-    private boolean begun;
+    private volatile boolean begun;
     private volatile boolean canceled;
 
     GatewayCall(
@@ -65,11 +67,30 @@ final class GatewayCall extends ServerCall<Object, Object> {
         later = method.getMethodDescriptor().getType().clientSendsOneMessage() ? null : more;
         try {
             requests = messages.requests(body).iterator();
-            service = method.getServerCallHandler().startCall(this, headers.metadata());
+            String timeout = headers.metadata().get(CallDeadline.HEADER);
+            Context context = timeout == null ? Context.ROOT : expiringAfter(timeout);
+            context.run(() -> service = method.getServerCallHandler().startCall(this, headers.metadata()));
             answer.onChange(() -> tell(this::ready), this::cancel);
         } catch (RuntimeException e) {
             fail(e);
         }
+    }
+
+    private Context expiringAfter(String timeout) {
+        Context.CancellableContext context =
+                CallDeadline.of(Context.ROOT, timeout, CallAttributes.connectionOf(this).loop());
+        deadline = context;
+        Status expired = Status.DEADLINE_EXCEEDED.withDescription("context deadline exceeded");
+        context.addListener(_ -> end(expired, Listener::onCancel), answer::execute);
+        return context;
+    }
+
+    /** On the event loop, exactly once. */
+    private void tellEnd(Consumer<Listener<Object>> event) {
+        if (deadline != null) {
+            deadline.cancel(null);
+        }
+        tell(event);
     }
 
     @Override
@@ -123,7 +144,7 @@ final class GatewayCall extends ServerCall<Object, Object> {
     private void cancel() {
         canceled = true;
         if (closed.compareAndSet(false, true)) {
-            tell(Listener::onCancel);
+            tellEnd(Listener::onCancel);
         }
     }
 
@@ -193,7 +214,7 @@ final class GatewayCall extends ServerCall<Object, Object> {
             }
             answer.end();
         }
-        answer.execute(() -> tell(event));
+        answer.execute(() -> tellEnd(event));
     }
 
     /** etcd has another form of errors for methods that stream. */

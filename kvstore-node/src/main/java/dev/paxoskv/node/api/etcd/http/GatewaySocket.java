@@ -42,6 +42,8 @@ final class GatewaySocket extends SimpleChannelInboundHandler<WebSocketFrame> im
     /** Up to this size, the {@link HeadLimit} limits the memory and the time of a message that is arriving. */
     static final int MAX_MESSAGE_BYTES = 128 << 10;
 
+    private static final int MAX_WAITING_BYTES = 4 << 20;
+
     /** The subprotocol that precedes a token. */
     static final String BEARER = "Bearer";
 
@@ -140,7 +142,7 @@ final class GatewaySocket extends SimpleChannelInboundHandler<WebSocketFrame> im
 
     private void enqueue(byte[] message) {
         int bytes = message.length + OBJECT_BYTES;
-        if (waitingBytes + bytes > GatewayConnection.MAX_BODY_BYTES || !scope.takeBytes(budget, bytes)) {
+        if (waitingBytes + bytes > MAX_WAITING_BYTES || !scope.takeBytes(budget, bytes)) {
             close(WebSocketCloseStatus.TRY_AGAIN_LATER);
             return;
         }

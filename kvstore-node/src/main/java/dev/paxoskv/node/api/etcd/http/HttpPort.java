@@ -1,17 +1,16 @@
 package dev.paxoskv.node.api.etcd.http;
 
-import dev.paxoskv.node.api.limits.ClientConnection;
 import dev.paxoskv.node.api.limits.HeadLimit;
 import dev.paxoskv.node.api.limits.MemoryLimits;
 import dev.paxoskv.node.api.limits.UnreadBytes;
 import dev.paxoskv.node.network.PortProtocols;
-import dev.paxoskv.node.replica.NodeStatus;
 import io.grpc.ServerServiceDefinition;
 import io.netty.channel.Channel;
 import io.netty.channel.group.ChannelGroup;
 import io.netty.channel.group.DefaultChannelGroup;
 import io.netty.handler.codec.http.HttpDecoderConfig;
 import io.netty.handler.codec.http.HttpServerCodec;
+import io.netty.handler.codec.http2.Http2ConnectionHandler;
 import io.netty.handler.ssl.ApplicationProtocolConfig;
 import io.netty.handler.ssl.ApplicationProtocolConfig.Protocol;
 import io.netty.handler.ssl.ApplicationProtocolConfig.SelectedListenerFailureBehavior;
@@ -21,79 +20,77 @@ import io.netty.handler.timeout.IdleStateHandler;
 import io.netty.util.concurrent.GlobalEventExecutor;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
-import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
- * The HTTP/1.1 side of the port of the gRPC API. Requests run on the event loops of the gRPC server and call the same services.
- *
- * <p>A body has at most {@value GatewayConnection#MAX_BODY_BYTES} bytes. Any thread.
+ * Serves the requests to the port of a gRPC server that are not gRPC calls, over HTTP/1.1 and HTTP/2. They run on the event loops
+ * of that server and call the same services. Any thread.
  */
 public final class HttpPort {
-    /**
-     * The ALPN protocols that TLS clients can choose. HTTP/1.1 comes first: programs such as curl offer both, and would
-     * send JSON to gRPC. Clients of gRPC offer HTTP/2 only.
-     */
+    /** The ALPN protocols that TLS clients can choose. HTTP/2 comes first, because a proxy that offers both may send gRPC. */
     public static final ApplicationProtocolConfig PROTOCOLS = new ApplicationProtocolConfig(
             Protocol.ALPN,
             SelectorFailureBehavior.NO_ADVERTISE,
             SelectedListenerFailureBehavior.ACCEPT,
-            ApplicationProtocolNames.HTTP_1_1,
-            ApplicationProtocolNames.HTTP_2);
+            ApplicationProtocolNames.HTTP_2,
+            ApplicationProtocolNames.HTTP_1_1);
 
     /** The limit for the headers of a request, also of gRPC and, by Quarkus' default, of REST. A token can have 16 KiB. */
     public static final int MAX_HEADER_BYTES = 20 << 10;
 
     private static final int IDLE_SECONDS = 120;
+    private static final int MAX_LINE_BYTES = 8192;
 
     private final ChannelGroup connections = new DefaultChannelGroup(GlobalEventExecutor.INSTANCE, true);
     private final HttpRequests requests;
-    private final int calls;
-    private final MemoryLimits limits;
+    private final HttpLimits limits;
 
     /**
      * The port for these services.
      *
      * @param guard rejects the requests of web pages
-     * @param services the services of the gRPC server
-     * @param status the state of the node, for probes
-     * @param metrics all metrics in the text format of Prometheus; empty if nothing collects them yet
-     * @param worker runs slow work
-     * @param calls the number of concurrent calls of a gRPC connection
-     * @param limits the memory limits for bodies and responses
+     * @param services the services of the JSON gateway; empty for a port without it
+     * @param rest null for a port without REST
      */
     public HttpPort(
             WebPageGuard guard,
             List<ServerServiceDefinition> services,
-            Supplier<NodeStatus> status,
-            Supplier<Optional<String>> metrics,
-            Executor worker,
-            int calls,
-            MemoryLimits limits) {
-        this.calls = calls;
+            @Nullable RestRelay rest,
+            Probes probes,
+            HttpLimits limits) {
         this.limits = limits;
-        requests = new HttpRequests(
-                guard, new Gateway(services, limits.json()), status, metrics, worker, limits.requests());
+        Gateway gateway = services.isEmpty() ? null : new Gateway(services, limits.memory().json());
+        requests = new HttpRequests(guard, gateway, rest, probes, limits);
+    }
+
+    public HttpLimits limits() {
+        return limits;
     }
 
     /** Decides for each connection of the gRPC server which protocol it speaks. With TLS, it needs {@link #PROTOCOLS}. */
     public PortProtocols protocols() {
-        return PortProtocols.grpcOrHttp(calls, CallAttributes::addTo, this::serve);
+        return PortProtocols.grpcOrHttp(this::share, CallAttributes::addTo, this::serve);
+    }
+
+    private void share(Http2ConnectionHandler http2) {
+        // gRPC enforces its limit only if the client confirms the settings
+        http2.connection().remote().maxActiveStreams(limits.streams());
+        http2.decoder().frameListener(new Http2Requests(http2, requests, limits));
     }
 
     private void serve(Channel channel) {
         connections.add(channel);
-        UnreadBytes.count(channel, limits.answers());
-        HeadLimit headLimit = new HeadLimit(limits.requests(), limits.arrival());
+        MemoryLimits memory = limits.memory();
+        UnreadBytes.count(channel, memory.answers());
+        HeadLimit headLimit = new HeadLimit(memory.requests(), memory.arrival());
+        int lineBytes = requests.rest() == null ? MAX_LINE_BYTES : RestRelay.MAX_LINE_BYTES;
         channel.pipeline()
                 .addLast(headLimit)
                 .addLast(new HttpServerCodec(
-                        new HttpDecoderConfig().setMaxInitialLineLength(8192).setMaxHeaderSize(MAX_HEADER_BYTES)))
+                        new HttpDecoderConfig().setMaxInitialLineLength(lineBytes).setMaxHeaderSize(MAX_HEADER_BYTES)))
                 .addLast(new IdleStateHandler(0, 0, IDLE_SECONDS))
-                .addLast(new GatewayConnection(
-                        ClientConnection.of(channel), requests, headLimit, limits.requests(), limits.arrival()));
+                .addLast(new GatewayConnection(channel, requests, headLimit, limits));
     }
 
     /** Closes connections without a request. Other connections close after their response. */

@@ -1,7 +1,14 @@
 package dev.paxoskv.node.api.etcd.http;
 
+import com.google.gson.JsonArray;
+import com.google.gson.JsonElement;
+import com.google.gson.JsonObject;
 import com.google.gson.JsonParseException;
+import com.google.gson.JsonParser;
+import com.google.gson.JsonPrimitive;
 import com.google.gson.JsonStreamParser;
+import com.google.protobuf.Descriptors.Descriptor;
+import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
 import com.google.protobuf.util.JsonFormat;
@@ -13,9 +20,11 @@ import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * Converts the messages of a method to and from JSON, in the format of etcd's gateway. Bytes are base64, and 64-bit
@@ -82,13 +91,57 @@ final class JsonMessages {
     }
 
     private Object request(String json) {
-        Message.Builder message = request.newBuilderForType();
         try {
-            PARSER.merge(json, message);
+            return parse(json);
         } catch (InvalidProtocolBufferException malformed) {
-            throw invalid(describe(malformed));
+            try {
+                return parse(unwrapped(JsonParser.parseString(json), request.getDescriptorForType()).toString());
+            } catch (JsonParseException noJson) {
+                throw invalid(describe(malformed));
+            } catch (InvalidProtocolBufferException stillMalformed) {
+                throw invalid(describe(stillMalformed));
+            }
         }
+    }
+
+    private Message parse(String json) throws InvalidProtocolBufferException {
+        Message.Builder message = request.newBuilderForType();
+        PARSER.merge(json, message);
         return message.build();
+    }
+
+    /**
+     * Removes the line ends from the base64 values of a message, or of an array of them. Tools such as {@code base64} insert
+     * them, and etcd ignores them. Gson has limited the depth.
+     */
+    private static JsonElement unwrapped(JsonElement json, Descriptor type) {
+        if (json instanceof JsonArray messages) {
+            messages.forEach(message -> unwrapped(message, type));
+        } else if (json instanceof JsonObject message) {
+            for (FieldDescriptor field : type.getFields()) {
+                Stream.of(field.getName(), field.getJsonName())
+                        .distinct()
+                        .filter(message::has)
+                        .forEach(name -> message.add(name, unwrappedValue(message.get(name), field)));
+            }
+        }
+        return json;
+    }
+
+    private static JsonElement unwrappedValue(JsonElement value, FieldDescriptor field) {
+        if (field.getType() == FieldDescriptor.Type.MESSAGE) {
+            return unwrapped(value, field.getMessageType());
+        }
+        if (field.getType() != FieldDescriptor.Type.BYTES || !value.isJsonPrimitive()) {
+            return value;
+        }
+        String text = value.getAsString().replace("\r", "").replace("\n", "");
+        try {
+            var _ = (text.contains("-") || text.contains("_") ? Base64.getUrlDecoder() : Base64.getDecoder()).decode(text);
+        } catch (IllegalArgumentException _) {
+            throw invalid("the field " + field.getName() + " is not valid base64");
+        }
+        return new JsonPrimitive(text);
     }
 
     /** The messages of wrapped exceptions name Java classes, so only their position is used. */
