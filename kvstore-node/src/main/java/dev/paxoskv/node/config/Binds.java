@@ -107,11 +107,6 @@ public record Binds(
         return withData().anyMatch(each -> isRemote(each) && isPlain(each));
     }
 
-    /** Whether a socket for clients accepts plain text, whatever the TLS settings say. */
-    boolean hasPlainClients() {
-        return forClients().anyMatch(Binds::isPlain);
-    }
-
     /** Whether other machines can send requests without a client certificate. */
     boolean admitRemoteClients(boolean tlsRequiresCertificate) {
         return forClients().anyMatch(each -> isRemote(each) && (isPlain(each) || !tlsRequiresCertificate));

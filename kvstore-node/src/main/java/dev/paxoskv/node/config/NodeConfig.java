@@ -293,8 +293,7 @@ public record NodeConfig(
 
     /** Whether other machines can send requests to a client port without a client certificate. */
     public boolean admitsRemoteClientsWithoutCertificate() {
-        boolean isLocal = binds.http().isLoopback() && binds.grpc().isLoopback();
-        return !isLocal && tls.filter(TlsOptions::requiresClientCertificate).isEmpty();
+        return binds.admitRemoteClients(tls.filter(TlsOptions::requiresClientCertificate).isPresent());
     }
 
     /** Returns the number of this node. */
@@ -315,20 +314,5 @@ public record NodeConfig(
     /** Returns the configured nodes, including this one. */
     public List<ListedPeer> peers() {
         return topology.listed();
-    }
-
-    /** Returns the address to listen on for peers. */
-    public Address peerBind() {
-        return binds.peer();
-    }
-
-    /** Returns the address to listen on for HTTP. */
-    public Address httpBind() {
-        return binds.http();
-    }
-
-    /** Returns the address to listen on for gRPC clients. */
-    public Address grpcBind() {
-        return binds.grpc();
     }
 }

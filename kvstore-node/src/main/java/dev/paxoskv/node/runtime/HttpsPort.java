@@ -60,13 +60,14 @@ final class HttpsPort implements HttpServerOptionsCustomizer {
     }
 
     private static void secure(HttpServerOptions options, TlsIdentity identity) {
+        identity.options().policy().cipherSuites().forEach(options::addEnabledCipherSuite);
         options.setSsl(true)
                 .setUseAlpn(true)
                 .setKeyCertOptions(KeyCertOptions.wrap(identity.keyManager()))
                 .setTrustOptions(TrustOptions.wrap(identity.clientTrustManager()))
-                .setClientAuth(ClientAuth.REQUEST)
+                .setClientAuth(identity.options().verifiesClients() ? ClientAuth.REQUEST : ClientAuth.NONE)
                 .setSslEngineOptions(new ShortSessions())
-                .setEnabledSecureTransportProtocols(Set.of("TLSv1.2", "TLSv1.3"))
+                .setEnabledSecureTransportProtocols(Set.copyOf(identity.options().policy().protocols()))
                 .setSslHandshakeTimeout(HANDSHAKE_SECONDS)
                 .setSslHandshakeTimeoutUnit(TimeUnit.SECONDS);
     }

@@ -75,6 +75,7 @@ public final class QuarkusHost extends Application {
             Application created = create();
             quarkus = created;
             created.start(args);
+            node.announceWhenReady();
         } catch (Throwable e) {
             node.stop();
             throw e;

@@ -20,6 +20,7 @@ import dev.paxoskv.node.tls.NodeTls;
 import dev.paxoskv.node.transport.PeerChannels;
 import dev.paxoskv.node.transport.PeerEndpoint;
 import dev.paxoskv.node.transport.PeerServer;
+import dev.paxoskv.node.watch.ProgressRule;
 import dev.paxoskv.node.watch.Watches;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Metrics;
@@ -30,6 +31,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jboss.logging.Logger;
@@ -50,6 +52,7 @@ public final class Server {
     private static final Duration SHORT_LOAD = Duration.ofSeconds(2);
 
     private static final Duration GC_INTERVAL = Duration.ofMinutes(5);
+    private static final int LONGEST_CHECK_MILLIS = 200;
 
     private static volatile @Nullable Server current;
 
@@ -89,7 +92,7 @@ public final class Server {
         leases = new LeaseKeeper(service, node, System::nanoTime);
         metrics.leases(leases);
         endpoint.serveRenewals(leases);
-        authenticator = new Authenticator(service, config.issuers());
+        authenticator = new Authenticator(service, config.issuers(), config.tokens());
         config.issuers().forEach(each -> IssuerMetrics.register(registry, each.issuer(), authenticator::failuresOf));
         tokenUses = new SavedTokenUses(config.dataDirectory(), authenticator);
         endpoint.shareTokenUses(new TokenUses(authenticator::recentTokens, authenticator::tokensUsedElsewhere));
@@ -106,6 +109,7 @@ public final class Server {
         metrics.reportTo(services.overview().connect(node::ask));
         metrics.vitals().watchSecurity(this::security);
         endpoint.serveReports(services.overview()::answer);
+        watches.notifyBy(ProgressRule.of(config.progressInterval(), config.retention(), config.maxRevisions()));
         etcd = new EtcdServer(services, new RequestMetrics(registry), etcdMetrics, tls, audit, knownHosts);
         peers = new PeerServer(
                 config.binds().peers(),
@@ -122,7 +126,7 @@ public final class Server {
      * @throws dev.paxoskv.node.config.ConfigException if it belongs to another cluster or node than the configured one
      */
     public static Server start(NodeConfig config) throws IOException {
-        Server started = new Server(config, NodeTls.of(config.tls()), auditLog(config));
+        Server started = new Server(config, NodeTls.of(config.tls(), config.peerTls()), auditLog(config));
         Binds binds = config.binds();
         EtcdServer.Ports ports =
                 new EtcdServer.Ports(binds.clients(), binds.httpClients(), binds.metrics(), binds.http().isEmpty());
@@ -183,6 +187,20 @@ public final class Server {
         } catch (IOException failure) {
             fail(String.valueOf(failure.getMessage()));
         }
+    }
+
+    /** Logs the line for which etcd's tools wait, as soon as it is true. Call it when HTTP is served. */
+    void announceWhenReady() {
+        Thread.ofVirtual().name("announce-ready").start(() -> {
+            // a node can wait for its cluster for days, so the checks become rarer
+            for (long millis = 1; equals(current); millis = Math.min(millis + 1, LONGEST_CHECK_MILLIS)) {
+                if (service.status().isReady() && etcd.isListening()) {
+                    LOG.infof("%s: ready to serve client requests", config.name());
+                    return;
+                }
+                LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(millis));
+            }
+        });
     }
 
     private static String text(List<Listener> listeners) {

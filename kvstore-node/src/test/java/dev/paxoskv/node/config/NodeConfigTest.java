@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import dev.paxoskv.node.memory.MemoryPlan;
+import dev.paxoskv.node.network.Listener;
 import dev.paxoskv.node.paxos.formation.FormationPlan;
 import dev.paxoskv.node.paxos.formation.FormationPlan.Mode;
 import dev.paxoskv.node.paxos.formation.ListedPeer;
@@ -41,9 +42,9 @@ class NodeConfigTest {
         assertThat(config.name()).isEqualTo("n1");
         assertThat(config.engine()).isEqualTo("mvstore");
         assertThat(config.peers()).hasSize(1);
-        assertThat(config.peerBind().port()).isEqualTo(3000);
-        assertThat(config.httpBind().port()).isEqualTo(4000);
-        assertThat(config.grpcBind().port()).isEqualTo(5000);
+        assertThat(config.binds().peers().getFirst().port()).isEqualTo(3000);
+        assertThat(config.binds().http().orElseThrow().port()).isEqualTo(4000);
+        assertThat(config.binds().clients().getFirst().port()).isEqualTo(5000);
     }
 
     @Test
@@ -54,11 +55,11 @@ class NodeConfigTest {
     @Test
     void listensOnConfiguredAddress() {
         Map<String, String> settings = new HashMap<>(Map.of("name", "n1", "peer-addr", "n1.example:3000"));
-        assertThat(config(settings).peerBind().host()).isEqualTo("0.0.0.0");
+        assertThat(config(settings).binds().peers().getFirst().host()).isEqualTo("0.0.0.0");
         settings.put("listen", "127.0.3.1");
         NodeConfig config = config(settings);
-        assertThat(List.of(config.peerBind(), config.httpBind(), config.grpcBind()))
-                .extracting(Address::host)
+        assertThat(List.of(config.binds().peers().getFirst(), config.binds().http().orElseThrow(), config.binds().clients().getFirst()))
+                .extracting(Listener::host)
                 .containsOnly("127.0.3.1");
         assertThat(config.peers().getFirst().peer()).isEqualTo("n1.example:3000");
         rejects(Map.of("listen", " "), "--listen");
@@ -87,7 +88,7 @@ class NodeConfigTest {
             given.put(setting.substring(0, setting.indexOf('=')), setting.substring(setting.indexOf('=') + 1));
         }
         NodeConfig config = config(given);
-        assertThat(config.httpBind().host()).isEqualTo(host);
+        assertThat(config.binds().http().orElseThrow().host()).isEqualTo(host);
         assertThat(config.isUnprotected()).isEqualTo(isUnprotected);
     }
 
@@ -165,9 +166,9 @@ class NodeConfigTest {
         NodeConfig config = config(fromFile(THREE, 1));
         assertThat(config.label()).isEqualTo(2);
         assertThat(config.dataDirectory()).isEqualTo(Path.of("d2"));
-        assertThat(config.peerBind().port()).isEqualTo(3001);
-        assertThat(config.httpBind().port()).isEqualTo(4001);
-        assertThat(config.grpcBind().port()).isEqualTo(7001);
+        assertThat(config.binds().peers().getFirst().port()).isEqualTo(3001);
+        assertThat(config.binds().http().orElseThrow().port()).isEqualTo(4001);
+        assertThat(config.binds().clients().getFirst().port()).isEqualTo(7001);
         assertThat(config.peers())
                 .containsExactly(
                         new ListedPeer(1, "localhost:3000", "localhost:4000", "localhost:5000"),
@@ -182,7 +183,7 @@ class NodeConfigTest {
         settings.put("http-addr", "localhost:8080");
         NodeConfig config = config(settings);
         assertThat(config.dataDirectory()).isEqualTo(Path.of("elsewhere"));
-        assertThat(config.httpBind().port()).isEqualTo(8080);
+        assertThat(config.binds().http().orElseThrow().port()).isEqualTo(8080);
         assertThat(config.peers().getFirst().http()).isEqualTo("localhost:8080");
     }
 
@@ -252,9 +253,9 @@ class NodeConfigTest {
     void flagsDefineNodeAndPeersByClientPorts() {
         NodeConfig config = config(Map.of("id", "1", "addr", ":5001", "peers", "2=localhost:5002,3=localhost:5003"));
         assertThat(config.label()).isEqualTo(1);
-        assertThat(config.peerBind().port()).isEqualTo(3001);
-        assertThat(config.httpBind().port()).isEqualTo(4001);
-        assertThat(config.grpcBind().port()).isEqualTo(5001);
+        assertThat(config.binds().peers().getFirst().port()).isEqualTo(3001);
+        assertThat(config.binds().http().orElseThrow().port()).isEqualTo(4001);
+        assertThat(config.binds().clients().getFirst().port()).isEqualTo(5001);
         assertThat(config.peers())
                 .containsExactly(
                         new ListedPeer(1, ":3001", ":4001", ":5001"),
@@ -266,16 +267,16 @@ class NodeConfigTest {
     void eachPortCanBeSet() {
         NodeConfig config = config(
                 Map.of("id", "4", "addr", ":5001", "peer-addr", ":9001", "http-addr", ":9002", "grpc-addr", ":9003"));
-        assertThat(config.peerBind().port()).isEqualTo(9001);
-        assertThat(config.httpBind().port()).isEqualTo(9002);
-        assertThat(config.grpcBind().port()).isEqualTo(9003);
+        assertThat(config.binds().peers().getFirst().port()).isEqualTo(9001);
+        assertThat(config.binds().http().orElseThrow().port()).isEqualTo(9002);
+        assertThat(config.binds().clients().getFirst().port()).isEqualTo(9003);
     }
 
     @Test
     void wildcardAddressIsNotUsedForPeers() {
         NodeConfig config = config(Map.of("id", "1", "addr", "0.0.0.0:5001", "peers", "2=b:5002"));
         assertThat(config.peers().getFirst().peer()).isEqualTo(":3001");
-        assertThat(config.peerBind().host()).isEqualTo("0.0.0.0");
+        assertThat(config.binds().peers().getFirst().host()).isEqualTo("0.0.0.0");
     }
 
     @ParameterizedTest

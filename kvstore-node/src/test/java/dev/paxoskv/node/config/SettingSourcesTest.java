@@ -82,7 +82,7 @@ class SettingSourcesTest {
                 config("NAME=a", "CLUSTER_MODE=Managed", "PEER_ADDR= LOCALHOST:3000 ", "ALLOWED_HOSTS=a.org, b.org");
         assertThat(config.formation().mode()).isEqualTo(Mode.MANAGED);
         assertThat(config.isUnprotected()).isFalse();
-        assertThat(config.httpBind().isLoopback()).isTrue();
+        assertThat(config.binds().hasLocalHttp()).isTrue();
         assertThat(config.hostNames()).contains("a.org", "b.org");
     }
 
@@ -152,7 +152,7 @@ class SettingSourcesTest {
                 MARK + "[\r\n{\"data\": \"größe\", \"rpc\": \"localhost:3007\"}]\r\n",
                 Charset.forName(encoding));
         assertThat(config("CLUSTER_FILE=" + file, "INDEX=0", "DATA=other")
-                        .peerBind()
+                        .binds().peers().getFirst()
                         .port())
                 .isEqualTo(3007);
     }

@@ -1,5 +1,6 @@
 package dev.paxoskv.node.transport;
 
+import dev.paxoskv.node.network.Listener;
 import dev.paxoskv.node.paxos.formation.JournalHistory;
 import dev.paxoskv.node.paxos.message.Envelope;
 import dev.paxoskv.node.paxos.message.Message;
@@ -84,7 +85,7 @@ final class TestNode implements AutoCloseable {
     private void listen(int port) {
         try {
             server =
-                    new PeerServer("127.0.0.1", port, endpoint, options.maxFrameBytes(), channels, FIRST_MESSAGE_BYTES);
+                    new PeerServer(List.of(new Listener("127.0.0.1", port, Listener.Security.TLS)), endpoint, options.maxFrameBytes(), channels, FIRST_MESSAGE_BYTES);
             server.start();
         } catch (IOException e) {
             throw new IllegalStateException(e);

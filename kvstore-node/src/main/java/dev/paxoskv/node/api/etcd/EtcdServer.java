@@ -158,6 +158,10 @@ public final class EtcdServer {
         }
     }
 
+    public synchronized boolean isListening() {
+        return running != null;
+    }
+
     private void open(Running started) throws IOException {
         prepared = null;
         try {

@@ -6,8 +6,11 @@ import dev.paxoskv.node.config.ConfigException;
 import dev.paxoskv.node.config.NodeConfig;
 import dev.paxoskv.node.config.Topology;
 import dev.paxoskv.node.network.EpollLibrary;
+import dev.paxoskv.node.network.Listener;
+import dev.paxoskv.node.network.LocalPort;
 import dev.paxoskv.node.runtime.QuarkusHost;
 import dev.paxoskv.node.runtime.Server;
+import dev.paxoskv.node.statemachine.command.RequestSize;
 import dev.paxoskv.node.storage.EtcdDirectory;
 import dev.paxoskv.node.storage.StorageException;
 import io.quarkus.runtime.ImageMode;
@@ -17,6 +20,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.LinkedHashSet;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -51,6 +55,7 @@ import picocli.CommandLine.Option;
 @SuppressWarnings("unused") // picocli reads the fields of the options
 public final class NodeCommand implements Callable<Integer> {
     private static final int MOST_REASONS = 5;
+    private static final int QUARKUS_BODY_BYTES = 10 << 20;
 
     @Option(names = "--cluster", paramLabel = "FILE", description = "A JSON file that lists the cluster.")
     private @Nullable String clusterFile;
@@ -267,9 +272,15 @@ public final class NodeCommand implements Callable<Integer> {
     private static void configureHttp(NodeConfig config) {
         // keys may contain bytes that are invalid in URIs; the routes themselves reject invalid ones
         System.setProperty("vertx.disableURIValidation", "true");
-        System.setProperty("quarkus.http.host", config.httpBind().host());
-        System.setProperty(
-                "quarkus.http.port", Integer.toString(config.httpBind().port()));
+        Optional<Listener> http = config.binds().http();
+        System.setProperty(LocalPort.PROPERTY, Boolean.toString(http.isEmpty()));
+        System.setProperty("quarkus.http.host", http.map(Listener::host).orElse("127.0.0.1"));
+        System.setProperty("quarkus.http.port", Integer.toString(config.topology().self().http().port()));
+        RequestSize largest = config.replica().largestRequest();
+        System.setProperty("quarkus.grpc.server.max-inbound-message-size", Integer.toString(largest.messageBytes()));
+        if (largest.jsonBytes() > QUARKUS_BODY_BYTES) {
+            System.setProperty("quarkus.http.limits.max-body-size", Integer.toString(largest.jsonBytes()));
+        }
         System.setProperty("quarkus.swagger-ui.enabled", Boolean.toString(config.hasSwaggerUi()));
         System.setProperty("console.enabled", Boolean.toString(config.hasConsole()));
         System.setProperty("grpc-on-http-port.enabled", Boolean.toString(config.hasGrpcOnHttpPort()));

@@ -6,20 +6,22 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.protobuf.ByteString;
 import dev.paxoskv.node.api.LocalKeyValueService;
 import dev.paxoskv.node.api.etcd.http.HttpPort;
-import dev.paxoskv.node.api.etcd.http.WebPageGuard;
-import dev.paxoskv.node.api.etcd.limits.ClientLimits;
+import dev.paxoskv.node.api.etcd.http.TestPorts;
+import dev.paxoskv.node.api.etcd.limits.CallLimits;
+import dev.paxoskv.node.api.etcd.limits.LeaderRequirement;
+import dev.paxoskv.node.api.limits.PortBudgets;
 import dev.paxoskv.node.api.rest.LocalServices;
-import dev.paxoskv.node.api.sites.KnownHosts;
 import dev.paxoskv.node.network.Sockets;
-import dev.paxoskv.node.service.audit.AuditLog;
 import dev.paxoskv.node.service.metrics.RequestMetrics;
 import dev.paxoskv.node.statemachine.command.Operation.Put;
+import dev.paxoskv.node.tls.NodeTls;
 import io.etcd.jetcd.api.WatchCreateRequest;
 import io.etcd.jetcd.api.WatchGrpc;
 import io.etcd.jetcd.api.WatchRequest;
 import io.etcd.jetcd.api.WatchResponse;
 import io.grpc.Metadata;
 import io.grpc.Server;
+import io.grpc.ServerInterceptors;
 import io.grpc.netty.NettyServerBuilder;
 import io.grpc.stub.MetadataUtils;
 import io.grpc.stub.StreamObserver;
@@ -29,8 +31,6 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.List;
-import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
@@ -57,21 +57,16 @@ class WatchServiceTest {
 
     @BeforeEach
     void start() throws IOException {
-        HttpPort http = new HttpPort(
-                new WebPageGuard(new KnownHosts(Set.of(), _ -> false), AuditLog.off()),
-                List.of(),
-                store::status,
-                Optional::empty,
-                Runnable::run,
-                10,
-                ClientLimits.ofNode().memory());
+        HttpPort http = TestPorts.of(List.of(), null);
+        PortBudgets budgets = http.limits().budgets();
+        LeaderRequirement leader = new LeaderRequirement(() -> store.status().isReady(), loops);
         server = http.protocols()
                 .serve(NettyServerBuilder.forAddress(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0)))
                 .channelFactory(Sockets::newPort)
                 .bossEventLoopGroup(loops)
                 .workerEventLoopGroup(loops)
                 .directExecutor()
-                .addService(service.definition())
+                .addService(ServerInterceptors.intercept(service.definition(), leader, new CallLimits(budgets, NodeTls.OFF)))
                 .build()
                 .start();
         connection = new EtcdConnection(server.getPort());

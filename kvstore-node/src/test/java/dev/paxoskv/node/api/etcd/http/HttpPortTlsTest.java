@@ -3,10 +3,6 @@ package dev.paxoskv.node.api.etcd.http;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.paxoskv.node.api.LocalKeyValueService;
-import dev.paxoskv.node.api.limits.MemoryLimits;
-import dev.paxoskv.node.api.sites.KnownHosts;
-import dev.paxoskv.node.service.audit.AuditLog;
 import io.etcd.jetcd.api.MaintenanceGrpc;
 import io.etcd.jetcd.api.StatusRequest;
 import io.etcd.jetcd.api.StatusResponse;
@@ -37,8 +33,6 @@ import java.security.KeyStore;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
-import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
@@ -81,14 +75,7 @@ class HttpPortTlsTest {
         trust.init(keys);
         Service service = new Service();
         ServerServiceDefinition definition = ServerInterceptors.intercept(service.bindService(), service);
-        HttpPort port = new HttpPort(
-                new WebPageGuard(new KnownHosts(Set.of(), _ -> false), AuditLog.off()),
-                List.of(definition),
-                new LocalKeyValueService()::status,
-                Optional::empty,
-                Runnable::run,
-                10,
-                MemoryLimits.ofPort());
+        HttpPort port = TestPorts.of(List.of(definition), null);
         SslContext tls = SslContextBuilder.forServer(keyManagers)
                 .applicationProtocolConfig(HttpPort.PROTOCOLS)
                 .build();
@@ -115,9 +102,9 @@ class HttpPortTlsTest {
                                             .timeout(Duration.ofMinutes(2))
                                             .POST(HttpRequest.BodyPublishers.ofString("{}"))
                                             .build(),
-                                    BodyHandlers.ofString())
-                            .body())
-                    .isEqualTo("{\"version\":\"TLSv1.3\"}");
+                                    BodyHandlers.ofString()))
+                    .extracting(answer -> answer.version() + " " + answer.body())
+                    .isEqualTo("HTTP_2 {\"version\":\"TLSv1.3\"}");
         } finally {
             channel.shutdownNow();
             server.shutdownNow();
