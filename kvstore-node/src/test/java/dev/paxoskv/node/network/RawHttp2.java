@@ -64,15 +64,26 @@ public final class RawHttp2 implements AutoCloseable {
         reset(queueGet(target));
     }
 
+    /** Begins a POST request whose body does not arrive, and returns its stream. */
+    public int beginPost(String target) throws IOException {
+        int stream = queueHead("POST", target, 0);
+        out.flush();
+        return stream;
+    }
+
     private int queueGet(String target) throws IOException {
+        return queueHead("GET", target, END_STREAM);
+    }
+
+    private int queueHead(String method, String target, int flags) throws IOException {
         ByteArrayOutputStream headers = new ByteArrayOutputStream();
-        header(headers, ":method", "GET");
+        header(headers, ":method", method);
         header(headers, ":scheme", "http");
         header(headers, ":path", target);
         header(headers, ":authority", "localhost");
         int stream = nextStream;
         nextStream += 2;
-        queue(HEADERS, END_HEADERS | END_STREAM, stream, headers.toByteArray());
+        queue(HEADERS, END_HEADERS | flags, stream, headers.toByteArray());
         return stream;
     }
 
@@ -121,6 +132,11 @@ public final class RawHttp2 implements AutoCloseable {
     /** Sends the only request of a call. */
     public void sendRequest(int stream, byte[] request) throws IOException {
         send(stream, END_STREAM, message(request));
+    }
+
+    /** Sends the whole body of a POST request. */
+    public void sendBody(int stream, String body) throws IOException {
+        send(stream, END_STREAM, body.getBytes(US_ASCII));
     }
 
     /** Sends a request of a stream. */

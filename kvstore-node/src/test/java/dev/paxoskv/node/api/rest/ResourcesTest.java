@@ -283,6 +283,12 @@ class ResourcesTest extends HttpTestBase {
         request().get("/livez").then().statusCode(200);
         request().get("/readyz").then().statusCode(503);
         request().get("/health").then().statusCode(503);
+        for (String method : List.of("OPTIONS", "HEAD")) {
+            assertThat(List.of("/livez", "/q/health/live", "/health", "/readyz", "/q/health/ready"))
+                    .map(path -> request().request(method, path).statusCode())
+                    .as(method)
+                    .containsExactly(200, 200, 503, 503, 503);
+        }
         assertThat(request().get("/health").asString()).contains("\"health\":\"false\"");
         assertThat(json(request().get("/version")).getString("etcdserver")).startsWith("3.7.");
     }
