@@ -107,18 +107,8 @@ class RoutingTest {
     }
 
     @Test
-    void eachCallCanRequireALeader() {
-        etcd.store.lead(false);
-        OneConnection client = connect(HttpVersion.HTTP_2);
-        assertThat(client.ask("POST", "/v3/maintenance/status", "{}")).startsWith("200 ");
-        for (String path : List.of("maintenance/status", "kv/range", "lease/keepalive", "lock/lock", "watch")) {
-            assertThat(client.ask("POST", "/v3/" + path, "{}", NEEDS_LEADER)).startsWith("503 ").contains("etcdserver: no leader");
-        }
-    }
-
-    @Test
     @Tag("full")
-    void streamsThatRequireALeaderEndWithoutOne() {
+    void eachCallCanRequireALeader() {
         OneConnection client = connect(HttpVersion.HTTP_2);
         client.ask("POST", "/v3/lease/grant", "{\"ID\":7,\"TTL\":600}");
         client.ask("POST", "/v3/election/campaign", "{\"name\":\"YQ==\",\"lease\":7}");
@@ -129,6 +119,12 @@ class RoutingTest {
         }
         etcd.store.lead(false);
         streams.forEach(stream -> assertThat(stream.join()).startsWith("200 {").contains("etcdserver: no leader"));
+        assertThat(client.ask("POST", "/v3/maintenance/status", "{}")).startsWith("200 ");
+        for (String path : List.of("maintenance/status", "kv/range", "lease/keepalive", "lock/lock", "watch")) {
+            assertThat(client.ask("POST", "/v3/" + path, "{}", NEEDS_LEADER)).startsWith("503 ").contains("etcdserver: no leader");
+        }
+        etcd.store.lead(true);
+        assertThat(client.ask("POST", "/v3/kv/range", KEY, NEEDS_LEADER)).startsWith("200 ");
     }
 
     @ParameterizedTest

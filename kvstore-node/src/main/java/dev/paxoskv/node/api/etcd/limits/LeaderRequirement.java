@@ -1,5 +1,6 @@
 package dev.paxoskv.node.api.etcd.limits;
 
+import dev.paxoskv.etcd.WatchGrpc;
 import io.grpc.Metadata;
 import io.grpc.ServerCall;
 import io.grpc.ServerCallHandler;
@@ -13,18 +14,21 @@ import java.util.function.BooleanSupplier;
 
 /**
  * Applies the metadata {@code hasleader}, with which a client says that it would rather go to another member than wait at a
- * disconnected one. As in etcd, its calls fail at once while the member has no leader, and its streams end after three seconds
- * without one. This interceptor must directly follow {@link CallLimits}.
+ * disconnected one. A member without a leader rejects its new watches at once, and its other calls after one to two seconds, so
+ * that they outlast an ordinary election. Its streams end after three seconds, as in etcd.
+ *
+ * <p>This interceptor must directly follow {@link CallLimits}.
  */
 public final class LeaderRequirement implements ServerInterceptor {
     private static final Metadata.Key<String> HAS_LEADER =
             Metadata.Key.of("hasleader", Metadata.ASCII_STRING_MARSHALLER);
     private static final Status NO_LEADER = Status.UNAVAILABLE.withDescription("etcdserver: no leader");
-    private static final int PATIENCE_SECONDS = 3;
+    private static final int CHECKS_FOR_CALLS = 2;
+    private static final int CHECKS_FOR_STREAMS = 3;
 
     private final BooleanSupplier hasLeader;
     private final Set<LimitedCall<?, ?>> streams = ConcurrentHashMap.newKeySet();
-    private int secondsWithoutLeader;
+    private volatile int failedChecks;
 
     public LeaderRequirement(BooleanSupplier hasLeader, ScheduledExecutorService timer) {
         this.hasLeader = hasLeader;
@@ -32,8 +36,9 @@ public final class LeaderRequirement implements ServerInterceptor {
     }
 
     private void check() {
-        secondsWithoutLeader = streams.isEmpty() || hasLeader.getAsBoolean() ? 0 : secondsWithoutLeader + 1;
-        if (secondsWithoutLeader >= PATIENCE_SECONDS) {
+        int failed = hasLeader.getAsBoolean() ? 0 : failedChecks + 1;
+        failedChecks = failed;
+        if (failed >= CHECKS_FOR_STREAMS) {
             streams.forEach(stream -> stream.reject(NO_LEADER));
         }
     }
@@ -42,7 +47,8 @@ public final class LeaderRequirement implements ServerInterceptor {
     public <Q, A> ServerCall.Listener<Q> interceptCall(
             ServerCall<Q, A> call, Metadata headers, ServerCallHandler<Q, A> next) {
         if ("true".equals(headers.get(HAS_LEADER))) {
-            if (!hasLeader.getAsBoolean()) {
+            boolean isWatch = WatchGrpc.SERVICE_NAME.equals(call.getMethodDescriptor().getServiceName());
+            if ((isWatch || failedChecks >= CHECKS_FOR_CALLS) && !hasLeader.getAsBoolean()) {
                 call.close(NO_LEADER, new Metadata());
                 return new ServerCall.Listener<>() {};
             }
