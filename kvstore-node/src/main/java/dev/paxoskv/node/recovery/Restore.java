@@ -49,22 +49,39 @@ public final class Restore {
     /**
      * Restores a snapshot of etcd in the same way.
      *
-     * @param snapshot the file; not read if everything is done already
+     * @param snapshot not read if everything is done already
      * @throws IOException if it cannot be read
      */
     public static RestoreResult fromEtcd(
-            Path snapshot,
+            EtcdSnapshot snapshot,
             StorageEngine engine,
             Path directory,
             FirstMember founder,
             ClusterId cluster,
             RevisionBump bump)
             throws IOException {
-        return run(engine, directory, cluster, (Builder<IOException>) held -> {
-            try (EtcdSnapshot opened = EtcdSnapshot.open(snapshot)) {
-                return Replacement.build(held, engine, founder, cluster, bump, opened);
-            }
-        });
+        return run(engine, directory, cluster, (Builder<IOException>) held -> Replacement.build(held, engine, founder, cluster, bump, snapshot));
+    }
+
+    /**
+     * Returns the cluster if an earlier run has done everything.
+     *
+     * @throws StorageException if the directory holds anything else, or cannot be written
+     */
+    public static Optional<AlreadyCreated> earlier(StorageEngine engine, Path directory, ClusterId cluster) {
+        try (HeldDirectory held = engine.hold(directory)) {
+            return earlier(held, directory, cluster);
+        }
+    }
+
+    private static Optional<AlreadyCreated> earlier(HeldDirectory held, Path directory, ClusterId cluster) {
+        Optional<AlreadyCreated> there = AlreadyCreated.in(held);
+        Optional<AlreadyCreated> done = there.filter(data -> data.isOf(cluster));
+        if (done.isEmpty()) {
+            requireNoData(held, directory, there);
+        }
+        held.abandonReplacement();
+        return done;
     }
 
     private interface Builder<E extends Exception> {
@@ -74,12 +91,10 @@ public final class Restore {
     private static <E extends Exception> RestoreResult run(
             StorageEngine engine, Path directory, ClusterId cluster, Builder<E> builder) throws E {
         try (HeldDirectory held = engine.hold(directory)) {
-            Optional<AlreadyCreated> there = AlreadyCreated.in(held);
-            if (there.isPresent() && there.get().isOf(cluster)) {
-                held.abandonReplacement();
-                return there.get();
+            Optional<AlreadyCreated> done = earlier(held, directory, cluster);
+            if (done.isPresent()) {
+                return done.get();
             }
-            requireNoData(held, directory, there);
             Created founded = builder.build(held);
             held.replace();
             return founded;

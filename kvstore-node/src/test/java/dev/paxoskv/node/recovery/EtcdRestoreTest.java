@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.paxoskv.node.paxos.model.ClusterId;
+import dev.paxoskv.node.snapshot.etcd.EtcdSnapshot;
 import dev.paxoskv.node.snapshot.etcd.EtcdSnapshots;
 import dev.paxoskv.node.statemachine.AuthState;
 import dev.paxoskv.node.statemachine.Lease;
@@ -41,7 +42,10 @@ class EtcdRestoreTest {
     void keysRevisionsAndLeasesAreKept(String version) throws Exception {
         Path to = temporary.resolve("to");
         Path from = EtcdSnapshots.in(temporary, version);
-        Created founded = (Created) Restore.fromEtcd(from, Cluster.ENGINE, to, FOUNDER, NEW, RevisionBump.NONE);
+        Created founded;
+        try (EtcdSnapshot etcd = EtcdSnapshot.open(from)) {
+            founded = (Created) Restore.fromEtcd(etcd, Cluster.ENGINE, to, FOUNDER, NEW, RevisionBump.NONE);
+        }
         assertThat(founded.origin().revision()).isEqualTo(13);
         assertThat(founded.origin().keys()).isEqualTo(114);
         assertContent(to);
@@ -54,8 +58,7 @@ class EtcdRestoreTest {
             assertThat(node.write(permitted).revision()).isEqualTo(14);
             assertThat(node.failures()).isEmpty();
         }
-        assertThat(Restore.fromEtcd(temporary.resolve("missing"), Cluster.ENGINE, to, FOUNDER, NEW, RevisionBump.NONE))
-                .isEqualTo(new AlreadyCreated(founded.genesis(), founded.member(), false));
+        assertThat(Restore.earlier(Cluster.ENGINE, to, NEW)).contains(new AlreadyCreated(founded.genesis(), founded.member(), false));
     }
 
     private static void assertContent(Path directory) {

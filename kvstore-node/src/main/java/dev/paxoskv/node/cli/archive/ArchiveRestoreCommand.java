@@ -5,6 +5,7 @@ import dev.paxoskv.node.archive.Replay;
 import dev.paxoskv.node.cli.common.CommandFailure;
 import dev.paxoskv.node.cli.common.Console;
 import dev.paxoskv.node.cli.common.ExitCode;
+import dev.paxoskv.node.cli.common.WorkDirectory;
 import dev.paxoskv.node.cli.offline.RestoreOptions;
 import dev.paxoskv.node.cli.snapshot.SnapshotProgress;
 import dev.paxoskv.node.input.PointInTime;

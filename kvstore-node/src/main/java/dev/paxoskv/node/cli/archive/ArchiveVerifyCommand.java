@@ -8,6 +8,7 @@ import dev.paxoskv.node.cli.common.CommandFailure;
 import dev.paxoskv.node.cli.common.Console;
 import dev.paxoskv.node.cli.common.ExitCode;
 import dev.paxoskv.node.cli.common.Output;
+import dev.paxoskv.node.cli.common.WorkDirectory;
 import dev.paxoskv.node.input.Times;
 import java.util.ArrayList;
 import java.util.List;

@@ -3,10 +3,8 @@ package dev.paxoskv.node.cli.location;
 import dev.paxoskv.node.cli.common.CommandFailure;
 import dev.paxoskv.node.cli.common.ExitCode;
 import dev.paxoskv.node.cli.common.SnapshotOutput;
-import dev.paxoskv.node.cli.encryption.Age;
 import dev.paxoskv.node.cli.encryption.KeyRing;
 import dev.paxoskv.node.cli.s3.BucketObject;
-import dev.paxoskv.node.snapshot.SnapshotException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Path;
@@ -62,11 +60,6 @@ public sealed interface SnapshotLocation permits LocalFile, BucketSnapshot {
 
     /** Opens the snapshot. Throws {@link java.nio.file.NoSuchFileException} if there is none. */
     InputStream read() throws IOException;
-
-    /** The same, decrypted. Damage is a {@link SnapshotException}. */
-    default InputStream read(KeyRing keys) throws IOException {
-        return Age.decrypt(keys, read(), SnapshotException::new);
-    }
 
     /** Deletes the snapshot. Does nothing if there is none. */
     void delete() throws IOException;

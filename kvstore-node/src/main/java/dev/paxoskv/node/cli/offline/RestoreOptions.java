@@ -6,11 +6,13 @@ import dev.paxoskv.node.cli.common.CommandFailure;
 import dev.paxoskv.node.cli.common.Console;
 import dev.paxoskv.node.cli.common.ExitCode;
 import dev.paxoskv.node.paxos.model.ClusterId;
+import dev.paxoskv.node.recovery.AlreadyCreated;
 import dev.paxoskv.node.recovery.FirstMember;
 import dev.paxoskv.node.recovery.Restore;
 import dev.paxoskv.node.recovery.RestoreResult;
 import dev.paxoskv.node.recovery.RevisionBump;
 import dev.paxoskv.node.snapshot.SnapshotSink;
+import dev.paxoskv.node.snapshot.etcd.EtcdSnapshot;
 import dev.paxoskv.node.storage.NewVolume;
 import dev.paxoskv.node.storage.StorageException;
 import java.io.IOException;
@@ -19,7 +21,6 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
@@ -59,15 +60,18 @@ public final class RestoreOptions {
         return FoundingOptions.clusterId(option, text);
     }
 
-    /** A state of PaxosKV to restore. */
+    /** A state to restore. */
     public interface Source {
         /** Opens the state, which finds a missing file or key, and keeps it open while {@code reader} runs. */
         void open(Reader reader);
     }
 
-    /** Takes an open state, which writes itself to a sink. */
+    /** Takes an open state. */
     public interface Reader {
+        /** Takes a state of PaxosKV, which writes itself to a sink. */
         void read(Consumer<SnapshotSink> state);
+
+        void readEtcd(EtcdSnapshot snapshot) throws IOException;
     }
 
     /**
@@ -78,12 +82,23 @@ public final class RestoreOptions {
         ClusterId cluster = founding.cluster();
         RevisionBump bump = founding.bump(console);
         FirstMember only = founding.founder(Optional.empty());
-        Reader restore = state ->
-                report(console, () -> Restore.run(state::accept, founding.engine(), directory, only, cluster, bump));
-        if (isUnusedAndWritable()) {
-            source.open(restore);
-        } else {
-            restore.read(sink -> source.open(state -> state.accept(sink)));
+        Reader restore = new Reader() {
+            @Override
+            public void read(Consumer<SnapshotSink> state) {
+                report(console, Restore.run(state::accept, founding.engine(), directory, only, cluster, bump));
+            }
+
+            @Override
+            public void readEtcd(EtcdSnapshot snapshot) throws IOException {
+                report(console, Restore.fromEtcd(snapshot, founding.engine(), directory, only, cluster, founding.bumpOfEtcd()));
+            }
+        };
+        try {
+            Optional<AlreadyCreated> done =
+                    isUnusedAndWritable() ? Optional.empty() : Restore.earlier(founding.engine(), directory, cluster);
+            done.ifPresentOrElse(result -> report(console, result), () -> source.open(restore));
+        } catch (StorageException rejected) {
+            throw new CommandFailure(ExitCode.ERROR, String.valueOf(rejected.getMessage()));
         }
     }
 
@@ -101,25 +116,9 @@ public final class RestoreOptions {
         }
     }
 
-    /** Restores a snapshot of etcd. */
-    void runFromEtcd(Console console, Path file) {
-        FirstMember only = founding.founder(Optional.empty());
-        report(
-                console,
-                () -> SnapshotInput.use(
-                        file,
-                        path -> Restore.fromEtcd(
-                                path, founding.engine(), directory, only, founding.cluster(), founding.bumpOfEtcd())));
-    }
-
-    private void report(Console console, Supplier<RestoreResult> restore) {
-        try {
-            RestoreResult restored = restore.get();
-            FoundedReport.print(console, founding.output(), restored);
-            writeResult(console, restored);
-        } catch (StorageException rejected) {
-            throw new CommandFailure(ExitCode.ERROR, String.valueOf(rejected.getMessage()));
-        }
+    private void report(Console console, RestoreResult restored) {
+        FoundedReport.print(console, founding.output(), restored);
+        writeResult(console, restored);
     }
 
     /** The data is restored, so a failure is only a warning. */

@@ -94,9 +94,6 @@ public final class SnapshotExportCommand implements Callable<Integer> {
     public Integer call() {
         SnapshotLocation source = Objects.requireNonNull(file, "picocli sets it");
         SnapshotLocation target = Objects.requireNonNull(to, "picocli sets it");
-        if (SnapshotInput.etcd(source, encryption.keys()).isPresent()) {
-            throw new CommandFailure(ExitCode.ERROR, source + " is already a snapshot of etcd");
-        }
         try {
             report(export(source, target));
             if (!encryption.keys().isEmpty()) {
@@ -121,7 +118,12 @@ public final class SnapshotExportCommand implements Callable<Integer> {
         String rootPassword =
                 rootPasswordFile == null ? null : PasswordFile.read(new TextInput(console, rootPasswordFile));
         try (EtcdExport export = new EtcdExport(scratchDirectory(target))) {
-            SnapshotInput.read(source, encryption.keys(), export, console);
+            SnapshotInput.open(source, encryption.keys(), input -> {
+                if (input.isEtcd()) {
+                    throw new CommandFailure(ExitCode.ERROR, source + " is already a snapshot of etcd");
+                }
+                input.read(export, console);
+            });
             try (SnapshotOutput out = target.write(false)) {
                 out.restart();
                 EtcdExport.Result result = export.writeTo(out, rootPassword);

@@ -4,104 +4,125 @@ import dev.paxoskv.node.cli.common.Causes;
 import dev.paxoskv.node.cli.common.CommandFailure;
 import dev.paxoskv.node.cli.common.Console;
 import dev.paxoskv.node.cli.common.ExitCode;
+import dev.paxoskv.node.cli.common.WorkDirectory;
+import dev.paxoskv.node.cli.encryption.Age;
 import dev.paxoskv.node.cli.encryption.KeyMismatchException;
 import dev.paxoskv.node.cli.encryption.KeyRing;
 import dev.paxoskv.node.cli.location.SnapshotLocation;
+import dev.paxoskv.node.cli.location.Unpacked;
 import dev.paxoskv.node.cli.snapshot.SnapshotProgress;
-import dev.paxoskv.node.input.Times;
 import dev.paxoskv.node.snapshot.SnapshotException;
 import dev.paxoskv.node.snapshot.SnapshotFile;
 import dev.paxoskv.node.snapshot.SnapshotHeader;
 import dev.paxoskv.node.snapshot.SnapshotSink;
 import dev.paxoskv.node.snapshot.etcd.EtcdSnapshot;
+import dev.paxoskv.node.storage.EtcdDirectory;
+import dev.paxoskv.node.storage.StorageException;
 import java.io.BufferedInputStream;
 import java.io.IOException;
-import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.Objects;
 import java.util.Optional;
 
-/** A snapshot file that a command reads. Errors end the command with a message that names the file. */
+/**
+ * An open snapshot of PaxosKV or etcd, from a file, a pipe or a bucket. It may be encrypted, and compressed before or after
+ * that. Errors end the command with a message that names the file.
+ */
 final class SnapshotInput {
-    private static final int BUFFER_BYTES = 1 << 20;
+    private final SnapshotLocation file;
+    private final BufferedInputStream content;
 
-    private SnapshotInput() {}
+    /** Whether the location has exactly the bytes of the content. */
+    private final boolean plain;
 
-    /** Processes a snapshot of etcd. */
-    interface Use<T> {
-        T of(Path file) throws IOException;
+    private SnapshotInput(SnapshotLocation file, BufferedInputStream content, boolean plain) {
+        this.file = file;
+        this.content = content;
+        this.plain = plain;
     }
 
-    /** The file if it is a snapshot of etcd. Only local files can be one, and only without encryption. */
-    static Optional<Path> etcd(SnapshotLocation file, KeyRing keys) {
-        return file.path().filter(path -> {
-            try {
-                return keys.isEmpty() && EtcdSnapshot.isOne(path);
-            } catch (IOException _) {
-                return false;
-            }
-        });
+    interface Use {
+        void of(SnapshotInput input) throws IOException;
     }
 
-    /** Reads the snapshot to its end, and reports the progress. */
-    static SnapshotFile.Verified read(SnapshotLocation file, KeyRing keys, SnapshotSink sink, Console console) {
-        return use(file.toString(), () -> {
-            try (InputStream in = new BufferedInputStream(file.read(keys), BUFFER_BYTES)) {
-                return SnapshotFile.read(in, new SnapshotProgress(console, sink));
-            }
-        });
-    }
-
-    /** Opens the snapshot for a restore, and says how old it is. */
-    static void restore(SnapshotLocation file, KeyRing keys, RestoreOptions.Reader reader, Console console) {
-        use(file.toString(), () -> {
-            try (InputStream in = new BufferedInputStream(file.read(keys), BUFFER_BYTES)) {
-                reader.read(sink -> {
-                    SnapshotHeader header = use(
-                                    file.toString(), () -> SnapshotFile.read(in, new SnapshotProgress(console, sink)))
-                            .header();
-                    console.err()
-                            .println("the snapshot has revision " + header.revision() + ", and was taken at "
-                                    + Times.withAge(header.takenMillis()));
-                });
-                return file;
-            }
-        });
-    }
-
-    /** Says which snapshot a file is. This needs no key. */
-    static String describe(SnapshotLocation file) {
-        return use(file.toString(), () -> {
-            try (InputStream in = file.read(KeyRing.NONE)) {
-                SnapshotHeader header = SnapshotFile.header(in);
-                return "a snapshot of cluster " + header.genesis().cluster() + " at revision " + header.revision();
-            } catch (KeyMismatchException encrypted) {
-                if (encrypted.kind() != KeyMismatchException.Kind.OTHER_KEY) {
-                    throw new SnapshotException("this is not a snapshot of PaxosKV", encrypted);
-                }
-                return "an encrypted snapshot";
-            }
-        });
-    }
-
-    static <T> T use(Path file, Use<T> use) {
-        return use(file.toString(), () -> use.of(file));
-    }
-
-    /** Can fail with an {@link IOException}. */
-    private interface Step<T> {
-        T run() throws IOException;
-    }
-
-    private static <T> T use(String file, Step<T> step) {
+    /** Opens a snapshot for one pass. */
+    static void open(SnapshotLocation file, KeyRing keys, Use use) {
         try {
-            return step.run();
-        } catch (SnapshotException rejected) {
-            throw new CommandFailure(ExitCode.ERROR, file + ": " + rejected.getMessage());
-        } catch (NoSuchFileException _) {
-            throw new CommandFailure(ExitCode.ERROR, "no such file: " + file);
-        } catch (IOException e) {
-            throw new CommandFailure(ExitCode.ERROR, "cannot read " + file + ": " + Causes.of(e));
+            file.path().filter(Files::isDirectory).ifPresent(EtcdDirectory::reject);
+            try (BufferedInputStream stored = Unpacked.buffered(file.read());
+                    BufferedInputStream outer = Unpacked.of(stored);
+                    BufferedInputStream inner = Unpacked.of(Age.decrypt(keys, outer, SnapshotException::new))) {
+                use.of(new SnapshotInput(file, inner, keys.isEmpty() && outer.equals(stored)));
+            }
+        } catch (SnapshotException | IOException | StorageException e) {
+            throw failure(file, e);
         }
+    }
+
+    /** Says which snapshot of PaxosKV a file is, or fails if it may be or contain something else. This needs no key. */
+    static String describe(SnapshotLocation file) {
+        try (BufferedInputStream stored = Unpacked.buffered(file.read())) {
+            if (Unpacked.isZip(stored)) {
+                throw new SnapshotException("this is not a snapshot of PaxosKV, but a zip archive");
+            }
+            try (BufferedInputStream outer = Unpacked.of(stored)) {
+                if (EtcdSnapshot.isOne(outer)) {
+                    throw new SnapshotException("this is not a snapshot of PaxosKV, but data of etcd");
+                }
+                SnapshotHeader header = SnapshotFile.header(Age.decrypt(KeyRing.NONE, outer, SnapshotException::new));
+                return "a snapshot of cluster " + header.genesis().cluster() + " at revision " + header.revision();
+            }
+        } catch (KeyMismatchException encrypted) {
+            if (encrypted.kind() != KeyMismatchException.Kind.OTHER_KEY) {
+                throw failure(file, new SnapshotException("this is not a snapshot of PaxosKV", encrypted));
+            }
+            return "an encrypted snapshot";
+        } catch (SnapshotException | IOException e) {
+            throw failure(file, e);
+        }
+    }
+
+    boolean isEtcd() throws IOException {
+        return EtcdSnapshot.isOne(content);
+    }
+
+    /** Reads a snapshot of PaxosKV to its end, and reports the progress. */
+    SnapshotFile.Verified read(SnapshotSink sink, Console console) {
+        try {
+            return SnapshotFile.read(content, new SnapshotProgress(console, sink));
+        } catch (IOException e) {
+            throw failure(file, e);
+        }
+    }
+
+    /** Opens a snapshot of etcd, which the caller closes. Only a plain file needs no temporary copy. */
+    EtcdSnapshot etcd(WorkDirectory work, Console console) throws IOException {
+        Optional<Path> direct = file.path().filter(path -> plain && Files.isRegularFile(path));
+        try {
+            EtcdSnapshot etcd = direct.isPresent() ? EtcdSnapshot.open(direct.get()) : EtcdSnapshot.copyOf(content, work.path());
+            if (etcd.lacksChecksum()) {
+                console.err().println("warning: " + file + " is the database of a member of etcd, which can lack writes"
+                        + " that are only in its write-ahead log; prefer 'etcdctl snapshot save'");
+            }
+            return etcd;
+        } catch (UncheckedIOException e) {
+            throw new CommandFailure(
+                    ExitCode.ERROR,
+                    "cannot copy " + file + " to " + work.path() + ": " + Causes.of(Objects.requireNonNull(e.getCause()))
+                            + "; choose another directory with --work-dir");
+        }
+    }
+
+    private static CommandFailure failure(SnapshotLocation file, Exception cause) {
+        String message = switch (cause) {
+            case NoSuchFileException _ -> "no such file: " + file;
+            case IOException e -> "cannot read " + file + ": " + Causes.of(e);
+            case StorageException e -> String.valueOf(e.getMessage());
+            default -> file + ": " + cause.getMessage();
+        };
+        return new CommandFailure(ExitCode.ERROR, message);
     }
 }

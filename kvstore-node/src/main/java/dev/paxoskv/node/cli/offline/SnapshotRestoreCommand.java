@@ -2,8 +2,14 @@ package dev.paxoskv.node.cli.offline;
 
 import dev.paxoskv.node.cli.common.Console;
 import dev.paxoskv.node.cli.common.ExitCode;
+import dev.paxoskv.node.cli.common.WorkDirectory;
 import dev.paxoskv.node.cli.encryption.EncryptionOption;
+import dev.paxoskv.node.cli.encryption.KeyRing;
 import dev.paxoskv.node.cli.location.SnapshotLocation;
+import dev.paxoskv.node.input.Times;
+import dev.paxoskv.node.snapshot.SnapshotHeader;
+import dev.paxoskv.node.snapshot.etcd.EtcdSnapshot;
+import java.io.IOException;
 import java.util.Objects;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
@@ -36,6 +42,9 @@ public final class SnapshotRestoreCommand implements Callable<Integer> {
     private @Nullable SnapshotLocation file;
 
     @Mixin
+    private WorkDirectory work = new WorkDirectory();
+
+    @Mixin
     private EncryptionOption encryption = new EncryptionOption();
 
     @Mixin
@@ -48,11 +57,23 @@ public final class SnapshotRestoreCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         SnapshotLocation source = Objects.requireNonNull(file, "picocli sets it");
-        SnapshotInput.etcd(source, encryption.keys())
-                .ifPresentOrElse(
-                        etcd -> restore.runFromEtcd(console, etcd),
-                        () -> restore.run(
-                                console, reader -> SnapshotInput.restore(source, encryption.keys(), reader, console)));
+        KeyRing keys = encryption.keys();
+        restore.run(console, reader -> SnapshotInput.open(source, keys, input -> pass(input, reader)));
         return ExitCode.OK;
+    }
+
+    private void pass(SnapshotInput input, RestoreOptions.Reader reader) throws IOException {
+        if (input.isEtcd()) {
+            try (EtcdSnapshot etcd = input.etcd(work, console)) {
+                reader.readEtcd(etcd);
+            }
+            return;
+        }
+        reader.read(sink -> {
+            SnapshotHeader header = input.read(sink, console).header();
+            console.err()
+                    .println("the snapshot has revision " + header.revision() + ", and was taken at "
+                            + Times.withAge(header.takenMillis()));
+        });
     }
 }

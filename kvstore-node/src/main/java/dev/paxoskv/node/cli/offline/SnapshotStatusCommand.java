@@ -3,14 +3,14 @@ package dev.paxoskv.node.cli.offline;
 import dev.paxoskv.node.cli.common.Console;
 import dev.paxoskv.node.cli.common.ExitCode;
 import dev.paxoskv.node.cli.common.Output;
+import dev.paxoskv.node.cli.common.WorkDirectory;
 import dev.paxoskv.node.cli.encryption.EncryptionOption;
 import dev.paxoskv.node.cli.location.SnapshotLocation;
 import dev.paxoskv.node.cli.snapshot.SnapshotReport;
 import dev.paxoskv.node.snapshot.SnapshotSink;
 import dev.paxoskv.node.snapshot.etcd.EtcdSnapshot;
-import java.nio.file.Path;
+import java.io.IOException;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -33,6 +33,9 @@ public final class SnapshotStatusCommand implements Callable<Integer> {
     private @Nullable SnapshotLocation file;
 
     @Mixin
+    private WorkDirectory work = new WorkDirectory();
+
+    @Mixin
     private EncryptionOption encryption = new EncryptionOption();
 
     @Mixin
@@ -45,13 +48,17 @@ public final class SnapshotStatusCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         SnapshotLocation source = Objects.requireNonNull(file, "picocli sets it");
-        Optional<Path> etcd = SnapshotInput.etcd(source, encryption.keys());
-        if (etcd.isPresent()) {
-            new EtcdReport(SnapshotInput.use(etcd.get(), EtcdSnapshot::check)).print(console, output);
-        } else {
-            new SnapshotReport(SnapshotInput.read(source, encryption.keys(), SnapshotSink.NONE, console))
-                    .print(console, output);
-        }
+        SnapshotInput.open(source, encryption.keys(), this::print);
         return ExitCode.OK;
+    }
+
+    private void print(SnapshotInput input) throws IOException {
+        if (input.isEtcd()) {
+            try (EtcdSnapshot etcd = input.etcd(work, console)) {
+                new EtcdReport(etcd.check()).print(console, output);
+            }
+        } else {
+            new SnapshotReport(input.read(SnapshotSink.NONE, console)).print(console, output);
+        }
     }
 }

@@ -29,9 +29,14 @@ final class BoltFile {
     private static final int FORMAT_AT = MAGIC_AT + 4;
     private static final int PAGE_BYTES_AT = MAGIC_AT + 8;
     private static final int ROOT_AT = MAGIC_AT + 16;
+    private static final int PAGES_AT = MAGIC_AT + 40;
     private static final int TRANSACTION_AT = MAGIC_AT + 48;
     private static final int CHECKSUM_AT = MAGIC_AT + 56;
     static final int META_BYTES = CHECKSUM_AT + Long.BYTES;
+
+    /** The first bytes of a file, which contain both of its descriptions. */
+    static final int START_BYTES = MOST_PAGE_BYTES + META_BYTES;
+
     private static final int OVERFLOW_AT = 12;
 
     /** A bucket's value: the number of its first page and a counter. Behind them stands the page itself if that is 0. */
@@ -49,9 +54,10 @@ final class BoltFile {
         root = meta.getLong(ROOT_AT);
     }
 
-    /** Whether a file begins as a bbolt file does. */
-    static boolean isOne(FileChannel channel) throws IOException {
-        return newestMeta(channel) != null;
+    /** Returns the size of the pages that a file with these first bytes uses; -1 if it is no bbolt file. */
+    static long usedBytes(byte[] start) {
+        ByteBuffer meta = newestMeta(start);
+        return meta == null ? -1 : Math.clamp(meta.getLong(PAGES_AT), 0, 1L << 40) * meta.getInt(PAGE_BYTES_AT);
     }
 
     /**
@@ -60,7 +66,8 @@ final class BoltFile {
      * @throws SnapshotException if it does not begin as a bbolt file
      */
     static BoltFile open(FileChannel channel) throws IOException {
-        ByteBuffer meta = newestMeta(channel);
+        ByteBuffer start = ByteBuffer.allocate((int) Math.min(START_BYTES, channel.size()));
+        ByteBuffer meta = read(channel, start, 0) ? newestMeta(start.array()) : null;
         if (meta == null) {
             throw damaged("its first two pages are invalid");
         }
@@ -68,22 +75,25 @@ final class BoltFile {
     }
 
     /** The valid one of the first two pages with the later transaction; null if none is valid. */
-    private static @Nullable ByteBuffer newestMeta(FileChannel channel) throws IOException {
-        ByteBuffer newest = meta(channel, 0);
+    private static @Nullable ByteBuffer newestMeta(byte[] start) {
+        ByteBuffer newest = meta(start, 0);
         if (newest != null) {
-            ByteBuffer second = meta(channel, newest.getInt(PAGE_BYTES_AT));
+            ByteBuffer second = meta(start, newest.getInt(PAGE_BYTES_AT));
             return second != null && second.getLong(TRANSACTION_AT) > newest.getLong(TRANSACTION_AT) ? second : newest;
         }
         for (int at = LEAST_PAGE_BYTES; at <= MOST_PAGE_BYTES && newest == null; at *= 2) {
-            newest = meta(channel, at);
+            newest = meta(start, at);
         }
         return newest;
     }
 
-    private static @Nullable ByteBuffer meta(FileChannel channel, long position) throws IOException {
-        ByteBuffer meta = ByteBuffer.allocate(META_BYTES).order(ByteOrder.LITTLE_ENDIAN);
-        if (!read(channel, meta, position)
-                || meta.getInt(MAGIC_AT) != MAGIC
+    private static @Nullable ByteBuffer meta(byte[] start, int position) {
+        if (position + META_BYTES > start.length) {
+            return null;
+        }
+        ByteBuffer meta = ByteBuffer.wrap(Arrays.copyOfRange(start, position, position + META_BYTES))
+                .order(ByteOrder.LITTLE_ENDIAN);
+        if (meta.getInt(MAGIC_AT) != MAGIC
                 || meta.getInt(FORMAT_AT) != FORMAT
                 || meta.getLong(CHECKSUM_AT) != checksum(meta.array())) {
             return null;

@@ -6,8 +6,12 @@ import dev.paxoskv.node.statemachine.command.Limits;
 import dev.paxoskv.node.statemachine.store.Keys;
 import dev.paxoskv.node.statemachine.store.StateSink;
 import dev.paxoskv.node.statemachine.store.Version;
+import java.io.BufferedInputStream;
 import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.TreeMap;
 import java.util.stream.LongStream;
@@ -23,6 +27,9 @@ import org.jspecify.annotations.Nullable;
 public final class EtcdSnapshot implements AutoCloseable {
     /** The most bytes of the values of one revision. A request to etcd can only write a few MiB. */
     private static final long MAX_REVISION_BYTES = 64 << 20;
+
+    /** etcd grows its file ahead of the pages that it uses, by at most a step of its memory map. */
+    private static final long MOST_UNUSED_BYTES = (1L << 30) + (32 << 20);
 
     private static final StateSink NOTHING = new StateSink() {
         @Override
@@ -42,10 +49,62 @@ public final class EtcdSnapshot implements AutoCloseable {
         sha256 = Checksum.verify(channel);
     }
 
-    /** Whether a file is a snapshot of etcd, judged by its first bytes. */
-    public static boolean isOne(Path path) throws IOException {
-        try (FileChannel channel = FileChannel.open(path)) {
-            return BoltFile.isOne(channel);
+    /** Whether a stream is a snapshot of etcd, judged by its first bytes, which stay unread. */
+    public static boolean isOne(BufferedInputStream in) throws IOException {
+        return usedBytes(in) >= 0;
+    }
+
+    private static long usedBytes(BufferedInputStream in) throws IOException {
+        in.mark(BoltFile.START_BYTES);
+        byte[] start = in.readNBytes(BoltFile.START_BYTES);
+        in.reset();
+        return BoltFile.usedBytes(start);
+    }
+
+    /**
+     * Opens a private copy of a stream, because the pages are not read in their order. The copy ends with the process at the
+     * latest.
+     *
+     * @throws SnapshotException if it is damaged
+     * @throws UncheckedIOException if the copy cannot be written in the directory
+     */
+    public static EtcdSnapshot copyOf(BufferedInputStream in, Path directory) throws IOException {
+        long used = usedBytes(in);
+        FileChannel copy = create(directory, used);
+        try {
+            byte[] part = new byte[BoltFile.START_BYTES];
+            for (int length = in.read(part); length >= 0; length = in.read(part)) {
+                append(copy, ByteBuffer.wrap(part, 0, length));
+                if (copy.position() > used + MOST_UNUSED_BYTES) {
+                    throw BoltFile.damaged("it is far longer than its pages of " + used + " bytes");
+                }
+            }
+            return new EtcdSnapshot(copy);
+        } catch (IOException | RuntimeException failed) {
+            copy.close();
+            throw failed;
+        }
+    }
+
+    private static FileChannel create(Path directory, long bytes) {
+        try {
+            long free = Files.createDirectories(directory).toFile().getUsableSpace();
+            if (free < bytes) {
+                throw new IOException("it needs " + bytes + " bytes, but only " + free + " are free");
+            }
+            return ScratchFile.create(directory);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private static void append(FileChannel copy, ByteBuffer part) {
+        try {
+            while (part.hasRemaining()) {
+                copy.write(part);
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
     }
 
@@ -69,10 +128,13 @@ public final class EtcdSnapshot implements AutoCloseable {
      *
      * @throws SnapshotException if it is damaged, or if it exceeds a limit
      */
-    public static EtcdSummary check(Path path) throws IOException {
-        try (EtcdSnapshot snapshot = open(path)) {
-            return snapshot.readInto(NOTHING, Limits.DEFAULT, 1);
-        }
+    public EtcdSummary check() throws IOException {
+        return readInto(NOTHING, Limits.DEFAULT, 1);
+    }
+
+    /** Whether it is a copy of a member's database, and not what a client has saved. */
+    public boolean lacksChecksum() {
+        return sha256 == null;
     }
 
     /**

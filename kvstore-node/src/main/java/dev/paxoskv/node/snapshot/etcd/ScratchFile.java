@@ -29,8 +29,12 @@ final class ScratchFile implements Closeable {
     private final DataOutputStream out;
 
     ScratchFile(Path directory) throws IOException {
-        channel = FileChannel.open(Files.createTempFile(directory, "paxoskv-", ".tmp"), READ, WRITE, DELETE_ON_CLOSE);
+        channel = create(directory);
         out = new DataOutputStream(new BufferedOutputStream(Channels.newOutputStream(channel), WRITE_BUFFER_BYTES));
+    }
+
+    static FileChannel create(Path directory) throws IOException {
+        return FileChannel.open(Files.createTempFile(directory, "paxoskv-", ".tmp"), READ, WRITE, DELETE_ON_CLOSE);
     }
 
     /** Appends to the file. */

@@ -8,7 +8,6 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.paxoskv.node.api.LocalKeyValueService;
 import dev.paxoskv.node.cli.CommandLineRun;
 import dev.paxoskv.node.cli.common.ExitCode;
-import dev.paxoskv.node.snapshot.etcd.EtcdSnapshot;
 import dev.paxoskv.node.snapshot.etcd.EtcdSnapshots;
 import dev.paxoskv.node.snapshot.etcd.Exports;
 import dev.paxoskv.node.statemachine.command.Operation;
@@ -59,7 +58,7 @@ class SnapshotExportCommandTest {
         JsonNode json = new ObjectMapper().readTree(run.text());
         assertThat(json.path("revision").asText()).isEqualTo("2");
         assertThat(json.path("sha256").asText())
-                .isEqualTo(EtcdSnapshot.check(out()).sha256());
+                .isEqualTo(EtcdSnapshots.check(out()).sha256());
         assertThat(json.path("lost_passwords").toString()).isEqualTo("[\"root\"]");
         assertThat(run.errors()).contains("these users: root.", "--root-password-file", "omitted quotas: 1");
         assertThat(directory.toFile().list()).containsExactlyInAnyOrder("backup", "out");

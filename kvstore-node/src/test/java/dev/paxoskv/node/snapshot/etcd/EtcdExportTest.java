@@ -52,7 +52,7 @@ class EtcdExportTest {
 
         EtcdExport.Result result = export();
 
-        assertThat(result.summary()).isEqualTo(EtcdSnapshot.check(file()));
+        assertThat(result.summary()).isEqualTo(EtcdSnapshots.check(file()));
         assertSame(
                 store.read(Consistency.STALE).join(), Exports.imported(file()).view());
         assertThat(directory.toFile().list()).containsExactly("export.db");

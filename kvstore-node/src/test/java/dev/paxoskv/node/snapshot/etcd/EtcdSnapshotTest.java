@@ -33,8 +33,8 @@ class EtcdSnapshotTest {
     @ValueSource(strings = {"3.5", "3.6", "3.7"})
     void summaryDescribesFile(String version) throws IOException {
         Path file = EtcdSnapshots.in(directory, version);
-        assertThat(EtcdSnapshot.isOne(file)).isTrue();
-        EtcdSummary summary = EtcdSnapshot.check(file);
+        assertThat(EtcdSnapshots.isOne(file)).isTrue();
+        EtcdSummary summary = EtcdSnapshots.check(file);
         assertThat(summary.revision()).isEqualTo(13);
         assertThat(summary.compactRevision()).isEqualTo(4);
         assertThat(summary.leases()).isEqualTo(1);
@@ -48,8 +48,8 @@ class EtcdSnapshotTest {
     void copyOfDatabaseHasNoChecksum() throws IOException {
         byte[] bytes = EtcdSnapshots.bytes();
         Path file = write(Arrays.copyOf(bytes, bytes.length - SHA256_BYTES));
-        assertThat(EtcdSnapshot.check(file).sha256()).isNull();
-        assertThat(EtcdSnapshot.check(file).revision()).isEqualTo(13);
+        assertThat(EtcdSnapshots.check(file).sha256()).isNull();
+        assertThat(EtcdSnapshots.check(file).revision()).isEqualTo(13);
     }
 
     @Test
@@ -58,8 +58,8 @@ class EtcdSnapshotTest {
         byte[] copy = Arrays.copyOf(bytes, bytes.length - SHA256_BYTES);
         copy[40]++;
         Path file = write(copy);
-        assertThat(EtcdSnapshot.isOne(file)).isTrue();
-        assertThat(EtcdSnapshot.check(file).revision()).isEqualTo(13);
+        assertThat(EtcdSnapshots.isOne(file)).isTrue();
+        assertThat(EtcdSnapshots.check(file).revision()).isEqualTo(13);
     }
 
     /**
@@ -68,8 +68,8 @@ class EtcdSnapshotTest {
      */
     @Test
     void revisionMarkerRaisesRevisionAndIsNoKey() throws IOException {
-        EtcdSummary plain = EtcdSnapshot.check(EtcdSnapshots.in(directory));
-        EtcdSummary bumped = EtcdSnapshot.check(EtcdSnapshots.in(directory, "3.7-bumped"));
+        EtcdSummary plain = EtcdSnapshots.check(EtcdSnapshots.in(directory));
+        EtcdSummary bumped = EtcdSnapshots.check(EtcdSnapshots.in(directory, "3.7-bumped"));
         assertThat(bumped.revision()).isEqualTo(1013);
         assertThat(bumped.compactRevision()).isEqualTo(1013);
         assertThat(bumped.versions()).isEqualTo(plain.versions());
@@ -126,8 +126,8 @@ class EtcdSnapshotTest {
 
     @Test
     void otherFilesAreNotRecognized() throws IOException {
-        assertThat(EtcdSnapshot.isOne(write(new byte[0]))).isFalse();
-        assertThat(EtcdSnapshot.isOne(write(new byte[100_000]))).isFalse();
+        assertThat(EtcdSnapshots.isOne(write(new byte[0]))).isFalse();
+        assertThat(EtcdSnapshots.isOne(write(new byte[100_000]))).isFalse();
     }
 
     @Test
@@ -135,11 +135,11 @@ class EtcdSnapshotTest {
         byte[] bytes = EtcdSnapshots.bytes();
         bytes[bytes.length / 2]++;
         Path file = write(bytes);
-        assertThatThrownBy(() -> EtcdSnapshot.check(file))
+        assertThatThrownBy(() -> EtcdSnapshots.check(file))
                 .isInstanceOf(SnapshotException.class)
                 .hasMessageContaining("SHA-256");
         Path half = write(Arrays.copyOf(bytes, bytes.length / 2 + 1));
-        assertThatThrownBy(() -> EtcdSnapshot.check(half))
+        assertThatThrownBy(() -> EtcdSnapshots.check(half))
                 .isInstanceOf(SnapshotException.class)
                 .hasMessageContaining("size");
     }
@@ -160,7 +160,7 @@ class EtcdSnapshotTest {
             int page = random.nextInt(damaged.length / 4096);
             damaged[page * 4096 + random.nextInt(64)] ^= (byte) (1 << random.nextInt(8));
             try {
-                EtcdSnapshot.check(write(damaged));
+                EtcdSnapshots.check(write(damaged));
             } catch (SnapshotException expected) {
                 rejected++;
             }

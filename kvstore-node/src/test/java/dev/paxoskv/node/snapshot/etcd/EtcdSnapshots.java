@@ -1,5 +1,6 @@
 package dev.paxoskv.node.snapshot.etcd;
 
+import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -21,6 +22,18 @@ public final class EtcdSnapshots {
         try (InputStream in = Objects.requireNonNull(EtcdSnapshots.class.getResourceAsStream(name), name);
                 GZIPInputStream unpacked = new GZIPInputStream(in)) {
             return unpacked.readAllBytes();
+        }
+    }
+
+    public static EtcdSummary check(Path file) throws IOException {
+        try (EtcdSnapshot snapshot = EtcdSnapshot.open(file)) {
+            return snapshot.check();
+        }
+    }
+
+    static boolean isOne(Path file) throws IOException {
+        try (BufferedInputStream in = new BufferedInputStream(Files.newInputStream(file))) {
+            return EtcdSnapshot.isOne(in);
         }
     }
 

@@ -26,7 +26,7 @@ public final class EtcdTargets {
                     "etcd snapshot",
                     List.of(Arrays.copyOf(snapshot, snapshot.length - SHA256_BYTES)),
                     Set.of(SnapshotException.class),
-                    input -> EtcdSnapshot.check(Files.write(file, input))));
+                    input -> EtcdSnapshots.check(Files.write(file, input))));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -1,10 +1,10 @@
-package dev.paxoskv.node.cli.archive;
+package dev.paxoskv.node.cli.common;
 
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** The option of the commands that replay an archive. */
+/** The option of the commands that replay an archive or unpack a snapshot. */
 @SuppressWarnings("unused") // picocli sets the field
 public final class WorkDirectory {
     @Option(
