@@ -127,7 +127,7 @@ public final class EndpointOptions {
 
     private SSLSocketFactory renewed(SSLSocketFactory previous) {
         try {
-            return tls.canReadAgain(settings()) ? tls.read(settings()).context().getSocketFactory() : previous;
+            return tls.read(settings()).context().getSocketFactory();
         } catch (CommandFailure unreadable) {
             return previous; // a file is being replaced
         }

@@ -2,7 +2,6 @@ package dev.paxoskv.node.cli.common;
 
 import dev.paxoskv.client.internal.tls.TlsException;
 import dev.paxoskv.node.tls.ClientTls;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
@@ -71,18 +70,6 @@ public final class TlsClientOptions {
         } catch (TlsException unusable) {
             throw new CommandFailure(ExitCode.USAGE, "cannot use TLS: " + unusable.getMessage());
         }
-    }
-
-    /** Returns false if a file is missing, or is a pipe, which would be empty or block. */
-    public boolean canReadAgain(Settings settings) {
-        return canReadAgain(authorities, settings, "cacert")
-                && canReadAgain(certificate, settings, "cert")
-                && canReadAgain(key, settings, "key");
-    }
-
-    private static boolean canReadAgain(@Nullable Path option, Settings settings, String name) {
-        Path file = option != null ? option : path(settings, name);
-        return file == null || Files.isRegularFile(file);
     }
 
     private static @Nullable Path path(Settings settings, String name) {

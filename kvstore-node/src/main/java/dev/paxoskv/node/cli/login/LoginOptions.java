@@ -56,6 +56,9 @@ public final class LoginOptions {
 
     private String lastToken = "";
 
+    /** The shell that reads the token for all its commands. */
+    private @Nullable LoginOptions tokenReader;
+
     public LoginOptions() {
         this(prompt -> PasswordPrompt.ask(prompt, "--password-file FILE or PAXOSKV_PASSWORD"));
     }
@@ -78,6 +81,7 @@ public final class LoginOptions {
         user = shell.user;
         token = shell.token;
         tokenFile = shell.tokenFile;
+        tokenReader = tokenFile == null ? null : shell;
         if (password == null && passwordFile == null) {
             known = shell.known;
         }
@@ -92,7 +96,8 @@ public final class LoginOptions {
         String file = tokenFile(settings);
         if (file != null) {
             TextInput input = new TextInput(console != null ? console : Console.ofProcess(), file);
-            return (sender, request) -> sender.send(request.authorized("Bearer " + tokenIn(input)));
+            LoginOptions reader = tokenReader != null ? tokenReader : this;
+            return (sender, request) -> sender.send(request.authorized("Bearer " + reader.tokenIn(input)));
         }
         UserPassword credentials = passwordLogin(settings);
         return credentials == null ? Login.NONE : credentials.login(settings::warn);

@@ -1,5 +1,6 @@
 package dev.paxoskv.client.internal.input;
 
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.Reader;
@@ -46,9 +47,11 @@ public final class TextReader extends Reader {
         return new TextReader(Files.newInputStream(file), file.toString());
     }
 
-    /** Reads a whole file of at most {@code maxChars} characters. */
+    /** Reads a whole file of at most {@code maxChars} characters. A pipe is {@linkplain SmallFiles read once}. */
     public static String readString(Path file, int maxChars) throws IOException {
-        try (TextReader reader = open(file)) {
+        // a character takes at most four bytes, also as CR LF in UTF-16
+        byte[] start = SmallFiles.read(file, (int) Math.min(Integer.MAX_VALUE, 4L * maxChars + 16));
+        try (TextReader reader = new TextReader(new ByteArrayInputStream(start), file.toString())) {
             return reader.readRest(maxChars);
         }
     }

@@ -1,12 +1,11 @@
 package dev.paxoskv.client.internal.tls;
 
+import dev.paxoskv.client.internal.input.SmallFiles;
 import dev.paxoskv.client.internal.input.TextReader;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.AccessDeniedException;
-import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -235,8 +234,8 @@ public final class Pem {
     }
 
     private static byte[] start(Path file) throws TlsException {
-        try (InputStream in = Files.newInputStream(file)) {
-            return in.readNBytes(MAX_BYTES + 1);
+        try {
+            return SmallFiles.read(file, MAX_BYTES + 1);
         } catch (NoSuchFileException missing) {
             throw new TlsException(file + " does not exist");
         } catch (AccessDeniedException denied) {
