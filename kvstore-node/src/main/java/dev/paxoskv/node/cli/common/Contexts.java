@@ -55,11 +55,15 @@ public final class Contexts {
     public List<String> names() {
         Set<String> names = new TreeSet<>();
         for (String key : read().stringPropertyNames()) {
-            if (key.startsWith(PREFIX) && key.lastIndexOf('.') > PREFIX.length()) {
+            if (isOfContext(key)) {
                 names.add(key.substring(PREFIX.length(), key.lastIndexOf('.')));
             }
         }
         return List.copyOf(names);
+    }
+
+    private static boolean isOfContext(String key) {
+        return key.startsWith(PREFIX) && key.lastIndexOf('.') > PREFIX.length();
     }
 
     /** Returns the name of the current context, or null if there is none. */
@@ -83,11 +87,21 @@ public final class Contexts {
         return settings;
     }
 
+    /** Warns of each line of the file that is ignored. */
+    public void check(Console console) {
+        Set<String> warnings = new TreeSet<>();
+        var _ = usableCurrent((_, message) -> warnings.add(message));
+        for (String name : names()) {
+            var _ = usableSettings(name, (_, message) -> warnings.add(message));
+        }
+        warnings.forEach(warning -> console.err().println("paxoskv: warning: " + warning));
+    }
+
     /** Returns the current context for a connection, or null. Reports the name of each ignored line, and a message. */
     @Nullable String usableCurrent(BiConsumer<String, String> ignored) {
         Properties all = read();
         for (String key : all.stringPropertyNames()) {
-            if (!key.equals(CURRENT) && !key.startsWith(PREFIX)) {
+            if (!key.equals(CURRENT) && !isOfContext(key)) {
                 ignored.accept(key, file + ": unknown setting " + key + "; expected current or context.NAME.SETTING");
             }
         }

@@ -43,6 +43,7 @@ public final class ContextCommand {
             })
     int use(@Parameters(paramLabel = "CONTEXT", description = "The name of the context.") String name) {
         Contexts.ofUser().use(name);
+        Contexts.ofUser().check(console);
         console.out().println("the current context is " + name);
         return ExitCode.OK;
     }

@@ -37,6 +37,7 @@ public final class ContextListCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
+        contexts.check(console);
         output.print(console, table(), this::json);
         return ExitCode.OK;
     }

@@ -94,6 +94,7 @@ public final class ContextSetCommand implements Callable<Integer> {
         Contexts contexts = Contexts.ofUser();
         contexts.set(name, settings);
         console.out().println("saved context " + name + (name.equals(contexts.current()) ? " (current)" : ""));
+        Contexts.ofUser().check(console);
         return ExitCode.OK;
     }
 
