@@ -171,7 +171,9 @@ public final class Exchange {
     }
 
     void readBody(int limit, Consumer<byte[]> next, Consumer<Problem> rejected) {
-        new BodyReader(routing, scope, limit, budget, next, rejected).begin();
+        // the token API, which alone has errors as text, promises to store a body unchanged
+        Consumer<byte[]> whole = textErrors ? next : body -> next.accept(ContentCoding.decode(request(), body, limit));
+        new BodyReader(routing, scope, limit, budget, whole, rejected).begin();
     }
 
     /** Continues with the value of a future, on the event loop. A failure of either fails the request. */
