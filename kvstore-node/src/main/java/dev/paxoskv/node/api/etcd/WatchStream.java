@@ -15,10 +15,12 @@ import io.grpc.Status;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.SequencedSet;
+import java.util.Set;
 
 /**
  * A stream of etcd's service {@code Watch} with all its watchers. Runs on the event loop of the connection.
@@ -51,6 +53,9 @@ final class WatchStream implements StreamObserver<WatchRequest>, Subscription.Cl
 
     /** The ids of the last watchers that the node has canceled. As in etcd, they stay in use until the client cancels too. */
     private final SequencedSet<Long> ended = new LinkedHashSet<>();
+
+    /** The ids with a notification that is not sent yet. They get no further one, or these would pile up for a slow client. */
+    private final Set<Long> notified = new HashSet<>();
 
     private long nextId;
     private int unanswered;
@@ -191,6 +196,7 @@ final class WatchStream implements StreamObserver<WatchRequest>, Subscription.Cl
     private void forget(Watcher watcher) {
         watchers.remove(watcher.id());
         quiet.remove(watcher);
+        notified.remove(watcher.id());
         scope.giveBack(count, 1);
     }
 
@@ -216,7 +222,7 @@ final class WatchStream implements StreamObserver<WatchRequest>, Subscription.Cl
 
     private void reportToQuiet() {
         quiet.replaceAll((watcher, wasQuiet) -> {
-            if (wasQuiet) {
+            if (wasQuiet && notified.add(watcher.id())) {
                 subscription.report(List.of(watcher), watcher.id());
             }
             return true;
@@ -279,7 +285,7 @@ final class WatchStream implements StreamObserver<WatchRequest>, Subscription.Cl
         if (revision > 0) {
             observer.onNext(response(revision, id).build());
         }
-        if (id == NO_ID) {
+        if (!notified.remove(id) && id == NO_ID) {
             answered();
         }
     }
