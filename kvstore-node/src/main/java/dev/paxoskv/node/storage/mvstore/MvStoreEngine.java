@@ -1,5 +1,6 @@
 package dev.paxoskv.node.storage.mvstore;
 
+import dev.paxoskv.node.storage.EtcdDirectory;
 import dev.paxoskv.node.storage.HeldDirectory;
 import dev.paxoskv.node.storage.NodeStorage;
 import dev.paxoskv.node.storage.OfflineLog;
@@ -61,6 +62,7 @@ public final class MvStoreEngine implements StorageEngine {
     }
 
     private static DirectoryLock lock(Path directory) {
+        EtcdDirectory.reject(directory);
         try {
             PrivateFiles.createDirectories(directory);
         } catch (IOException e) {
@@ -74,6 +76,7 @@ public final class MvStoreEngine implements StorageEngine {
 
     @Override
     public OfflineLog openOffline(Path directory) {
+        EtcdDirectory.reject(directory);
         DirectoryLock lock = DirectoryLock.shared(directory);
         return DataDirectory.openOffline(new DirectoryDisk(directory.toAbsolutePath()), lock);
     }
