@@ -184,7 +184,7 @@ final class MaintenanceService extends MaintenanceGrpc.MaintenanceImplBase {
         StatusResponse.Builder response = StatusResponse.newBuilder()
                 .setHeader(Headers.of(status, status.revision()))
                 .setVersion(EtcdProbe.API_VERSION)
-                .setDbSize(status.storedBytes())
+                .setDbSize(usedBytes(status))
                 .setLeader(status.leader().member().value())
                 .setRaftIndex(status.commitIndex())
                 .setRaftTerm(status.promised().round())
@@ -200,7 +200,10 @@ final class MaintenanceService extends MaintenanceGrpc.MaintenanceImplBase {
         return response.addAllErrors(Alarms.texts(status.space())).build();
     }
 
-    /** The size of the data, or of the directory until the data was measured. */
+    /**
+     * The size of the data, or of the directory until the data was measured. It is both sizes of the status: tools compare
+     * the first with the quota, and expect {@code Defragment} to free the difference.
+     */
     private static long usedBytes(NodeStatus status) {
         return status.space().usedBytes() > 0 ? status.space().usedBytes() : status.storedBytes();
     }

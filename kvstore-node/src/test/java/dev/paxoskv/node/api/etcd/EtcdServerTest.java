@@ -174,6 +174,7 @@ class EtcdServerTest {
         UnknownFieldSet fields = connection.status().getUnknownFields();
         assertThat(fields.getField(8).getLengthDelimitedList())
                 .containsExactly(ByteString.copyFromUtf8("memberID:18446744073709551615 alarm:NOSPACE"));
+        assertThat(connection.status().getDbSize()).as("nothing to defragment").isEqualTo(20);
         assertThat(fields.getField(9).getVarintList()).containsExactly(20L);
         assertThat(fields.getField(12).getVarintList()).containsExactly(30L);
     }
