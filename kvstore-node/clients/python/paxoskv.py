@@ -102,6 +102,18 @@ _WRONG_PORT = "use the HTTP port of a PaxosKV node (4000 by default), not its gR
 _RENEWALS: WeakKeyDictionary[ssl.SSLContext, Callable[[], ssl.SSLContext | None]] = WeakKeyDictionary()
 
 
+class _AbsoluteConnection(http.client.HTTPSConnection):
+    """Resolves a name with its final dot, but omits the dot in TLS, where it is invalid."""
+
+    def __init__(self, host: str, port: int, timeout: float | None, context: ssl.SSLContext | None) -> None:
+        self._tls = context or ssl.create_default_context()
+        super().__init__(host, port, timeout=timeout, context=self._tls)
+
+    def connect(self) -> None:
+        http.client.HTTPConnection.connect(self)
+        self.sock = self._tls.wrap_socket(self.sock, server_hostname=self.host[:-1])
+
+
 class _Endpoint:
     """The address of one node. `url` has no user name or password: they are in `login`."""
 
@@ -137,7 +149,8 @@ class _Endpoint:
         if self._secure:
             if context is not None and context in _RENEWALS:
                 context = _RENEWALS[context]() or context
-            connection = http.client.HTTPSConnection(self._host, self._port, timeout=timeout, context=context)
+            secure = _AbsoluteConnection if self._host.endswith(".") else http.client.HTTPSConnection
+            connection = secure(self._host, self._port, timeout=timeout, context=context)
         else:
             connection = http.client.HTTPConnection(self._host, self._port, timeout=timeout)
         try:

@@ -35,6 +35,14 @@ class EndpointTest(WithAnswers):
         client = Client("a:1,http://b:2", ssl_context=ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT))
         self.assertEqual(["https://a:1", "http://b:2"], client.endpoints)
 
+    def test_an_absolute_name_keeps_its_dot_only_for_dns(self) -> None:
+        context = mock.Mock()
+        context.wrap_socket.side_effect = ssl.SSLError("rejected")
+        with mock.patch("socket.create_connection") as connect, self.assertRaises(Unavailable):
+            Client("https://localhost.:1", ssl_context=context).get("k")
+        self.assertEqual(("localhost.", 1), connect.call_args.args[0])
+        self.assertEqual("localhost", context.wrap_socket.call_args.kwargs["server_hostname"])
+
     def test_invalid_forms(self) -> None:
         for url in ("a:70000", "::1:4000", "http:/a:1", "unix:///a", "http://[a", "a:1/api/v1/kv", "u:secret@a:x"):
             with self.subTest(url), self.assertRaisesRegex(ValueError, "invalid endpoint") as caught:
