@@ -5,6 +5,7 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -16,11 +17,11 @@ final class EtcdProcess implements AutoCloseable {
     final int port;
     private final Process process;
 
-    EtcdProcess(Path binary, Path directory) throws IOException {
+    EtcdProcess(Path binary, Path directory, String... flags) throws IOException {
         port = freePort();
         String client = "http://127.0.0.1:" + port;
         String peer = "http://127.0.0.1:" + freePort();
-        process = new ProcessBuilder(
+        ProcessBuilder command = new ProcessBuilder(
                         binary.toString(),
                         "--data-dir=" + directory.resolve("etcd"),
                         "--name=only",
@@ -30,8 +31,9 @@ final class EtcdProcess implements AutoCloseable {
                         "--initial-advertise-peer-urls=" + peer,
                         "--initial-cluster=only=" + peer)
                 .redirectErrorStream(true)
-                .redirectOutput(directory.resolve("etcd.log").toFile())
-                .start();
+                .redirectOutput(directory.resolve("etcd.log").toFile());
+        command.command().addAll(List.of(flags));
+        process = command.start();
     }
 
     /** Finds the program by the system property {@code etcd.binary}, by {@code ETCD_BINARY}, or in the {@code PATH}. */

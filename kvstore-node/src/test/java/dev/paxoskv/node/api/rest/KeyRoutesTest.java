@@ -14,11 +14,15 @@ import io.quarkus.test.junit.QuarkusTest;
 import io.quarkus.test.junit.TestProfile;
 import io.restassured.response.Response;
 import io.vertx.core.json.JsonObject;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.util.List;
 import java.util.Map;
+import java.util.zip.DeflaterOutputStream;
+import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -30,6 +34,39 @@ import org.junit.jupiter.params.provider.ValueSource;
 class KeyRoutesTest extends HttpTestBase {
 
     private static final String KV = "/api/v1/kv/";
+
+    @Test
+    void aCompressedBodyIsDecodedOrStoredAsSentWithAWarning() throws IOException {
+        byte[] hello = "hello".getBytes(ISO_8859_1);
+        ByteArrayOutputStream deflated = new ByteArrayOutputStream();
+        try (OutputStream out = new DeflaterOutputStream(deflated)) {
+            out.write(hello);
+        }
+        assertStored("GZIP", gzip(hello), hello, false);
+        assertStored("deflate", deflated.toByteArray(), hello, false);
+        assertStored("identity", gzip(hello), gzip(hello), false);
+        assertStored("gzip", hello, hello, true);
+        assertStored("utf-8", hello, hello, true);
+        byte[] tooLarge = gzip(new byte[2 << 20]);
+        assertStored("gzip", tooLarge, tooLarge, true);
+        request().header("Content-Encoding", "gzip").contentType("application/json")
+                .body(gzip("{\"ttl\": 30}".getBytes(ISO_8859_1))).post("/api/v1/leases").then().statusCode(201);
+    }
+
+    private void assertStored(String coding, byte[] sent, byte[] value, boolean warns) {
+        Response put = request().header("Content-Encoding", coding).body(sent).put(KV + "a");
+        assertThat(put.statusCode()).isIn(200, 201);
+        assertThat(put.headers().hasHeaderWithName("Warning")).isEqualTo(warns);
+        assertThat(request().get(KV + "a").asByteArray()).isEqualTo(value);
+    }
+
+    private static byte[] gzip(byte[] content) throws IOException {
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        try (OutputStream out = new GZIPOutputStream(bytes)) {
+            out.write(content);
+        }
+        return bytes.toByteArray();
+    }
 
     @Test
     void aKeyIsWrittenReadAndDeleted() {

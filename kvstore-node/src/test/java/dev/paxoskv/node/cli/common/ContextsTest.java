@@ -1,8 +1,13 @@
 package dev.paxoskv.node.cli.common;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -22,6 +27,17 @@ class ContextsTest {
     void open() {
         file = directory.resolve("new/contexts.properties");
         contexts = new Contexts(file);
+    }
+
+    @Test
+    void warnsOfIgnoredLinesOfAllContexts(@TempDir Path other) throws IOException {
+        Path file = Files.writeString(other.resolve("contexts"), "context.a.user=x\ncontext.b.endpoint=x\ncontext.timeout=1\n");
+        ByteArrayOutputStream errors = new ByteArrayOutputStream();
+        PrintStream stream = new PrintStream(errors, true, UTF_8);
+
+        new Contexts(file).check(new Console(InputStream.nullInputStream(), stream, stream));
+
+        assertThat(errors.toString(UTF_8)).contains("context.b.endpoint;", "context.timeout;").hasLineCount(2);
     }
 
     @Test

@@ -1,0 +1,39 @@
+package dev.paxoskv.client.internal.input;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class HostsTest {
+    @ParameterizedTest
+    @CsvSource({
+        "KV.Example.org., kv.example.org, true",
+        "kv.example.org.., kv.example.org., false",
+        "kv.example.org.., kv.example.org, false",
+        "[FD00::1], fd00:0:0:0:0:0:0:01, true",
+        "[fd00::1], [fd00::2], false",
+        "10.0.0.1., 10.0.0.1, false"
+    })
+    void comparesSpellings(String one, String other, boolean same) {
+        assertThat(Hosts.same(one, other)).isEqualTo(same);
+        assertThat(Hosts.canonical(Hosts.canonical(one))).isEqualTo(Hosts.canonical(one));
+    }
+
+    @Test
+    void comparesPortsToo() {
+        assertThat(Hosts.sameAddress("N1.:3000", "n1:3000")).isTrue();
+        assertThat(Hosts.sameAddress("[::1]", "[0::1]")).isTrue();
+        assertThat(Hosts.sameAddress("n1:3000", "n1:3001")).isFalse();
+    }
+
+    @Test
+    void classifiesHosts() {
+        assertThat(List.of("LOCALHOST.", "127.1.2.3", "[::1]", "::1")).allMatch(Hosts::isLoopback);
+        assertThat(List.of("", "127.example.org", "127.0.0.256", "[::]")).noneMatch(Hosts::isLoopback);
+        assertThat(List.of("a", "my_db.example.", "a.".repeat(10_000))).allMatch(Hosts::isName);
+        assertThat(List.of("", ".", "a..", ".a", "a:1", "a/b")).noneMatch(Hosts::isName);
+    }
+}
