@@ -160,6 +160,7 @@ public final class EndpointOptions {
     public List<URI> members() {
         try (PaxosKvClient client = client()) {
             return client.admin().cluster().configuration().members().stream()
+                    .filter(member -> !member.httpAddress().isEmpty())
                     .map(member -> member(member.httpAddress()))
                     .toList();
         }
