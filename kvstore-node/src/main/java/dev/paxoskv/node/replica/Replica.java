@@ -269,7 +269,12 @@ public final class Replica implements ReplicatedStore, ClusterAdmin, SnapshotSer
                 now.pendingWrites(),
                 now.pendingReads(),
                 around.space().storedBytes(),
-                space);
+                around.space().data().addTo(space, self));
+    }
+
+    @Override
+    public boolean disarm() {
+        return around.space().data().disarm();
     }
 
     // the end

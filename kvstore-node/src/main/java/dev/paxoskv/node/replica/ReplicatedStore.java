@@ -57,6 +57,11 @@ public interface ReplicatedStore {
     /** Returns the current status of this node, without waiting. */
     NodeStatus status();
 
+    /** Ends this node's alarm of the data quota, and returns whether there was one. */
+    default boolean disarm() {
+        return false;
+    }
+
     /** Returns the stages of a request and their times, for the log; empty if unknown. */
     static String stages(@Nullable CompletableFuture<?> answer) {
         return answer instanceof RequestFuture<?> request ? request.stages() : "";

@@ -124,6 +124,12 @@ public final class StartupGate implements ReplicatedStore, ClusterAdmin, NodeAdm
         return running == null ? before.get() : explained(running.status());
     }
 
+    @Override
+    public boolean disarm() {
+        Replica running = replica;
+        return running != null && running.disarm();
+    }
+
     private NodeStatus explained(NodeStatus status) {
         return exclusion
                 .get()

@@ -49,6 +49,12 @@ public final class Maintenance {
         return access.node().status();
     }
 
+    /** Ends this node's alarm of the data quota, and returns whether there was one. */
+    public boolean disarm(RequestContext request) {
+        access.rights(request).requireAdministrator();
+        return access.node().disarm();
+    }
+
     /** The identity and the addresses of this node. */
     public NodeIdentity identity(RequestContext request) {
         access.rights(request).requireLogin();

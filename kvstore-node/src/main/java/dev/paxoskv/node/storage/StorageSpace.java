@@ -55,6 +55,11 @@ public interface StorageSpace {
         return 0;
     }
 
+    /** The same with the history that is not compacted. */
+    default long readableBytes() {
+        return 0;
+    }
+
     /** The space that a deletion of all keys would need, in bytes. */
     default long deletionBytes() {
         return 0;

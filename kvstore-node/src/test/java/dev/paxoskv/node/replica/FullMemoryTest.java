@@ -25,6 +25,8 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests members whose leases fill the memory for their data. Uses real threads and files. */
 @Timeout(120)
@@ -33,6 +35,30 @@ class FullMemoryTest {
 
     @TempDir
     Path directory;
+
+    @ParameterizedTest
+    @ValueSource(ints = {1_000, 50_000})
+    void theDataQuotaCountsHistoryUntilItIsCompacted(int valueBytes) {
+        try (LocalReplicas cluster = new LocalReplicas(directory, 1, options())) {
+            cluster.limits = new SpaceLimits(Long.MAX_VALUE, 0, Long.MAX_VALUE, 10L * valueBytes);
+            Operation put = Operation.Put.of(new byte[] {1}, new byte[valueBytes]);
+            Replica first = cluster.start(0);
+            await(() -> first.status().isReady());
+            for (int i = 0; i < 10; i++) {
+                assertThat(first.write(put).join()).isNotInstanceOf(Reply.Failure.class);
+            }
+            assertThat(first.write(put).join()).isEqualTo(new Reply.Failure(ErrorCode.NO_SPACE, 11));
+            cluster.stop(first);
+
+            Replica node = cluster.start(0);
+            await(() -> node.status().isReady());
+            assertThat(node.write(put).join()).isEqualTo(new Reply.Failure(ErrorCode.NO_SPACE, 11));
+            assertThat(node.status().space().state()).isEqualTo(State.NO_SPACE);
+            node.write(new Operation.Compact(11)).join();
+            assertThat(node.write(put).join().revision()).isEqualTo(12);
+            assertThat(node.status().space().state()).isEqualTo(State.OK);
+        }
+    }
 
     @Test
     void opensMoreLeasesThanFitAndRejectsGrantsUntilSomeEnd() {

@@ -22,7 +22,7 @@ final class Alarms {
                 .toList();
     }
 
-    private static AlarmMember alarm(MemberId member) {
+    static AlarmMember alarm(MemberId member) {
         return AlarmMember.newBuilder()
                 .setMemberID(member.value())
                 .setAlarm(AlarmType.NOSPACE)

@@ -3,6 +3,7 @@ package dev.paxoskv.node.api.etcd;
 import static dev.paxoskv.node.api.etcd.EtcdErrors.invalid;
 
 import com.google.protobuf.UnsafeByteOperations;
+import dev.paxoskv.etcd.AlarmMember;
 import dev.paxoskv.etcd.AlarmRequest;
 import dev.paxoskv.etcd.AlarmResponse;
 import dev.paxoskv.etcd.DefragmentRequest;
@@ -94,8 +95,8 @@ final class MaintenanceService extends MaintenanceGrpc.MaintenanceImplBase {
     }
 
     /**
-     * Lists the members without space. Alarms are measurements: clients cannot raise or disarm them, and an alarm ends when
-     * there is space.
+     * Lists the members without space. Clients cannot raise alarms, and can disarm only this node's alarm of the data quota.
+     * The others are measurements, which end when there is space.
      */
     @Override
     public void alarm(AlarmRequest request, StreamObserver<AlarmResponse> observer) {
@@ -105,9 +106,15 @@ final class MaintenanceService extends MaintenanceGrpc.MaintenanceImplBase {
             if (request.getAction() == AlarmRequest.AlarmAction.ACTIVATE) {
                 throw invalid("clients cannot activate alarms");
             }
+            AlarmMember own = Alarms.alarm(status.member());
+            boolean disarmed = request.getAction() == AlarmRequest.AlarmAction.DEACTIVATE
+                    && request.getMemberID() == own.getMemberID()
+                    && request.getAlarm() == own.getAlarm()
+                    && maintenance.disarm(context);
+            List<AlarmMember> ended = disarmed ? List.of(own) : List.of();
             return AlarmResponse.newBuilder()
                     .setHeader(headers.at(status.revision()))
-                    .addAllAlarms(lists ? Alarms.listed(status.space(), request) : List.of())
+                    .addAllAlarms(lists ? Alarms.listed(status.space(), request) : ended)
                     .build();
         });
     }

@@ -42,6 +42,7 @@ public final class SpaceQuota implements SpaceExchange {
     private final StorageSpace storage;
     private final LongSupplier directoryBytes;
     private final SpaceLimits limits;
+    private final DataQuota data;
     private final LongSupplier nanoTime;
     private final PeerSpaceReports others;
     private volatile SpaceStatus status = SpaceStatus.UNLIMITED;
@@ -65,9 +66,14 @@ public final class SpaceQuota implements SpaceExchange {
         this.storage = storage;
         this.directoryBytes = directoryBytes;
         this.limits = limits;
+        this.data = new DataQuota(limits.dataBytes(), storage::readableBytes, nanoTime);
         this.nanoTime = nanoTime;
         this.others = new PeerSpaceReports(nanoTime);
         this.memory = new DataMemory(0, 0, limits.memoryBytes());
+    }
+
+    public DataQuota data() {
+        return data;
     }
 
     /** The last measurement. */
@@ -151,6 +157,7 @@ public final class SpaceQuota implements SpaceExchange {
      * @param voters the voters among them
      */
     public void measure(MemberId self, Collection<MemberId> members, Collection<MemberId> voters) {
+        data.review();
         storedBytes = directoryBytes.getAsLong();
         Usage usage;
         try {

@@ -72,6 +72,11 @@ final class MvStorageSpace implements StorageSpace {
     }
 
     @Override
+    public long readableBytes() {
+        return state.get().map(VersionStore::readableBytes).orElse(0L);
+    }
+
+    @Override
     public boolean isWaiting() {
         return disk.isWaiting();
     }

@@ -2,6 +2,7 @@ package dev.paxoskv.node.storage.versions;
 
 import java.util.Arrays;
 import java.util.List;
+import java.util.stream.IntStream;
 
 /**
  * The blocks in ascending order of their changes. Blocks are appended in place; all other changes create a new directory.
@@ -21,6 +22,7 @@ final class BlockDirectory {
     private final int[] starts;
 
     private volatile int size;
+    private long contentBytes;
 
     BlockDirectory() {
         this(new long[1][PART_WORDS], new int[1], 0);
@@ -39,6 +41,11 @@ final class BlockDirectory {
     /** The memory use, without the free end of the last part. */
     long bytes() {
         return ((parts.length - 1L) * PART_BLOCKS + size - starts[parts.length - 1]) * Block.WORDS * Long.BYTES;
+    }
+
+    /** The size of all blocks. Only for the writer. */
+    long contentBytes() {
+        return contentBytes;
     }
 
     Block get(int index) {
@@ -98,6 +105,7 @@ final class BlockDirectory {
             return withParts(parts.length, parts.length, end, end, List.of(block));
         }
         block.copyTo(parts[last], end - starts[last]);
+        contentBytes += block.bytes();
         size = end + 1;
         return this;
     }
@@ -143,6 +151,10 @@ final class BlockDirectory {
             newParts[i + shift] = parts[i];
             newStarts[i + shift] = starts[i] + moreBlocks;
         }
-        return new BlockDirectory(newParts, newStarts, size + moreBlocks);
+        BlockDirectory changed = new BlockDirectory(newParts, newStarts, size + moreBlocks);
+        changed.contentBytes = contentBytes
+                + replacement.stream().mapToLong(Block::bytes).sum()
+                - IntStream.range(from, to).mapToLong(index -> get(index).bytes()).sum();
+        return changed;
     }
 }

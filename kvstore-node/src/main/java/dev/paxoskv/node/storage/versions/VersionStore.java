@@ -45,6 +45,7 @@ public final class VersionStore implements StateStore {
     private volatile long indexBytes;
     private volatile long deletionBytes;
     private volatile long currentBytes;
+    private volatile long historyBytes;
 
     /** The {@linkplain Compaction#limit limit} for the compacted revision that {@link #publish} was called with. */
     private long horizon;
@@ -159,6 +160,11 @@ public final class VersionStore implements StateStore {
         return currentBytes;
     }
 
+    /** The approximate size of the current versions and of the history that is not compacted. Thread-safe. */
+    public long readableBytes() {
+        return currentBytes + historyBytes;
+    }
+
     @Override
     public void put(byte[] key, Version version) {
         KeyEntry entry = index.find(key);
@@ -199,6 +205,11 @@ public final class VersionStore implements StateStore {
         indexBytes = index.bytes() + blocks.directory().bytes();
         deletionBytes = index.deletionBytes();
         currentBytes = index.currentBytes();
+        long stored = blocks.directory().contentBytes() + blocks.openUsage().liveBytes();
+        long old = index.versionCount() - index.size();
+        // Compacted versions stay for a while. Each later change keeps at most two: itself, and the one before it.
+        long readable = Math.min(old, 2 * (lastChange - horizon / 2));
+        historyBytes = old == 0 ? 0 : (long) (Math.max(0, stored - currentBytes) * ((double) readable / old));
     }
 
     @Override
