@@ -125,7 +125,7 @@ public final class Replica implements ReplicatedStore, ClusterAdmin, SnapshotSer
             return CompletableFuture.completedFuture(
                     new Reply.Failure(error, threads.state().revision()));
         }
-        if (around.space().rejectsData() && AddedData.isIn(operation)) {
+        if (AddedData.isIn(operation) && !around.space().admitsData()) {
             return CompletableFuture.completedFuture(
                     new Reply.Failure(ErrorCode.NO_SPACE, threads.state().revision()));
         }

@@ -31,7 +31,7 @@ public final class DataQuota {
     }
 
     /** Decides on a write that adds data. */
-    public boolean admit() {
+    boolean admit() {
         if (limit == Long.MAX_VALUE) {
             return true;
         }

@@ -72,6 +72,11 @@ public final class SpaceQuota implements SpaceExchange {
         this.memory = new DataMemory(0, 0, limits.memoryBytes());
     }
 
+    /** Decides on a write that adds data. */
+    public boolean admitsData() {
+        return !lacksQuorum && data.admit();
+    }
+
     public DataQuota data() {
         return data;
     }
