@@ -6,6 +6,8 @@ import dev.paxoskv.node.cli.common.ExitCode;
 import dev.paxoskv.node.config.ConfigException;
 import dev.paxoskv.node.config.Flaws;
 import dev.paxoskv.node.config.Variables;
+import dev.paxoskv.node.storage.EtcdDirectory;
+import dev.paxoskv.node.storage.StorageException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
@@ -69,6 +71,9 @@ public final class LocalCommand implements Callable<Integer> {
             console.out().println(stopped == 0 ? "No nodes were running." : stopped + " nodes stopped.");
             return ExitCode.OK;
         }
+        if (cluster.isNew()) {
+            rejectDataOfEtcd(directory);
+        }
         checkVariables(cluster);
         LocalTls tls = cluster.tls(secure);
         if (!detach) {
@@ -82,6 +87,14 @@ public final class LocalCommand implements Callable<Integer> {
         console.out().println(new LocalHints(all, tls).text(directory, detach));
         console.out().flush();
         return detach ? ExitCode.OK : cluster.awaitEnd(all, console);
+    }
+
+    private static void rejectDataOfEtcd(Path directory) {
+        try {
+            EtcdDirectory.reject(directory);
+        } catch (StorageException e) {
+            throw new CommandFailure(ExitCode.ERROR, String.valueOf(e.getMessage()));
+        }
     }
 
     /** The nodes inherit the variables, but report only in their log files. */
