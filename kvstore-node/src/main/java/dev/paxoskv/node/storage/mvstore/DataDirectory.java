@@ -129,6 +129,7 @@ final class DataDirectory {
     static void requireEmpty(Disk disk, String... expected) throws IOException {
         SortedSet<String> names = disk.list();
         names.removeIf(NewVolume::mayContain);
+        names.removeIf(name -> name.startsWith("libnetty")); // Netty may unpack its library here for a moment
         names.removeAll(HARMLESS);
         names.removeAll(Set.of(expected));
         if (names.isEmpty()) {

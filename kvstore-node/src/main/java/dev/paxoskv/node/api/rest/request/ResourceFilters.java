@@ -9,7 +9,7 @@ import io.netty.handler.codec.http.HttpUtil;
 import io.smallrye.mutiny.Uni;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.ext.web.RoutingContext;
-import jakarta.inject.Singleton;
+import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.ws.rs.WebApplicationException;
 import jakarta.ws.rs.container.ContainerRequestContext;
 import jakarta.ws.rs.container.ResourceInfo;
@@ -30,7 +30,7 @@ import org.jboss.resteasy.reactive.server.ServerResponseFilter;
 import org.jspecify.annotations.Nullable;
 
 /** Connects the resources of Quarkus REST with the {@link Exchange}: for their bodies, metrics and errors. */
-@Singleton
+@ApplicationScoped // Quarkus creates singleton filters while it builds a native executable
 public class ResourceFilters {
     /** The only path that has large bodies, and answers with JSON whatever the client accepts. */
     public static final String TRANSACTIONS = "/api/v1/txn";
