@@ -14,7 +14,7 @@ final class NewPasswords {
             return Users.hashOfNoPassword();
         }
         try {
-            byte[] hash = Base64.getDecoder().decode(encoded);
+            byte[] hash = Base64.getDecoder().decode(encoded.replace("\r", "").replace("\n", ""));
             if (Users.isHashOfEtcd(hash)) {
                 return hash;
             }

@@ -36,6 +36,12 @@ class KeyRoutesTest extends HttpTestBase {
     private static final String KV = "/api/v1/kv/";
 
     @Test
+    void base64MayHaveLineEnds() {
+        request().body("one").put(KV + "abcd");
+        assertThat(request().urlEncodingEnabled(false).get("/api/v1/kv?key_base64=YWJj%0D%0AZA%0A").asString()).isEqualTo("one");
+    }
+
+    @Test
     void aCompressedBodyIsDecodedOrStoredAsSentWithAWarning() throws IOException {
         byte[] hello = "hello".getBytes(ISO_8859_1);
         ByteArrayOutputStream deflated = new ByteArrayOutputStream();
