@@ -43,6 +43,16 @@ class KeyRoutesTest extends HttpTestBase {
 
     @Test
     void aCompressedBodyIsDecodedOrStoredAsSentWithAWarning() throws IOException {
+        assertStored("gzip", gzip(new byte[1]), gzip(new byte[1]), true);
+        System.setProperty("decompress-bodies.enabled", "true");
+        try {
+            assertDecompression();
+        } finally {
+            System.clearProperty("decompress-bodies.enabled");
+        }
+    }
+
+    private void assertDecompression() throws IOException {
         byte[] hello = "hello".getBytes(ISO_8859_1);
         ByteArrayOutputStream deflated = new ByteArrayOutputStream();
         try (OutputStream out = new DeflaterOutputStream(deflated)) {

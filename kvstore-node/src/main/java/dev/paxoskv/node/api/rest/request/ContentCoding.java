@@ -14,8 +14,8 @@ import org.eclipse.microprofile.config.ConfigProvider;
 import org.jboss.logging.Logger;
 
 /**
- * Undoes the {@code Content-Encoding} of a body, so that readers get the value that the writer meant. Releases accept any body
- * with any such header, so one that cannot be decoded is used as it was sent, with a warning.
+ * Undoes the {@code Content-Encoding} of a body, so that readers get the value that the writer meant. That is an option,
+ * because programs may rely on reading the bytes that they sent. A body that is not decoded is used as sent, with a warning.
  */
 final class ContentCoding {
     private static final Logger LOG = Logger.getLogger(ContentCoding.class);
@@ -28,10 +28,14 @@ final class ContentCoding {
         if (body.length == 0 || !request.headers().contains(HttpHeaderNames.CONTENT_ENCODING)) {
             return body;
         }
-        if (!ConfigProvider.getConfig().getOptionalValue("decompress-bodies.enabled", Boolean.class).orElse(true)) {
+        String coding = String.join(",", request.headers().getAll(HttpHeaderNames.CONTENT_ENCODING)).strip();
+        if (coding.isEmpty() || coding.equalsIgnoreCase("identity")) {
             return body;
         }
-        String coding = String.join(",", request.headers().getAll(HttpHeaderNames.CONTENT_ENCODING));
+        if (!ConfigProvider.getConfig().getOptionalValue("decompress-bodies.enabled", Boolean.class).orElse(false)) {
+            warn(request, "the setting paxoskv.decompress-bodies is off");
+            return body;
+        }
         try (InputStream in = decoder(coding, new ByteArrayInputStream(body))) {
             byte[] content = in.readNBytes(limit + 1);
             if (content.length <= limit) {
@@ -45,8 +49,7 @@ final class ContentCoding {
     }
 
     private static InputStream decoder(String coding, InputStream body) throws IOException {
-        return switch (coding.strip().toLowerCase(Locale.ROOT)) {
-            case "", "identity" -> body;
+        return switch (coding.toLowerCase(Locale.ROOT)) {
             case "gzip", "x-gzip" -> new GZIPInputStream(body);
             case "deflate" -> new Deflated(body);
             default -> throw new ZipException("unknown coding");
@@ -56,8 +59,7 @@ final class ContentCoding {
     private static void warn(HttpServerRequest request, String reason) {
         String text = "the Content-Encoding of the body is ignored, because " + reason;
         request.response()
-                .putHeader(HttpHeaderNames.WARNING, "299 - \"" + text + "\"")
-                .putHeader(HttpHeaderNames.ACCEPT_ENCODING, "gzip, deflate");
+                .putHeader(HttpHeaderNames.WARNING, "299 - \"" + text + "\"");
         if (!LOGGED.getAndSet(true)) {
             LOG.warnf("request of %s: %s; further ones are not logged", request.remoteAddress(), text);
         }
