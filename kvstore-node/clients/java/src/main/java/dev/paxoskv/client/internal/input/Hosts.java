@@ -3,7 +3,6 @@ package dev.paxoskv.client.internal.input;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.Locale;
-import java.util.StringJoiner;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -16,7 +15,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Hosts {
     private static final Pattern NAME = Pattern.compile("[\\w-]++(?:\\.[\\w-]++)*+\\.?");
-    private static final Pattern IPV4 = Pattern.compile("\\d{1,3}(\\.\\d{1,3}){3}");
     private static final Pattern IPV6 = Pattern.compile("(\\p{XDigit}*:[\\p{XDigit}:.]+)(%.*)?");
     private static final String IPV6_LOOPBACK = "0:0:0:0:0:0:0:1";
 
@@ -73,7 +71,7 @@ public final class Hosts {
 
     private static @Nullable String address(String host) {
         if (host.indexOf(':') < 0) {
-            return IPV4.matcher(host).matches() ? ipv4(host) : null;
+            return ipv4(host);
         }
         boolean bracketed = host.startsWith("[") && host.endsWith("]");
         Matcher ipv6 = IPV6.matcher(bracketed ? host.substring(1, host.length() - 1) : host);
@@ -85,15 +83,29 @@ public final class Hosts {
         }
     }
 
+    /** Runs for each HTTP request, so it allocates nothing unless a number has leading zeros. */
     private static @Nullable String ipv4(String host) {
-        StringJoiner address = new StringJoiner(".");
-        for (String part : host.split("\\.", -1)) {
-            int number = Integer.parseInt(part);
-            if (number > 255) {
+        int parts = 0;
+        int digits = 0;
+        int number = 0;
+        boolean padded = false;
+        for (int i = 0; i <= host.length(); i++) {
+            char c = i < host.length() ? host.charAt(i) : '.';
+            if (c >= '0' && c <= '9' && digits < 3) {
+                padded |= digits > 0 && number == 0;
+                number = 10 * number + (c - '0');
+                digits++;
+            } else if (c == '.' && digits > 0 && number <= 255) {
+                parts++;
+                digits = 0;
+                number = 0;
+            } else {
                 return null;
             }
-            address.add(Integer.toString(number));
         }
-        return address.toString();
+        if (parts != 4) {
+            return null;
+        }
+        return padded ? host.replaceAll("\\b0+(?=\\d)", "") : host;
     }
 }

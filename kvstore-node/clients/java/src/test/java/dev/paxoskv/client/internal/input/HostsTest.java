@@ -15,6 +15,7 @@ class HostsTest {
         "kv.example.org.., kv.example.org, false",
         "[FD00::1], fd00:0:0:0:0:0:0:01, true",
         "[fd00::1], [fd00::2], false",
+        "100.00.0.001, 100.0.0.1, true",
         "10.0.0.1., 10.0.0.1, false"
     })
     void comparesSpellings(String one, String other, boolean same) {
