@@ -19,6 +19,10 @@ final class AdministrationCodec {
         return switch (change) {
             case Change.AddLearner(Member member) ->
                 out.setAddLearner(encode(member)).build();
+            case Change.Reserve(MemberId id, String peerAddress, boolean asVoter) ->
+                out.setReserve(ConfigurationChange.Reserve.newBuilder().setId(id.value()).setPeerAddress(peerAddress).setAsVoter(asVoter)).build();
+            case Change.Claim(Member member, MemberId directory) ->
+                out.setClaim(ConfigurationChange.Claim.newBuilder().setMember(encode(member)).setDirectory(directory.value())).build();
             case Change.Promote(MemberId member) ->
                 out.setPromote(member.value()).build();
             case Change.Remove(MemberId member) -> out.setRemove(member.value()).build();
@@ -30,6 +34,8 @@ final class AdministrationCodec {
     static Change decode(ConfigurationChange in) {
         return switch (in.getKindCase()) {
             case ADD_LEARNER -> new Change.AddLearner(decode(in.getAddLearner()));
+            case RESERVE -> new Change.Reserve(new MemberId(in.getReserve().getId()), text(in.getReserve().getPeerAddress()), in.getReserve().getAsVoter());
+            case CLAIM -> new Change.Claim(decode(in.getClaim().getMember()), new MemberId(in.getClaim().getDirectory()));
             case PROMOTE -> new Change.Promote(new MemberId(in.getPromote()));
             case REMOVE -> new Change.Remove(new MemberId(in.getRemove()));
             case UPDATE -> new Change.Update(decode(in.getUpdate()));
@@ -45,18 +51,22 @@ final class AdministrationCodec {
                 .setPeerAddress(member.peerAddress())
                 .setHttpAddress(member.httpAddress())
                 .setGrpcAddress(member.grpcAddress())
+                .addAllClientUrls(member.clientUrls())
                 .build();
     }
 
     /** The details of a new or updated member; the leader decides its role. */
     private static Member decode(ConfigurationMember in) {
+        if (in.getClientUrlsCount() > Member.MAX_CLIENT_URLS) {
+            throw new MalformedException("a member has more than " + Member.MAX_CLIENT_URLS + " client URLs");
+        }
         return new Member(
                 new MemberId(in.getId()),
                 text(in.getName()),
                 Member.Role.LEARNER,
                 text(in.getPeerAddress()),
                 text(in.getHttpAddress()),
-                text(in.getGrpcAddress()));
+                text(in.getGrpcAddress()), in.getClientUrlsList().stream().map(AdministrationCodec::text).toList(), null);
     }
 
     static PeerMessage.Answer encode(long request, ChangeOutcome outcome) {

@@ -7,6 +7,7 @@ import dev.paxoskv.node.paxos.formation.PeerList;
 import dev.paxoskv.node.paxos.model.Configuration;
 import dev.paxoskv.node.paxos.model.Entry;
 import dev.paxoskv.node.paxos.model.Genesis;
+import dev.paxoskv.node.paxos.model.Member;
 import dev.paxoskv.node.paxos.model.MemberId;
 import dev.paxoskv.peer.v1.IdentifyReply;
 import dev.paxoskv.peer.v1.IdentifyRequest;
@@ -21,8 +22,7 @@ public final class IntroductionCodec {
     /** Longest address, in characters: a domain name has at most 253. */
     private static final int MAX_ADDRESS = 300;
 
-    /** Longest name, in characters. */
-    private static final int MAX_NAME = 253;
+    
 
     private IntroductionCodec() {}
 
@@ -120,11 +120,16 @@ public final class IntroductionCodec {
             out.add(ListedNode.newBuilder()
                     .setLabel(peer.label())
                     .setPeerAddress(peer.peer())
-                    .setHttpAddress(peer.http())
-                    .setGrpcAddress(peer.grpc())
+                    .setHttpAddress(orUnknown(peer.http()))
+                    .setGrpcAddress(orUnknown(peer.grpc()))
                     .build());
         }
         return out;
+    }
+
+    /** A node need not know the client addresses of other nodes, but every version demands the form host:port. */
+    private static String orUnknown(String address) {
+        return address.isEmpty() ? ":0" : address;
     }
 
     private static PeerList list(List<ListedNode> in) {
@@ -149,7 +154,7 @@ public final class IntroductionCodec {
 
     /** Old versions do not send names. */
     private static String name(String name, int label) {
-        if (name.length() > MAX_NAME || name.chars().anyMatch(Character::isISOControl)) {
+        if (!name.isEmpty() && !Member.isName(name)) {
             throw new MalformedException("invalid member name");
         }
         return name.isEmpty() ? ListedPeer.name(label) : name;

@@ -1,6 +1,7 @@
 package dev.paxoskv.node.transport;
 
 import dev.paxoskv.node.paxos.message.Message;
+import dev.paxoskv.node.paxos.model.Member;
 
 /** The protocol versions that introduced messages. Peers with an older version do not receive these messages. */
 final class MessageVersions {
@@ -24,7 +25,8 @@ final class MessageVersions {
             case Message.FetchChosen _, Message.ChosenPage _ -> FIRST;
             case Message.Forward _, Message.ForwardRejected _ -> FIRST;
             case Message.TimeoutNow _, Message.Removed _, Message.StateDigest _ -> MEMBERSHIP;
-            case Message.AskChange _, Message.AskTransfer _, Message.Answer _ -> MEMBERSHIP;
+            case Message.AskChange ask -> ask.change().needsReservationsLevel() ? Member.RESERVATIONS_LEVEL : MEMBERSHIP;
+            case Message.AskTransfer _, Message.Answer _ -> MEMBERSHIP;
         };
     }
 }

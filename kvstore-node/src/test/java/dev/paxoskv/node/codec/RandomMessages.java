@@ -59,11 +59,13 @@ final class RandomMessages {
     }
 
     private Change change() {
-        return switch (random.nextInt(5)) {
+        return switch (random.nextInt(7)) {
             case 0 -> new Change.AddLearner(learner());
             case 1 -> new Change.Promote(new MemberId(random.nextLong()));
             case 2 -> new Change.Remove(new MemberId(random.nextLong()));
             case 3 -> new Change.Update(learner());
+            case 4 -> new Change.Reserve(new MemberId(random.nextLong()), "node:3000", random.nextBoolean());
+            case 5 -> new Change.Claim(learner(), new MemberId(random.nextLong()));
             default -> new Change.RaiseFeatures(count());
         };
     }
@@ -76,7 +78,7 @@ final class RandomMessages {
                 Member.Role.LEARNER,
                 host + ":3000",
                 host + ":4000",
-                host + ":5000");
+                host + ":5000", random.nextBoolean() ? List.of() : List.of("https://" + host + ":2379", "http://[::1]:2379"), null);
     }
 
     private ChangeOutcome outcome() {

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The rules for the changes that a leader makes, in addition to the alpha rule. The leader changes one voter at a time,
  * and adds members as learners first. It removes a voter only if the remaining voters still have a quorum. A mistake
- * here affects availability; the alpha rule alone ensures safety.
+ * here affects availability; only the rule for claims concerns safety.
  */
 final class MembershipRules {
     /** The first feature level that allows changes of the configuration. */
@@ -37,8 +37,13 @@ final class MembershipRules {
                     "a member runs a version without support for membership changes; upgrade all members, then the"
                             + " feature level rises automatically");
         }
+        if (latest.featureLevel() < Member.RESERVATIONS_LEVEL && change.needsReservationsLevel()) {
+            return new Rejected(Reason.FEATURE_LEVEL, "this change needs feature level " + Member.RESERVATIONS_LEVEL);
+        }
         return switch (change) {
             case Change.AddLearner(Member member) -> cannotAdd(latest, member);
+            case Change.Reserve reserve -> cannotAdd(latest, reserve.member());
+            case Change.Claim(Member member, MemberId directory) -> cannotClaim(latest, member, directory);
             case Change.Promote(MemberId id) -> cannotPromote(latest, id, now);
             case Change.Remove(MemberId id) -> cannotRemove(latest, id, leadsSince, now);
             case Change.Update(Member member) -> cannotUpdate(latest, member);
@@ -57,7 +62,7 @@ final class MembershipRules {
                             + " was removed, and its id cannot be used again: start the node with an empty data"
                             + " directory to get a new id");
         }
-        if (latest.member(member.id()).isPresent()) {
+        if (latest.member(member.id()).isPresent() || latest.ofDirectory(member.id()).isPresent()) {
             return new Rejected(Reason.ALREADY_MEMBER, "member " + member.id() + " is already in the cluster");
         }
         if (latest.named(member.name()).isPresent()) {
@@ -72,6 +77,24 @@ final class MembershipRules {
                     "the cluster already has the maximum number of members, " + Configuration.MAX_MEMBERS);
         }
         return null;
+    }
+
+    /** A second directory would vote without the promises of the first one, so safety depends on this rule. */
+    private @Nullable Rejected cannotClaim(Configuration latest, Member member, MemberId directory) {
+        Member reserved = latest.member(member.id()).orElse(null);
+        if (reserved == null) {
+            return noSuchMember(latest, member.id());
+        }
+        if (reserved.isStarted()) {
+            return new Rejected(Reason.ALREADY_MEMBER, "member " + member.id() + " already has a data directory");
+        }
+        if (latest.ofDirectory(directory).isPresent() || latest.isRemoved(directory)) {
+            return new Rejected(Reason.ALREADY_MEMBER, "data directory " + directory + " belongs to another member");
+        }
+        if (!reserved.peerAddress().equals(member.peerAddress())) {
+            return new Rejected(Reason.EPOCH_MOVED, "member " + member.id() + " has moved to " + reserved.peerAddress());
+        }
+        return cannotUpdate(latest, member);
     }
 
     private @Nullable Rejected cannotPromote(Configuration latest, MemberId id, long now) {
@@ -152,9 +175,10 @@ final class MembershipRules {
         return null;
     }
 
-    /** The newest feature level that every member supports, including learners; 0 if one of them is not reachable. */
+    /** The newest feature level that every started member supports, including learners; 0 if one is not reachable. */
     int supportedLevel(Configuration latest, long now) {
         return latest.members().stream()
+                .filter(Member::isStarted)
                 .map(Member::id)
                 .mapToInt(member -> progress.isHeard(member, now) ? progress.version(member) : 0)
                 .reduce(version, Math::min);

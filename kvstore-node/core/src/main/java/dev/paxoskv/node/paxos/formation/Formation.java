@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * identity:
  * <ul>
  * <li>A peer belongs to a cluster whose newest configuration lists this member: this node stores the same genesis. It is one
- * of the nodes that formed the cluster, or was added as a learner.
+ * of the nodes that formed the cluster, was added as a learner, or its directory has claimed a reserved member.
  * <li>A peer belongs to a cluster that does not list this member: this node has an empty disk, and the cluster is already
  * formed. It does not vote, reports this, and continues to ask until it is added. See {@link Joining}.
  * <li>This node is the <em>coordinator</em>, the one with the lowest label. All other nodes have responded, have no genesis,
@@ -53,6 +53,13 @@ public final class Formation {
     private final Map<String, Long> newestHandled = new HashMap<>();
     private long nextQuestion = 1;
 
+    /** The member that this directory acts as: its own id, unless it has claimed a reserved one. */
+    private MemberId actsAs;
+
+    /** The peer address of a member of an existing cluster that has called this node. */
+    private @Nullable String caller;
+
+
     private MemberId pledgedTo = MemberId.NONE;
 
     /** Responses to questions below this number are ignored. */
@@ -79,6 +86,7 @@ public final class Formation {
      */
     public Formation(MemberId self, FormationPlan plan, ClusterId proposedCluster) {
         this.self = self;
+        this.actsAs = self;
         this.plan = plan;
         this.proposedCluster = proposedCluster;
         this.maker = new GenesisMaker(self, plan);
@@ -101,6 +109,9 @@ public final class Formation {
                 ask(peer.label(), peer.peer(), asked, questions);
             }
             plan.seeds().forEach(seed -> ask(0, seed, asked, questions));
+            if (caller != null) {
+                ask(0, caller, asked, questions);
+            }
             joining.addresses().forEach(address -> ask(0, address, asked, questions));
             newestHandled.keySet().retainAll(asked);
         }
@@ -115,7 +126,7 @@ public final class Formation {
 
     /** Ends a round. Returns the genesis to store, if this node is the coordinator and can create it now. */
     public Optional<Genesis> conclude() {
-        if (membership != null || storing != null || !plan.isCoordinator()) {
+        if (membership != null || storing != null || caller != null || !plan.isCoordinator()) {
             return Optional.empty();
         }
         return contradiction().isPresent()
@@ -135,6 +146,19 @@ public final class Formation {
             joining.heard(answer.membership());
         }
         return joining.home().map(this::decide);
+    }
+
+    /**
+     * A member of an existing cluster expects a member at this node's address. This node then asks it, and founds no
+     * cluster. A founder whose list has only itself cannot learn in another way that it has lost its disk.
+     */
+    public void calledBy(String peerAddress) {
+        caller = peerAddress;
+    }
+
+    /** The member id to store with the genesis. */
+    public MemberId member() {
+        return actsAs;
     }
 
     /** There was no response in time. */
@@ -200,6 +224,7 @@ public final class Formation {
 
     private Genesis decide(Membership decided) {
         storing = decided;
+        actsAs = decided.latest().ofDirectory(self).orElseThrow().id();
         return decided.genesis();
     }
 
@@ -236,7 +261,7 @@ public final class Formation {
     /** Returns this node's introduction. */
     public Introduction introduction() {
         return new Introduction(
-                self,
+                membership == null ? self : actsAs,
                 plan.name(),
                 plan.label(),
                 plan.list(),
@@ -267,6 +292,10 @@ public final class Formation {
                     "storing the genesis of cluster " + storing.genesis().cluster());
         }
         return joining.status()
+                .or(() -> Optional.ofNullable(caller)
+                        .map(address -> new FormationStatus(
+                                Phase.WAITING,
+                                "the member at " + address + " expects this node in an existing cluster, so this node founds none; waiting for its response")))
                 .or(() -> contradiction().map(text -> new FormationStatus(Phase.MISMATCH, text)))
                 .orElseGet(() -> new FormationStatus(Phase.WAITING, new WaitingText(self, plan).of(answers)));
     }

@@ -16,6 +16,8 @@ public record FormationStatus(Phase phase, String text) {
         MISMATCH,
         /** The node has found a cluster that must add it first. */
         JOINING,
+        /** The node has found a cluster in which another data directory has its name or address. */
+        TAKEN,
         /** The cluster counts this member's votes, but its disk has lost its promises. */
         REJECTED,
         /** The cluster has removed this member permanently. */

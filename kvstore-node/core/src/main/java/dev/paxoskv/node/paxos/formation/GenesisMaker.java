@@ -1,5 +1,7 @@
 package dev.paxoskv.node.paxos.formation;
 
+import static dev.paxoskv.node.paxos.formation.ListedPeer.withHost;
+
 import dev.paxoskv.node.paxos.model.ClusterId;
 import dev.paxoskv.node.paxos.model.Configuration;
 import dev.paxoskv.node.paxos.model.Genesis;
@@ -79,7 +81,5 @@ final class GenesisMaker {
                 withHost(own.grpc(), host));
     }
 
-    private static String withHost(String address, String host) {
-        return ListedPeer.host(address).isEmpty() ? host + address : address;
-    }
+    
 }

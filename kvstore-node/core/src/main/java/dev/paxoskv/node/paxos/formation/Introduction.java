@@ -1,7 +1,9 @@
 package dev.paxoskv.node.paxos.formation;
 
+import dev.paxoskv.node.paxos.model.Change;
 import dev.paxoskv.node.paxos.model.Configuration;
 import dev.paxoskv.node.paxos.model.Genesis;
+import dev.paxoskv.node.paxos.model.Member;
 import dev.paxoskv.node.paxos.model.MemberId;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -54,5 +56,19 @@ public record Introduction(
     /** The node's peer address: that of its own line of the list. */
     public Optional<ListedPeer> line() {
         return list.line(label);
+    }
+
+    /** Returns the claim of this node, which has answered at the address of a reserved member; empty if it has a cluster. */
+    public Optional<Change> claim(Member reserved) {
+        String host = ListedPeer.host(reserved.peerAddress());
+        return line().filter(_ -> membership == null)
+                .map(own -> new Member(
+                        reserved.id(),
+                        name,
+                        Member.Role.LEARNER,
+                        reserved.peerAddress(),
+                        ListedPeer.withHost(own.http(), host),
+                        ListedPeer.withHost(own.grpc(), host)))
+                .map(described -> new Change.Claim(described, member));
     }
 }

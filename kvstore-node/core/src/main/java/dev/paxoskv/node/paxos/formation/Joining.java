@@ -84,9 +84,13 @@ final class Joining {
         if (latest.isRemoved(self)) {
             return new FormationStatus(Phase.REMOVED, removed(cluster));
         }
-        Optional<Member> listed = latest.member(self);
+        Optional<Member> listed = latest.ofDirectory(self);
         if (listed.isEmpty()) {
-            return new FormationStatus(Phase.JOINING, joining(cluster, latest));
+            return latest.members().stream()
+                    .filter(member -> member.isStarted() && (member.name().equals(plan.name()) || isHere(member)))
+                    .findFirst()
+                    .map(other -> new FormationStatus(Phase.TAKEN, taken(cluster, other)))
+                    .orElseGet(() -> new FormationStatus(Phase.JOINING, joining(cluster, latest)));
         }
         if (!listed.get().name().equals(plan.name())) {
             return new FormationStatus(Phase.MISMATCH, otherName(cluster, listed.get()));
@@ -94,7 +98,7 @@ final class Joining {
         boolean forgetful = listed.get().role() == Member.Role.VOTER
                 && genesis.configuration().member(self).isEmpty();
         return forgetful
-                ? new FormationStatus(Phase.REJECTED, rejected(cluster))
+                ? new FormationStatus(Phase.REJECTED, rejected(cluster, listed.get().id()))
                 : new FormationStatus(Phase.FORMED, "member of cluster " + cluster);
     }
 
@@ -104,29 +108,44 @@ final class Joining {
                 + " with an empty data directory and add the new member";
     }
 
+    private boolean isHere(Member member) {
+        return ListedPeer.same(member.peerAddress(), plan.own().peer());
+    }
+
     private String joining(ClusterId cluster, Configuration latest) {
-        String http = plan.own().http();
-        String old = latest.members().stream()
-                .filter(member -> member.name().equals(plan.name()))
-                .map(member -> ". That cluster has another member with this name, " + member.id()
-                        + ": if this node replaces it, remove it first: paxoskv member remove " + member.id())
+        return latest.members().stream()
+                .filter(this::isHere)
                 .findFirst()
-                .orElse("");
-        return plan.name() + " has a new data directory and is not a member of cluster " + cluster
-                + ". It does not vote, and waits until it is added as member " + self
-                + ". Unless the Kubernetes operator adds it, run: paxoskv member add "
-                + (ListedPeer.host(http).isEmpty() ? "HOST" + http : http) + old;
+                .map(reserved -> plan.name() + " is claiming member " + reserved.id() + " of cluster " + cluster
+                        + ". This needs a quorum, and a member that reaches this node at " + reserved.peerAddress())
+                .orElseGet(() -> stranger(cluster) + ", and waits until it is added as member " + self
+                        + ". Unless the Kubernetes operator adds it, run: " + addCommand());
+    }
+
+    private String taken(ClusterId cluster, Member other) {
+        return stranger(cluster) + ", because member " + other.id() + " (" + other.name() + " at " + other.peerAddress()
+                + ") has already started with another directory, which has its votes. Start the node with that"
+                + " directory. If it is lost, and unless the Kubernetes operator replaces the member, run: paxoskv member remove "
+                + other.id() + ", and then: " + addCommand();
+    }
+
+    private String stranger(ClusterId cluster) {
+        return plan.name() + " has a new data directory and is not a member of cluster " + cluster + ". It does not vote";
+    }
+
+    private String addCommand() {
+        return "paxoskv member add " + ListedPeer.withHost(plan.own().http(), "HOST");
     }
 
     private String otherName(ClusterId cluster, Member listed) {
-        return "cluster " + cluster + " lists member " + self + " as " + listed.name() + ", but this node is "
+        return "cluster " + cluster + " lists member " + listed.id() + " as " + listed.name() + ", but this node is "
                 + plan.name() + ". Start it with --name " + listed.name();
     }
 
-    private String rejected(ClusterId cluster) {
-        return "cluster " + cluster + " counts the votes of member " + self
+    private static String rejected(ClusterId cluster, MemberId member) {
+        return "cluster " + cluster + " counts the votes of member " + member
                 + ", but this data directory has lost the"
-                + " promises of that member. Remove the member (paxoskv member remove " + self
+                + " promises of that member. Remove the member (paxoskv member remove " + member
                 + "), start this node with an empty data directory, and add it as a new member";
     }
 }

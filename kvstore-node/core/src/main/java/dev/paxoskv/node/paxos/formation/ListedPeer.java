@@ -25,4 +25,14 @@ public record ListedPeer(int label, String peer, String http, String grpc) {
     public static String port(String address) {
         return address.substring(address.lastIndexOf(':') + 1);
     }
+
+    /** Returns an address with this host, unless it has one. */
+    public static String withHost(String address, String host) {
+        return address.startsWith(":") ? host + address : address;
+    }
+
+    /** Whether two addresses are equal, apart from the case of the host and its final dot. */
+    public static boolean same(String a, String b) {
+        return a.replace(".:", ":").equalsIgnoreCase(b.replace(".:", ":"));
+    }
 }

@@ -60,7 +60,7 @@ public final class MemberLocations {
     }
 
     private static boolean wasStartedAt(Claim claim, String listed) {
-        boolean same = claim.address().equalsIgnoreCase(listed);
+        boolean same = ListedPeer.same(claim.address(), listed);
         return switch (claim.origin()) {
             case SAME_HOST -> same || claim.address().equals(":" + ListedPeer.port(listed));
             case OTHER_HOST -> false;

@@ -63,7 +63,7 @@ public record PeerList(List<ListedPeer> peers) {
         String hostA = ListedPeer.host(a);
         String hostB = ListedPeer.host(b);
         return ListedPeer.port(a).equals(ListedPeer.port(b))
-                && (hostA.isEmpty() || hostB.isEmpty() || hostA.equals(hostB));
+                && (hostA.isEmpty() || hostB.isEmpty() || ListedPeer.same(a, b));
     }
 
     /** Returns the list as text: {@code 1=host:port, 2=host:port}. */

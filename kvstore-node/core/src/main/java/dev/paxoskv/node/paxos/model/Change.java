@@ -1,5 +1,7 @@
 package dev.paxoskv.node.paxos.model;
 
+import java.util.List;
+
 /**
  * A change of a cluster's configuration, as an administrator requests it. The leader turns it into the next
  * {@link Configuration}, or rejects it with a {@link ChangeOutcome}.
@@ -12,6 +14,29 @@ public sealed interface Change {
      * @param member the member; it becomes a learner, regardless of its role
      */
     record AddLearner(Member member) implements Change {}
+
+    /**
+     * Adds a learner that has no data directory yet.
+     *
+     * @param id a new random id
+     * @param peerAddress where its node will answer
+     * @param asVoter whether it asks for its promotion by itself
+     */
+    record Reserve(MemberId id, String peerAddress, boolean asVoter) implements Change {
+        /** The member that this adds. */
+        public Member member() {
+            Member.Reservation open = new Member.Reservation(MemberId.NONE, asVoter);
+            return new Member(id, id.toString(), Member.Role.LEARNER, peerAddress, "", "", List.of(), open);
+        }
+    }
+
+    /**
+     * Gives a reserved member to an empty data directory, once and for good.
+     *
+     * @param member the reserved id and peer address, with the name and the client addresses of the node
+     * @param directory the random id of the directory
+     */
+    record Claim(Member member, MemberId directory) implements Change {}
 
     /**
      * Promotes a learner that has caught up to a voter.
@@ -30,7 +55,7 @@ public sealed interface Change {
     /**
      * Changes the name or the addresses of a member.
      *
-     * @param member the member with the new details; its role does not change
+     * @param member the member with the new details; its role and its directory do not change
      */
     record Update(Member member) implements Change {}
 
@@ -40,4 +65,14 @@ public sealed interface Change {
      * @param level the new level
      */
     record RaiseFeatures(int level) implements Change {}
+
+    /** Whether only clusters from {@link Member#RESERVATIONS_LEVEL} on know this change. */
+    default boolean needsReservationsLevel() {
+        return switch (this) {
+            case Reserve _, Claim _ -> true;
+            case AddLearner(Member member) -> !member.clientUrls().isEmpty();
+            case Update(Member member) -> !member.clientUrls().isEmpty();
+            case Promote _, Remove _, RaiseFeatures _ -> false;
+        };
+    }
 }

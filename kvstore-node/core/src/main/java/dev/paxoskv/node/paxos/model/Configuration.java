@@ -64,6 +64,9 @@ public record Configuration(long epoch, List<Member> members, List<MemberId> rem
         int level = featureLevel;
         switch (change) {
             case Change.AddLearner(Member added) -> next.add(added.as(Member.Role.LEARNER));
+            case Change.Reserve reserve -> next.add(reserve.member());
+            case Change.Claim(Member node, MemberId directory) ->
+                next.replaceAll(member -> member.id().equals(node.id()) ? member.describedAs(node).claimedBy(directory) : member);
             case Change.Promote(MemberId id) ->
                 next.replaceAll(member -> member.id().equals(id) ? member.as(Member.Role.VOTER) : member);
             case Change.Remove(MemberId id) -> {
@@ -71,7 +74,7 @@ public record Configuration(long epoch, List<Member> members, List<MemberId> rem
                 gone.add(id);
             }
             case Change.Update(Member updated) ->
-                next.replaceAll(member -> member.id().equals(updated.id()) ? updated.as(member.role()) : member);
+                next.replaceAll(member -> member.id().equals(updated.id()) ? member.describedAs(updated) : member);
             case Change.RaiseFeatures(int higher) -> level = higher;
         }
         return new Configuration(epoch + 1, next, gone, level);
@@ -91,6 +94,11 @@ public record Configuration(long epoch, List<Member> members, List<MemberId> rem
     /** Returns the member with this id, if there is one. */
     public Optional<Member> member(MemberId id) {
         return members.stream().filter(member -> member.id().equals(id)).findFirst();
+    }
+
+    /** Returns the member that this data directory may act as, if there is one. */
+    public Optional<Member> ofDirectory(MemberId directory) {
+        return members.stream().filter(member -> member.directory().equals(directory)).findFirst();
     }
 
     /** Returns the member with this name, if there is one. */

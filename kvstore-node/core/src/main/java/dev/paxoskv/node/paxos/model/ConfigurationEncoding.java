@@ -11,6 +11,10 @@ import java.util.List;
  * which every version reads.
  */
 final class ConfigurationEncoding {
+    private static final int NOT_RESERVED = 0;
+    private static final int RESERVED_LEARNER = 1;
+    private static final int RESERVED_VOTER = 2;
+
     private ConfigurationEncoding() {}
 
     static byte[] encode(Configuration configuration) {
@@ -24,7 +28,9 @@ final class ConfigurationEncoding {
             }
             size += Long.BYTES + 1;
         }
-        boolean extended = configuration.featureLevel() != Configuration.BASE_LEVEL
+        byte[] reservations = reservations(configuration.members());
+        size += reservations.length;
+        boolean extended = reservations.length > 0 || configuration.featureLevel() != Configuration.BASE_LEVEL
                 || !configuration.removed().isEmpty();
         if (extended) {
             size += 2 * Integer.BYTES + Long.BYTES * configuration.removed().size();
@@ -44,7 +50,43 @@ final class ConfigurationEncoding {
             out.putInt(configuration.removed().size());
             configuration.removed().forEach(id -> out.putLong(id.value()));
         }
+        return out.put(reservations).array();
+    }
+
+    /** The reservation and the client URLs of each member; nothing if no member has either. */
+    private static byte[] reservations(List<Member> members) {
+        if (members.stream().allMatch(member -> member.reservation() == null && member.clientUrls().isEmpty())) {
+            return new byte[0];
+        }
+        List<byte[]> parts = members.stream().map(ConfigurationEncoding::reservation).toList();
+        ByteBuffer out = ByteBuffer.allocate(parts.stream().mapToInt(part -> part.length).sum());
+        parts.forEach(out::put);
         return out.array();
+    }
+
+    private static byte[] reservation(Member member) {
+        List<byte[]> urls = member.clientUrls().stream().map(url -> url.getBytes(StandardCharsets.UTF_8)).toList();
+        int urlBytes = urls.stream().mapToInt(url -> Integer.BYTES + url.length).sum();
+        Member.Reservation reserved = member.reservation();
+        int kind = reserved == null ? NOT_RESERVED : reserved.asVoter() ? RESERVED_VOTER : RESERVED_LEARNER;
+        ByteBuffer out = ByteBuffer.allocate(1 + Long.BYTES + Integer.BYTES + urlBytes);
+        out.put((byte) kind).putLong(member.directory().value()).putInt(urls.size());
+        urls.forEach(url -> out.putInt(url.length).put(url));
+        return out.array();
+    }
+
+    private static Member withReservation(Member member, ByteBuffer in) {
+        int kind = in.get();
+        MemberId directory = new MemberId(in.getLong());
+        int count = in.getInt();
+        if (kind < NOT_RESERVED || kind > RESERVED_VOTER || count < 0 || count > Member.MAX_CLIENT_URLS) {
+            throw new IllegalArgumentException("a member cannot have reservation " + kind + " and " + count + " URLs");
+        }
+        List<String> urls = new ArrayList<>(count);
+        for (int i = 0; i < count; i++) {
+            urls.add(text(in));
+        }
+        return member.with(urls, kind == NOT_RESERVED ? null : new Member.Reservation(directory, kind == RESERVED_VOTER));
     }
 
     static Configuration decode(ByteBuffer in) {
@@ -71,6 +113,9 @@ final class ConfigurationEncoding {
         List<MemberId> removed = new ArrayList<>(count);
         for (int i = 0; i < count; i++) {
             removed.add(new MemberId(in.getLong()));
+        }
+        if (in.hasRemaining()) {
+            members.replaceAll(member -> withReservation(member, in));
         }
         return new Configuration(epoch, members, removed, featureLevel);
     }

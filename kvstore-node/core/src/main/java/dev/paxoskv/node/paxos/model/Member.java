@@ -1,5 +1,8 @@
 package dev.paxoskv.node.paxos.model;
 
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
 /**
  * A member of a configuration.
  *
@@ -9,8 +12,52 @@ package dev.paxoskv.node.paxos.model;
  * @param peerAddress host:port for other members
  * @param httpAddress host:port for REST clients
  * @param grpcAddress host:port for gRPC clients
+ * @param clientUrls the URLs that it advertises to etcd's clients; none if that is only its gRPC address
+ * @param reservation null unless it was added before its data directory was known
  */
-public record Member(MemberId id, String name, Role role, String peerAddress, String httpAddress, String grpcAddress) {
+public record Member(
+        MemberId id,
+        String name,
+        Role role,
+        String peerAddress,
+        String httpAddress,
+        String grpcAddress,
+        List<String> clientUrls,
+        @Nullable Reservation reservation) {
+
+    /** The first feature level with reservations and client URLs. */
+    public static final int RESERVATIONS_LEVEL = 13;
+
+    /** The maximum number of client URLs. */
+    public static final int MAX_CLIENT_URLS = 32;
+
+    private static final int MAX_NAME = 253;
+
+    /** What {@link #isName} accepts, for messages. */
+    public static final String NAME_RULE = "1 to " + MAX_NAME + " characters, and no control characters";
+
+    /**
+     * A member id that exactly one empty data directory can claim (protocol, "Reserved members").
+     *
+     * @param directory the random id of the directory that has claimed it; {@link MemberId#NONE} before that
+     * @param asVoter whether the member asks for its promotion by itself
+     */
+    public record Reservation(MemberId directory, boolean asVoter) {}
+
+    /** Copies the URLs. */
+    public Member {
+        clientUrls = List.copyOf(clientUrls);
+    }
+
+    /** Creates a member that has the id of its data directory, and no client URLs. */
+    public Member(MemberId id, String name, Role role, String peerAddress, String httpAddress, String grpcAddress) {
+        this(id, name, role, peerAddress, httpAddress, grpcAddress, List.of(), null);
+    }
+
+    /** Whether a member can have this name. */
+    public static boolean isName(String text) {
+        return !text.isBlank() && text.length() <= MAX_NAME && text.chars().noneMatch(Character::isISOControl);
+    }
 
     /** Whether a member's votes count. */
     public enum Role {
@@ -22,6 +69,34 @@ public record Member(MemberId id, String name, Role role, String peerAddress, St
 
     /** Returns this member with another role. */
     public Member as(Role other) {
-        return new Member(id, name, other, peerAddress, httpAddress, grpcAddress);
+        return new Member(id, name, other, peerAddress, httpAddress, grpcAddress, clientUrls, reservation);
+    }
+
+    /** Returns this member with the name, addresses and URLs of another one. */
+    Member describedAs(Member other) {
+        return new Member(id, other.name, role, other.peerAddress, other.httpAddress, other.grpcAddress, other.clientUrls, reservation);
+    }
+
+    Member claimedBy(MemberId directory) {
+        return with(clientUrls, new Reservation(directory, awaitsPromotion()));
+    }
+
+    Member with(List<String> urls, @Nullable Reservation reserved) {
+        return new Member(id, name, role, peerAddress, httpAddress, grpcAddress, urls, reserved);
+    }
+
+    /** The id of the only data directory that may act as this member; {@link MemberId#NONE} until one has claimed it. */
+    public MemberId directory() {
+        return reservation == null ? id : reservation.directory();
+    }
+
+    /** Whether a data directory has this member. Until then, its name is its id, and it has no client addresses. */
+    public boolean isStarted() {
+        return reservation == null || !reservation.directory().equals(MemberId.NONE);
+    }
+
+    /** Whether it was reserved as a voter, and is still a learner. */
+    public boolean awaitsPromotion() {
+        return role == Role.LEARNER && reservation != null && reservation.asVoter();
     }
 }

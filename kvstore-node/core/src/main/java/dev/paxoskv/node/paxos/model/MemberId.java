@@ -4,7 +4,7 @@ package dev.paxoskv.node.paxos.model;
  * The identity of a data directory: a random 64-bit number, created with the directory and never used again.
  *
  * <p>Ballots and votes belong to member ids. The name, number and address of a node are only labels: a node that returns
- * with an empty disk is a new member.
+ * with an empty disk is a new member. A directory that claims a {@linkplain Member.Reservation reserved} id uses that one.
  *
  * @param value the number; {@code 0} is never a member
  */

@@ -39,6 +39,7 @@ public final class Losses {
             case Change.Promote(MemberId member) -> voters.add(member);
             case Change.Remove(MemberId member) -> voters.remove(member);
             case Change.AddLearner(Member member) -> {}
+            case Change.Reserve _, Change.Claim _ -> {}
             case Change.Update(Member member) -> {}
             case Change.RaiseFeatures(int level) -> {}
         }

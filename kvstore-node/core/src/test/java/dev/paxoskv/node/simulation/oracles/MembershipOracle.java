@@ -96,6 +96,11 @@ public final class MembershipOracle {
             if (next.isVoter(member.id()) != before.isVoter(member.id())) {
                 changed.add(member.id());
             }
+            require(member.isStarted() || member.role() == Member.Role.LEARNER, "claim before vote", () -> what);
+            require(
+                    before.featureLevel() >= Member.RESERVATIONS_LEVEL || (member.reservation() == null && member.clientUrls().isEmpty()),
+                    "older versions can read the log",
+                    () -> what);
             boolean known = before.member(member.id()).isPresent();
             require(
                     known || member.role() == Member.Role.LEARNER,
@@ -169,6 +174,8 @@ public final class MembershipOracle {
     static boolean canResultFrom(Configuration made, Change change) {
         return switch (change) {
             case Change.AddLearner(Member member) -> made.member(member.id()).isPresent() && !made.isVoter(member.id());
+            case Change.Reserve reserve -> made.members().contains(reserve.member());
+            case Change.Claim(Member member, MemberId directory) -> made.ofDirectory(directory).filter(owned -> owned.id().equals(member.id())).isPresent();
             case Change.Promote(MemberId member) -> made.isVoter(member);
             case Change.Remove(MemberId member) -> made.isRemoved(member);
             case Change.Update(Member member) -> made.named(member.name()).isPresent();
