@@ -24,7 +24,7 @@ import java.util.function.IntConsumer;
  */
 public interface NodeStorage extends AutoCloseable {
 
-    /** The random member id, created with the directory. */
+    /** The member id: the random one that was created with the directory, or the reserved one that it has claimed. */
     MemberId member();
 
     /** The genesis of the member's cluster, if {@link #form} has stored one. */
@@ -36,7 +36,12 @@ public interface NodeStorage extends AutoCloseable {
      *
      * @throws StorageException if the directory belongs to another cluster, or cannot be written
      */
-    void form(Genesis genesis);
+    default void form(Genesis genesis) {
+        form(genesis, member());
+    }
+
+    /** The same, and in the same atomic step, the member id that the directory has from now on. */
+    void form(Genesis genesis, MemberId as);
 
     /**
      * The state of the log for the start of the core. Call it before the first {@link #append}.

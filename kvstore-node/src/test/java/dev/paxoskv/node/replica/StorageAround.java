@@ -35,8 +35,8 @@ public class StorageAround implements NodeStorage {
     }
 
     @Override
-    public void form(Genesis genesis) {
-        delegate.form(genesis);
+    public void form(Genesis genesis, MemberId as) {
+        delegate.form(genesis, as);
     }
 
     @Override

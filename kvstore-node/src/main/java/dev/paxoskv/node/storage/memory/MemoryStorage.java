@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
 
 /** A member's storage in memory, which is lost with the object. */
 final class MemoryStorage implements NodeStorage, LogReader {
-    private final MemberId member = new MemberId(1 + new SecureRandom().nextLong(Long.MAX_VALUE));
+    private volatile MemberId member = new MemberId(1 + new SecureRandom().nextLong(Long.MAX_VALUE));
     private MemoryStateStore state = new MemoryStateStore();
     private final ConcurrentNavigableMap<Long, AcceptedEntry> log = new ConcurrentSkipListMap<>();
     private final StorageListener listener;
@@ -58,10 +58,13 @@ final class MemoryStorage implements NodeStorage, LogReader {
     }
 
     @Override
-    public void form(Genesis formed) {
+    public void form(Genesis formed, MemberId as) {
         if (genesis.isPresent() && !genesis.get().equals(formed)) {
             throw new StorageException("This member belongs to cluster "
                     + genesis.get().cluster() + " and cannot join cluster " + formed.cluster() + ". Start a new node.");
+        }
+        if (genesis.isEmpty()) {
+            member = as;
         }
         genesis = Optional.of(formed);
     }

@@ -53,7 +53,6 @@ final class MvNodeStorage implements NodeStorage {
 
     private static final long LEAST_UNSAVED_BYTES = 1 << 20;
 
-    private final MemberId member;
     private final StoreFile maps;
     private final Journal journal;
     private final PaxosLog log;
@@ -80,7 +79,6 @@ final class MvNodeStorage implements NodeStorage {
         this.lock = lock;
         this.maps = maps;
         this.meta = meta;
-        this.member = meta.member();
         this.listener = options.listener();
         this.maxUnsavedBytes = Math.min(
                 (long) options.unsavedMegabytes() << 20,
@@ -92,7 +90,7 @@ final class MvNodeStorage implements NodeStorage {
         log.requireWholePrefix();
         LogPosition opened = log.position();
         long needed = Math.min(meta.unapplied(), log.neededFrom(opened, opened.truncatedUpTo()));
-        this.journal = Journal.open(disk, member.value(), options.segmentBytes(), scan);
+        this.journal = Journal.open(disk, meta.directory().value(), options.segmentBytes(), scan);
         log.reached(journal.end());
         this.journaledBytes.set(scan.end() - opened.journal());
         meta.upgrade();
@@ -139,7 +137,7 @@ final class MvNodeStorage implements NodeStorage {
 
     @Override
     public MemberId member() {
-        return member;
+        return log.member();
     }
 
     @Override
@@ -148,10 +146,10 @@ final class MvNodeStorage implements NodeStorage {
     }
 
     @Override
-    public void form(Genesis genesis) {
+    public void form(Genesis genesis, MemberId as) {
         Optional<Genesis> there = log.genesis();
         if (there.isEmpty()) {
-            journal(List.of(JournalRecord.of(genesis)));
+            journal(List.of(JournalRecord.of(genesis, as.equals(member()) ? MemberId.NONE : as)));
         } else if (!there.get().equals(genesis)) {
             throw Mismatch.genesis(there.get(), genesis);
         }

@@ -38,6 +38,7 @@ final class NodeMeta {
     private static final String KEY_FORMAT = "node/format";
     private static final String KEY_STATE_FORMAT = "node/state-format";
     private static final String KEY_MEMBER = "node/member";
+    private static final String KEY_CLAIMED = "node/claimed";
     private static final String KEY_GENESIS = "node/genesis";
     private static final String KEY_LOG = "node/log";
     private static final String KEY_APPLIED = "node/applied";
@@ -97,15 +98,23 @@ final class NodeMeta {
         map.remove(KEY_STATE_FORMAT);
     }
 
-    MemberId member() {
+    /** The random id that the directory was formatted with, and that its journal files carry. */
+    MemberId directory() {
         return new MemberId(number(KEY_MEMBER));
+    }
+
+    MemberId member() {
+        return map.containsKey(KEY_CLAIMED) ? new MemberId(number(KEY_CLAIMED)) : directory();
     }
 
     Optional<Genesis> genesis() {
         return Optional.ofNullable(map.get(KEY_GENESIS)).map(Genesis::decode);
     }
 
-    void form(byte[] genesis) {
+    void form(byte[] genesis, MemberId claimed) {
+        if (!claimed.equals(MemberId.NONE)) {
+            map.put(KEY_CLAIMED, bytes(claimed.value()));
+        }
         map.put(KEY_GENESIS, genesis);
     }
 
@@ -197,6 +206,6 @@ final class NodeMeta {
 
     /** Creates a scan of the journal that continues this checkpoint. */
     JournalScan journalAfter(Disk disk, StorageListener listener) {
-        return new JournalScan(disk, member().value(), position().journal(), unapplied(), listener);
+        return new JournalScan(disk, directory().value(), position().journal(), unapplied(), listener);
     }
 }

@@ -51,6 +51,7 @@ final class PaxosLog implements LogReader {
     private final LogIndex entries = new LogIndex();
 
     private volatile Optional<Genesis> genesis;
+    private volatile MemberId member;
 
     /** Replaced as a whole, under this object's monitor; any thread may read it. */
     private volatile LogPosition position;
@@ -68,7 +69,12 @@ final class PaxosLog implements LogReader {
         this.path = disk.path("journal-*");
         this.damaged = new DamagedSlots(listener);
         this.genesis = meta.genesis();
+        this.member = meta.member();
         this.position = meta.position();
+    }
+
+    MemberId member() {
+        return member;
     }
 
     Optional<Genesis> genesis() {
@@ -176,7 +182,8 @@ final class PaxosLog implements LogReader {
             }
             case JournalRecord.CHOSEN_UP_TO -> position = position.chosen(record.slot());
             case JournalRecord.GENESIS -> {
-                meta.form(record.value());
+                meta.form(record.value(), new MemberId(record.member()));
+                member = meta.member();
                 genesis = Optional.of(Genesis.decode(record.value()));
             }
             default -> throw Damage.in(path, "the journal has a record of unknown kind " + record.kind(), null);

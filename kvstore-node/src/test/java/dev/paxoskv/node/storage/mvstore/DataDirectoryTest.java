@@ -59,6 +59,24 @@ class DataDirectoryTest {
     }
 
     @Test
+    void keepsTheClaimedMemberInTheJournalAndInCheckpoints() {
+        MemberId claimed = new MemberId(77);
+        try (NodeStorage storage = open()) {
+            storage.form(Workload.GENESIS, claimed);
+            assertThat(storage.member()).isEqualTo(claimed);
+        }
+        for (int start = 0; start < 2; start++) {
+            try (OfflineLog log = engine.openOffline(directory)) {
+                assertThat(log.member()).isEqualTo(claimed);
+            }
+            try (NodeStorage storage = open()) {
+                assertThat(storage.member()).isEqualTo(claimed);
+                storage.checkpoint(0).join();
+            }
+        }
+    }
+
+    @Test
     void storesGenesisAndRejectsAnother() {
         try (NodeStorage storage = open()) {
             assertThatThrownBy(() -> storage.append(Workload.batch(1))).isInstanceOf(IllegalStateException.class);

@@ -18,7 +18,7 @@ import java.util.zip.CRC32C;
  * @param checksum the checksum
  * @param slot the slot; 0 if it has none
  * @param round the ballot's round
- * @param member the ballot's member
+ * @param member the ballot's member; with the genesis, the reserved member that the directory has claimed, or 0
  * @param value the entry or the genesis; empty if it has none
  */
 public record JournalRecord(byte kind, int checksum, long slot, long round, long member, byte[] value) {
@@ -44,8 +44,8 @@ public record JournalRecord(byte kind, int checksum, long slot, long round, long
     }
 
     /** Returns the record of the cluster's genesis, the only record that is written before the cluster is known. */
-    public static JournalRecord of(Genesis genesis) {
-        return create(GENESIS, 0, 0, Ballot.ZERO, genesis.encoded());
+    public static JournalRecord of(Genesis genesis, MemberId claimed) {
+        return create(GENESIS, 0, 0, new Ballot(0, claimed), genesis.encoded());
     }
 
     private static JournalRecord create(byte kind, long cluster, AcceptedEntry entry) {
