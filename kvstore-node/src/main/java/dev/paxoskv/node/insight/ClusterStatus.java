@@ -134,7 +134,7 @@ public record ClusterStatus(NodeStatus node, List<Reported> members) {
                             "no_quorum",
                             "%s reaches %d of %d voters, but a quorum needs %d. It serves only stale reads."
                                     .formatted(node.name(), reachableVoters(), voters(), quorum()),
-                            "Start the missing members with their data, or repair the network. If they run, use one of them. Only if a majority has lost its data for good, use paxoskv recover."));
+                            "Start the missing members with their data, or repair the network. If they run, use one of them. Only if a majority has lost its data or its addresses for good, use paxoskv recover."));
         }
         if (leader().isEmpty()) {
             return Optional.of(
@@ -159,6 +159,13 @@ public record ClusterStatus(NodeStatus node, List<Reported> members) {
     private Optional<Alarm> ofMember(Reported reported) {
         Member member = reported.member();
         MemberStatus status = reported.status();
+        if (!member.isStarted()) {
+            return Optional.of(alarm(
+                    member,
+                    "unreachable",
+                    "was added, but has not started.",
+                    "Start its node at " + member.peerAddress() + " with an empty data directory, or remove the member."));
+        }
         if (!reported.reachable()) {
             return Optional.of(alarm(
                     member,

@@ -15,6 +15,12 @@ public interface NodeAdmin {
     boolean admitsRemoteClientsWithoutCertificate();
 
     /**
+     * Whether etcd's strict check of changes counts on this member: it has been connected for some seconds. Always true if
+     * the check is off.
+     */
+    boolean isSteady(MemberId member);
+
+    /**
      * Asks another node for its identity before it is added.
      *
      * @param peerAddress host:port of its peer port

@@ -11,6 +11,7 @@ import dev.paxoskv.node.paxos.model.Ballot;
 import dev.paxoskv.node.paxos.model.ClusterId;
 import dev.paxoskv.node.paxos.model.Configurations;
 import dev.paxoskv.node.paxos.model.Genesis;
+import dev.paxoskv.node.paxos.model.Member;
 import dev.paxoskv.node.paxos.model.MemberId;
 import dev.paxoskv.node.replica.NodeStatus;
 import dev.paxoskv.node.replica.NodeStatus.State;
@@ -54,7 +55,11 @@ final class ClusterMember implements RenewalBackup {
     private static final Duration FORMATION_INTERVAL = Duration.ofMillis(250);
     private static final Duration DISCOVERY_INTERVAL = Duration.ofSeconds(3);
 
+    /** etcd's tools wait 5 seconds after a start before they change the members, and connections take a moment. */
+    private static final Duration STEADY = Duration.ofSeconds(4);
+
     private final NodeConfig config;
+    private final String clientScheme;
     private final StartupGate service;
     private final PeerEndpoint endpoint;
     private final Watches watches;
@@ -74,10 +79,12 @@ final class ClusterMember implements RenewalBackup {
     private volatile @Nullable PeerTransport transport;
     private @Nullable Replica replica;
     private @Nullable AutoCompaction compaction;
+    private @Nullable Publisher publisher;
     private boolean stopped;
 
     ClusterMember(
             NodeConfig config,
+            String clientScheme,
             StartupGate service,
             PeerEndpoint endpoint,
             Watches watches,
@@ -85,6 +92,7 @@ final class ClusterMember implements RenewalBackup {
             NodeMetrics metrics,
             Consumer<String> onFailure) {
         this.config = config;
+        this.clientScheme = clientScheme;
         this.service = service;
         this.endpoint = endpoint;
         this.watches = watches;
@@ -114,16 +122,28 @@ final class ClusterMember implements RenewalBackup {
         }
         Optional<Membership> membership = opened.genesis().map(genesis -> membership(opened, genesis));
         membership.ifPresent(found -> IdentityCheck.check(config, opened.member(), found.genesis(), found.latest()));
-        PlaintextCheck.check(config, membership.flatMap(found -> found.latest().member(opened.member())));
+        PlaintextCheck.check(config, membership.flatMap(found -> found.latest().member(opened.member())).filter(Member::isStarted));
         metrics.watch(service::status);
         metrics.watchers(watches);
         FormationRunner runner = runner(opened, membership);
         formation = runner;
         service.waiting(
                 () -> membership.isPresent() ? starting(opened.member()) : unformed(opened.member(), runner.status()));
-        service.administer(new LocalAdmin(runner, identify, scrubs::request, config));
-        endpoint.serveIdentity(runner::introduce);
+        service.administer(new LocalAdmin(runner, identify, scrubs::request, config, this::isSteady));
+        Claims claims = new Claims(service, address -> identify.ask(address, runner.introduction().asStranger(), DISCOVERY_INTERVAL));
+        endpoint.serveIdentity(asker -> {
+            claims.askedBy(asker);
+            return runner.introduce(asker);
+        });
+        if (membership.isEmpty() && config.foundingDelay().isPositive()) {
+            endpoint.reportEarlyCallers(runner::calledBy);
+        }
         starter.start();
+    }
+
+    private boolean isSteady(MemberId member) {
+        PeerTransport started = transport;
+        return started != null && started.isConnectedFor(member, STEADY);
     }
 
     /** Completes when the node has loaded its data; never if it stops before. */
@@ -143,14 +163,14 @@ final class ClusterMember implements RenewalBackup {
         Formation rules = membership
                 .map(found -> Formation.formed(self, config.formation(), found))
                 .orElseGet(() -> new Formation(self, config.formation(), new ClusterId(nonZero())));
-        return new FormationRunner(rules, identify, genesis -> form(opened, genesis), FORMATION_INTERVAL);
+        return new FormationRunner(rules, identify, genesis -> form(opened, genesis, rules.member()), FORMATION_INTERVAL);
     }
 
-    private void form(NodeStorage opened, Genesis genesis) {
+    private void form(NodeStorage opened, Genesis genesis, MemberId member) {
         if (genesis.configuration().member(opened.member()).isPresent()) {
             config.flaws().requireNoneToFound();
         }
-        opened.form(genesis);
+        opened.form(genesis, member);
     }
 
     private long nonZero() {
@@ -167,11 +187,9 @@ final class ClusterMember implements RenewalBackup {
 
     private void formAndServe() {
         try {
-            FormationRunner runner = formation;
-            Optional<Membership> membership = runner == null ? Optional.empty() : runner.run();
-            if (runner != null && membership.isPresent()) {
-                serve(runner, membership.get());
-            }
+            FormationRunner runner = Objects.requireNonNull(formation);
+            runner.awaitCallers(config.foundingDelay());
+            runner.run().ifPresent(membership -> serve(runner, membership));
             ClusterDiscovery searching = discovery;
             if (searching != null) {
                 searching.run(this::isLost, DISCOVERY_INTERVAL);
@@ -257,6 +275,9 @@ final class ClusterMember implements RenewalBackup {
                 System::currentTimeMillis);
         compaction = compacting;
         compacting.start();
+        Publisher publishing = Publisher.of(service, config, clientScheme);
+        publisher = publishing;
+        Thread.ofPlatform().name("paxos-publish").daemon(true).start(() -> publishing.run(opened.journalEnd() > 0));
         LOG.infof("%s: member %s of cluster %s", config.name(), opened.member(), genesis.cluster());
     }
 
@@ -319,6 +340,9 @@ final class ClusterMember implements RenewalBackup {
         ClusterDiscovery searching = discovery;
         if (searching != null) {
             searching.stop();
+        }
+        if (publisher != null) {
+            publisher.close();
         }
         if (compaction != null) {
             compaction.close();

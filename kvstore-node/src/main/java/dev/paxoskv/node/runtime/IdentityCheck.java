@@ -12,7 +12,8 @@ import org.jboss.logging.Logger;
 
 /**
  * Compares the configuration of a node with the member that its data directory belongs to. The name must match, which
- * detects swapped directories. The list of nodes need not match, because members change: once a node has a cluster, the list
+ * detects swapped directories. Only a node that advertises client URLs publishes a new name, as in etcd, and only if
+ * no other member can own the directory. The list of nodes need not match, because members change: once a node has a cluster, the list
  * only contains addresses to contact.
  */
 final class IdentityCheck {
@@ -27,18 +28,21 @@ final class IdentityCheck {
      * @throws ConfigException if the directory belongs to a member with another name
      */
     static void check(NodeConfig config, MemberId self, Genesis genesis, Configuration latest) {
-        Optional<Member> listed = latest.member(self);
+        Optional<Member> listed = latest.member(self).filter(Member::isStarted);
         if (listed.isEmpty()) {
             return;
         }
         String name = listed.get().name();
-        if (!name.equals(config.name())) {
+        String own = config.formation().own().peer();
+        boolean isOwnDirectory = latest.members().size() == 1 || ListedPeer.same(own, listed.get().peerAddress());
+        boolean renames = isOwnDirectory && !config.clientUrls().isEmpty();
+        if (!name.equals(config.name()) && !renames) {
             throw new ConfigException("the data directory " + config.dataDirectory() + " belongs to " + name
                     + " of cluster " + genesis.cluster() + ", but this node is " + config.name()
                     + ". Start it with --name " + name + ", or with another data directory; nothing was"
                     + " changed");
         }
-        String own = config.formation().own().peer();
+        
         if (!isSame(own, listed.get().peerAddress())) {
             LOG.warnf(
                     "%s listens for peers at %s, but its cluster has the address %s: other members admit it only if they reach it there",
@@ -48,6 +52,6 @@ final class IdentityCheck {
 
     /** A node that does not know its own host omits it. The lists of the other nodes had it. */
     private static boolean isSame(String own, String known) {
-        return ListedPeer.host(own).isEmpty() ? ListedPeer.port(own).equals(ListedPeer.port(known)) : own.equals(known);
+        return ListedPeer.host(own).isEmpty() ? ListedPeer.port(own).equals(ListedPeer.port(known)) : ListedPeer.same(own, known);
     }
 }

@@ -1,5 +1,7 @@
 package dev.paxoskv.node.runtime;
 
+import static dev.paxoskv.node.paxos.formation.ListedPeer.withHost;
+
 import dev.paxoskv.node.config.NodeConfig;
 import dev.paxoskv.node.paxos.formation.BootstrapOutcome;
 import dev.paxoskv.node.paxos.formation.Introduction;
@@ -13,6 +15,7 @@ import dev.paxoskv.node.transport.formation.PeerIdentify;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
 
 /** The administration of this node, available once its data directory is open. */
 final class LocalAdmin implements NodeAdmin {
@@ -22,8 +25,10 @@ final class LocalAdmin implements NodeAdmin {
     private final PeerIdentify peers;
     private final Runnable scrub;
     private final NodeConfig config;
+    private final Predicate<MemberId> steady;
 
-    LocalAdmin(FormationRunner formation, PeerIdentify peers, Runnable scrub, NodeConfig config) {
+    LocalAdmin(FormationRunner formation, PeerIdentify peers, Runnable scrub, NodeConfig config, Predicate<MemberId> steady) {
+        this.steady = steady;
         this.config = config;
         this.scrub = scrub;
         this.formation = formation;
@@ -38,6 +43,11 @@ final class LocalAdmin implements NodeAdmin {
     @Override
     public boolean admitsRemoteClientsWithoutCertificate() {
         return config.admitsRemoteClientsWithoutCertificate();
+    }
+
+    @Override
+    public boolean isSteady(MemberId member) {
+        return !config.isStrictReconfig() || steady.test(member);
     }
 
     @Override
@@ -70,9 +80,7 @@ final class LocalAdmin implements NodeAdmin {
                         .map(membership -> membership.genesis().cluster()));
     }
 
-    private static String withHost(String address, String host) {
-        return address.startsWith(":") ? host + address : address;
-    }
+    
 
     @Override
     public void scrub() {

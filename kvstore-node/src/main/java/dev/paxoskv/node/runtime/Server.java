@@ -88,7 +88,7 @@ public final class Server {
         CertificateMetrics.register(registry, tls);
         openAccess = new OpenAccessWarning(config, service);
         channels = new PeerChannels(tls);
-        node = new ClusterMember(config, service, endpoint, watches, channels, metrics, this::fail);
+        node = new ClusterMember(config, tls.scheme(), service, endpoint, watches, channels, metrics, this::fail);
         leases = new LeaseKeeper(service, node, System::nanoTime);
         metrics.leases(leases);
         endpoint.serveRenewals(leases);

@@ -6,6 +6,7 @@ import dev.paxoskv.node.paxos.model.Ballot;
 import dev.paxoskv.node.paxos.model.Change;
 import dev.paxoskv.node.paxos.model.ChangeOutcome;
 import dev.paxoskv.node.paxos.model.ClusterId;
+import dev.paxoskv.node.paxos.model.Member;
 import dev.paxoskv.node.paxos.model.MemberId;
 import dev.paxoskv.node.paxos.model.Stamp;
 import dev.paxoskv.node.replica.ClusterAdmin;
@@ -41,6 +42,8 @@ import org.jspecify.annotations.Nullable;
 public final class StartupGate implements ReplicatedStore, ClusterAdmin, NodeAdmin, SnapshotService, LogService {
     /** The status of a node that has not opened its data, or does not take part in its cluster yet. */
     static final String STARTING = "the node is starting";
+
+    private static final String NO_VOTER_YET = "the member is catching up before it becomes a voter";
 
     private volatile @Nullable Replica replica;
     private volatile @Nullable NodeAdmin admin;
@@ -135,7 +138,17 @@ public final class StartupGate implements ReplicatedStore, ClusterAdmin, NodeAdm
                 .get()
                 .filter(_ -> status.state() == State.SERVING)
                 .map(reason -> status.withDetail(reason.text()))
-                .orElse(status);
+                .orElseGet(() -> status.isReady() && awaitsPromotion(status) ? status.withDetail(NO_VOTER_YET) : status);
+    }
+
+    /** Tools that have added a voter count on its vote as soon as it is ready. */
+    private static boolean awaitsPromotion(NodeStatus status) {
+        for (Member member : status.members()) {
+            if (member.id().equals(status.member())) {
+                return member.awaitsPromotion();
+            }
+        }
+        return false;
     }
 
     @Override
@@ -205,6 +218,12 @@ public final class StartupGate implements ReplicatedStore, ClusterAdmin, NodeAdm
     public boolean admitsRemoteClientsWithoutCertificate() {
         NodeAdmin local = admin;
         return local != null && local.admitsRemoteClientsWithoutCertificate();
+    }
+
+    @Override
+    public boolean isSteady(MemberId member) {
+        NodeAdmin local = admin;
+        return local != null && local.isSteady(member);
     }
 
     @Override

@@ -23,6 +23,7 @@ import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
 import java.net.SocketAddress;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -30,8 +31,10 @@ import org.jspecify.annotations.Nullable;
 /** The service of {@link PeerServer}. Until the node knows its cluster, it answers with a temporary error. */
 public final class PeerEndpoint extends PeerGrpc.PeerImplBase {
     private static final String NOT_READY = "the node has just started and does not know its cluster yet; retry";
+    private static final int MAX_ADDRESS_LENGTH = 300;
 
     private volatile @Nullable UnaryOperator<Introduction> identity;
+    private volatile @Nullable Consumer<String> earlyCallers;
     private volatile @Nullable InboundStreams streams;
     private volatile @Nullable SnapshotStreams snapshots;
     private volatile @Nullable RenewalBackup renewals;
@@ -47,6 +50,11 @@ public final class PeerEndpoint extends PeerGrpc.PeerImplBase {
      */
     public void serveIdentity(UnaryOperator<Introduction> answer) {
         identity = answer;
+    }
+
+    /** Sets who gets the peer addresses of members that call before this node has a cluster; must not block. */
+    public void reportEarlyCallers(Consumer<String> listener) {
+        earlyCallers = listener;
     }
 
     /** Sets the function that remembers renewals of leases for other members; called on network threads, must not block. */
@@ -91,20 +99,12 @@ public final class PeerEndpoint extends PeerGrpc.PeerImplBase {
     public StreamObserver<ConnectRequest> connect(StreamObserver<ConnectReply> replies) {
         InboundStreams inbound = streams;
         if (inbound == null) {
-            return rejected(replies);
+            return new Early(replies, Caller.current());
         }
         return inbound.open(replies, Caller.current());
     }
 
-    private static StreamObserver<ConnectRequest> rejected(StreamObserver<ConnectReply> replies) {
-        replies.onNext(ConnectReply.newBuilder()
-                .setRejected(ConnectReply.Rejected.newBuilder()
-                        .setReason(ConnectReply.Reason.REASON_NOT_READY)
-                        .setText(NOT_READY))
-                .build());
-        replies.onCompleted();
-        return new Deaf();
-    }
+    
 
     @Override
     public void pullSnapshot(SnapshotRequest request, StreamObserver<SnapshotFrame> replies) {
@@ -192,15 +192,47 @@ public final class PeerEndpoint extends PeerGrpc.PeerImplBase {
         return ListedPeer.host(address).isEmpty() || Caller.current().isAt(address);
     }
 
-    /** Ignores further messages on a rejected stream. */
-    private static final class Deaf implements StreamObserver<ConnectRequest> {
+    /** A stream to a node without a cluster. It is rejected at once, or after its handshake if callers are reported. */
+    private final class Early implements StreamObserver<ConnectRequest> {
+        private final StreamObserver<ConnectReply> replies;
+        private final Caller caller;
+        private @Nullable Consumer<String> listener = earlyCallers;
+
+        Early(StreamObserver<ConnectReply> replies, Caller caller) {
+            this.replies = replies;
+            this.caller = caller;
+            if (listener == null) {
+                reject();
+            }
+        }
+
         @Override
-        public void onNext(ConnectRequest request) {}
+        public void onNext(ConnectRequest request) {
+            if (listener != null) {
+                String address = Handshakes.printable(request.getHello().getPeerAddress(), MAX_ADDRESS_LENGTH);
+                if (!ListedPeer.host(address).isEmpty() && caller.isAt(address)) {
+                    listener.accept(address);
+                }
+                listener = null;
+                reject();
+            }
+        }
+
+        private void reject() {
+            replies.onNext(ConnectReply.newBuilder()
+                    .setRejected(ConnectReply.Rejected.newBuilder()
+                            .setReason(ConnectReply.Reason.REASON_NOT_READY)
+                            .setText(NOT_READY))
+                    .build());
+            replies.onCompleted();
+        }
 
         @Override
         public void onError(Throwable failure) {}
 
         @Override
-        public void onCompleted() {}
+        public void onCompleted() {
+            onNext(ConnectRequest.getDefaultInstance());
+        }
     }
 }

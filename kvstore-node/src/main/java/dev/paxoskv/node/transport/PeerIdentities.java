@@ -1,5 +1,6 @@
 package dev.paxoskv.node.transport;
 
+import dev.paxoskv.client.internal.input.Hosts;
 import dev.paxoskv.node.paxos.formation.ListedPeer;
 import dev.paxoskv.node.paxos.formation.MemberLocations;
 import dev.paxoskv.node.paxos.formation.MemberLocations.Claim;
@@ -175,7 +176,7 @@ final class PeerIdentities {
         if (origin == null) {
             return Origin.UNKNOWN;
         }
-        if (host.equalsIgnoreCase("localhost")) {
+        if (Hosts.same(host, "localhost")) {
             return origin.isLoopbackAddress() ? Origin.SAME_HOST : Origin.OTHER_HOST;
         }
         try {

@@ -52,6 +52,7 @@ final class PeerLink implements OutboundStream.Owner {
     private volatile boolean closing;
     private volatile boolean sizeComplained;
     private volatile Peer peer;
+    private volatile long connectedAt;
     private @Nullable OutboundStream stream;
     private @Nullable String lastReason;
     private long failures;
@@ -136,6 +137,11 @@ final class PeerLink implements OutboundStream.Owner {
     /** Whether the peer can receive messages. */
     boolean isConnected() {
         return version != 0;
+    }
+
+    /** Whether the peer has been connected without a break for this long. */
+    boolean isConnectedFor(Duration time) {
+        return isConnected() && System.nanoTime() - connectedAt >= time.toNanos();
     }
 
     /** Asks the peer to remember renewals of leases. */
@@ -266,6 +272,7 @@ final class PeerLink implements OutboundStream.Owner {
         }
         if (version == 0) {
             separation = null;
+            connectedAt = System.nanoTime();
             version = ready.version();
             route.connected();
             LOG.infof(

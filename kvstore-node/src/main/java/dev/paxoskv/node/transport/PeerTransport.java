@@ -209,6 +209,12 @@ public final class PeerTransport implements PeerNetwork, RenewalBackup, PeerRepo
         }
     }
 
+    /** Whether a member is this node, or has been connected without a break for this long. */
+    public boolean isConnectedFor(MemberId member, Duration time) {
+        PeerLink link = links.get(member);
+        return member.equals(self.member()) || (link != null && link.isConnectedFor(time));
+    }
+
     /** Returns why this node stays out of its cluster; empty if it does not. */
     public Optional<Exclusion> exclusion() {
         return identities

@@ -38,6 +38,7 @@ public final class LocalClusterAdmin implements ClusterAdmin, NodeAdmin {
     private boolean caughtUp = true;
     private boolean formed = true;
     private boolean exposed;
+    private boolean steady = true;
     private RequestException.@Nullable Kind failure;
 
     /** Creates a cluster whose only member is the node of this store. */
@@ -57,6 +58,7 @@ public final class LocalClusterAdmin implements ClusterAdmin, NodeAdmin {
         caughtUp = true;
         formed = true;
         exposed = false;
+        steady = true;
         failure = null;
         scripted.clear();
         nodes.clear();
@@ -76,6 +78,16 @@ public final class LocalClusterAdmin implements ClusterAdmin, NodeAdmin {
     /** Makes a node reachable at its peer address. */
     public synchronized void running(String peerAddress, NodeIdentity node) {
         nodes.put(peerAddress, node);
+    }
+
+    /** Sets whether the other members have been connected for long enough. */
+    public synchronized void steady(boolean now) {
+        steady = now;
+    }
+
+    @Override
+    public synchronized boolean isSteady(MemberId member) {
+        return steady || member.equals(LocalKeyValueService.MEMBER);
     }
 
     /** Sets whether learners have caught up. */

@@ -31,8 +31,8 @@ import java.util.function.Function;
 /**
  * etcd's service {@code Cluster}. Its requests have no epoch, so each applies to the configuration in force.
  *
- * <p>A new member must already run, because its id is read from the node. A member that is not added as a learner still
- * starts as a learner. It is promoted as soon as it has caught up, within the deadline of the call.
+ * <p>A member that is added as a voter still starts as a learner. If its node runs, it is promoted within the deadline of the
+ * call. Otherwise it asks for that itself, so it is not listed as a learner, which a client would have to promote.
  */
 final class ClusterService extends ClusterGrpc.ClusterImplBase {
     private final Members members;
@@ -42,11 +42,14 @@ final class ClusterService extends ClusterGrpc.ClusterImplBase {
     private final Calls.Kind updates;
     private final Calls.Kind promotions;
 
-    /** The scheme for the URLs of members, whose addresses have none. */
-    private final String scheme;
+    /** The schemes for the URLs of members, whose addresses have none. */
+    private final String clientScheme;
 
-    ClusterService(Calls calls, String scheme) {
-        this.scheme = scheme;
+    private final String peerScheme;
+
+    ClusterService(Calls calls, String clientScheme, String peerScheme) {
+        this.clientScheme = clientScheme;
+        this.peerScheme = peerScheme;
         members = calls.services().members();
         lists = calls.of("member_list");
         additions = calls.of("member_add");
@@ -146,10 +149,10 @@ final class ClusterService extends ClusterGrpc.ClusterImplBase {
     private dev.paxoskv.etcd.Member member(Member member) {
         return dev.paxoskv.etcd.Member.newBuilder()
                 .setID(member.id().value())
-                .setName(member.name())
-                .addPeerURLs(MemberUrls.of(scheme, member.peerAddress()))
-                .addClientURLs(MemberUrls.of(scheme, member.grpcAddress()))
-                .setIsLearner(member.role() == Member.Role.LEARNER)
+                .setName(member.isStarted() ? member.name() : "")
+                .addPeerURLs(MemberUrls.of(peerScheme, member.peerAddress()))
+                .addAllClientURLs(MemberUrls.forClients(clientScheme, member))
+                .setIsLearner(member.role() == Member.Role.LEARNER && !member.awaitsPromotion())
                 .build();
     }
 }

@@ -219,7 +219,7 @@ public final class EtcdServer {
                         new LeaseService(calls).bindService(),
                         new LockService(calls).bindService(),
                         new ElectionService(calls).bindService(),
-                        new ClusterService(calls, tls.scheme()).bindService(),
+                        new ClusterService(calls, tls.scheme(), tls.peerScheme()).bindService(),
                         new MaintenanceService(calls).bindService(),
                         new AuthService(calls).bindService())
                 .map(each -> ServerInterceptors.intercept(each, callers, tls.clientGuard(), audited))

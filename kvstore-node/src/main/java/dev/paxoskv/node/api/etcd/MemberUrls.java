@@ -1,13 +1,23 @@
 package dev.paxoskv.node.api.etcd;
 
+import dev.paxoskv.node.paxos.model.Member;
 import java.net.URI;
-import java.net.URISyntaxException;
 import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** Converts between addresses and the URLs of etcd's clients. Members have exactly one address for peers. */
 final class MemberUrls {
 
+    /** {@code java.net.URI} does not accept underscores, which the host names of Compose have. */
+    private static final Pattern URL = Pattern.compile("https?://((?:\\[[0-9A-Fa-f:.%]+]|[\\w.-]+):[1-9][0-9]{0,4})");
+
     private MemberUrls() {}
+
+    /** Returns what a member advertises, or else the URL of its gRPC address; none if it has not started. */
+    static List<String> forClients(String scheme, Member member) {
+        return member.isStarted() && member.clientUrls().isEmpty() ? List.of(of(scheme, member.grpcAddress())) : member.clientUrls();
+    }
 
     static String of(String scheme, String address) {
         return scheme + "://" + address;
@@ -19,17 +29,9 @@ final class MemberUrls {
      * @throws io.grpc.StatusRuntimeException if there is none or several, or if it is not a URL with host and port
      */
     static String address(List<String> urls) {
-        if (urls.size() == 1) {
-            try {
-                URI url = new URI(urls.getFirst());
-                boolean web = "http".equals(url.getScheme()) || "https".equals(url.getScheme());
-                boolean bare = url.getRawPath() == null || url.getRawPath().isEmpty();
-                if (web && bare && url.getHost() != null && url.getPort() > 0) {
-                    return url.getHost() + ":" + url.getPort();
-                }
-            } catch (URISyntaxException _) {
-                // rejected below, like any other invalid URL
-            }
+        Matcher url = URL.matcher(urls.size() == 1 ? urls.getFirst().strip() : "");
+        if (url.matches()) {
+            return url.group(1);
         }
         throw EtcdErrors.invalid("given member URLs are invalid");
     }

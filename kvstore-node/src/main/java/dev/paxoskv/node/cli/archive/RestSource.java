@@ -246,7 +246,8 @@ final class RestSource implements ArchiveSource, AutoCloseable {
                         .configuration();
                 if (LogPage.decode(status).cluster() == cluster && info.configEpoch() > newestEpoch) {
                     newest = info.members().stream()
-                            .map(member -> options.member(member.httpAddress()))
+                            .filter(member -> !member.httpAddress().isEmpty())
+.map(member -> options.member(member.httpAddress()))
                             .toList();
                     newestEpoch = info.configEpoch();
                 }

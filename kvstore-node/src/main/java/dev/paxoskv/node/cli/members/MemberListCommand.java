@@ -54,7 +54,7 @@ public final class MemberListCommand extends ClientCommand {
             boolean leads = id.equals(cluster.leader());
             MemberInfo.Progress progress = member.progress();
             table.add(
-                    member.name(),
+                    member.httpAddress().isEmpty() ? "(unstarted)" : member.name(),
                     id,
                     member.role(),
                     leads ? "yes" : "no",

@@ -111,7 +111,9 @@ public final class StatusCommand extends ClientCommand {
         Set<URI> addresses = new LinkedHashSet<>();
         for (EndpointStatus answer : answers) {
             for (MemberInfo member : answer.info().members()) {
-                addresses.add(endpoints.member(member.httpAddress()));
+                if (!member.httpAddress().isEmpty()) { // it has started
+addresses.add(endpoints.member(member.httpAddress()));
+}
             }
         }
         if (addresses.isEmpty()) {

@@ -1,15 +1,23 @@
 package dev.paxoskv.node.service.members;
 
+import dev.paxoskv.client.internal.input.Hosts;
+import dev.paxoskv.node.paxos.model.Change;
 import dev.paxoskv.node.paxos.model.ChangeOutcome;
 import dev.paxoskv.node.paxos.model.ChangeOutcome.Reason;
+import dev.paxoskv.node.paxos.model.Configuration;
 import dev.paxoskv.node.paxos.model.Member;
 import dev.paxoskv.node.paxos.model.MemberId;
 import dev.paxoskv.node.replica.ClusterView;
+import dev.paxoskv.node.replica.NodeStatus;
 import dev.paxoskv.node.replica.request.RequestException;
+import java.security.SecureRandom;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -21,6 +29,8 @@ import java.util.function.Supplier;
  */
 public final class MemberChanges {
     private static final Executor LATER = CompletableFuture.delayedExecutor(100, TimeUnit.MILLISECONDS);
+
+    private static final long LEAST_PATIENCE_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
 
     private final Membership membership;
     private final long endNanos;
@@ -43,23 +53,74 @@ public final class MemberChanges {
             boolean awaitsCatchUp) {}
 
     /**
-     * Adds the running node with this address. A voter starts as a learner too, and is promoted when it has caught up.
+     * Adds the node that runs at this address, or else reserves a member for the node that will. A voter starts as a learner
+     * too, and is promoted when it has caught up.
      *
      * @param taken creates the error for an address that a member has
      */
     public CompletableFuture<ClusterView> add(String address, boolean asLearner, Supplier<RuntimeException> taken) {
-        MemberDetails candidate = new MemberDetails(MemberId.NONE, "", address, "", "");
-        Predicate<ClusterView> added = view -> at(view, address).isPresent();
+        Consumer<ClusterView> requireFree = view -> {
+            if (at(view, address).isPresent()) {
+                throw taken.get();
+            }
+        };
+        return membership.confirmed().thenCompose(view -> {
+            requireFree.accept(view);
+            Configuration known = view.configuration().orElseThrow();
+            if (known.voters().size() > 1) {
+                requireSteadyQuorum(known.voters(), known.voters().size() + 1);
+            }
+            // a host that is down may not answer at all, and the changes need time too
+            long patience = Math.max(LEAST_PATIENCE_NANOS, (endNanos - System.nanoTime()) / 3);
+            return membership.runningAt(address, patience).thenCompose(found -> found.filter(node -> !known.isRemoved(node.member()))
+                    .map(node -> addRunning(node, asLearner, requireFree))
+                    .orElseGet(() -> reserve(new Change.Reserve(newId(), address, !asLearner), requireFree)));
+        });
+    }
+
+    private CompletableFuture<ClusterView> addRunning(MemberDetails node, boolean asLearner, Consumer<ClusterView> requireFree) {
         CompletableFuture<ClusterView> learner = make(new Wanted(
-                view -> added.test(view)
-                        ? CompletableFuture.failedFuture(taken.get())
-                        : membership.add(view.epoch(), candidate).thenApply(Membership.Added::outcome),
-                added,
+                view -> {
+                    requireFree.accept(view);
+                    return membership.add(view.epoch(), node).thenApply(Membership.Added::outcome);
+                },
+                view -> at(view, node.peerAddress()).isPresent(),
                 false));
-        return asLearner
-                ? learner
-                : learner.thenCompose(
-                        view -> promote(at(view, address).orElseThrow().id(), true));
+        return asLearner ? learner : learner.thenCompose(_ -> promote(node.member(), true));
+    }
+
+    private CompletableFuture<ClusterView> reserve(Change.Reserve reservation, Consumer<ClusterView> requireFree) {
+        Wanted reserved = new Wanted(
+                view -> {
+                    requireFree.accept(view);
+                    return membership.reserve(view.epoch(), reservation);
+                },
+                view -> has(view, reservation.id()),
+                false);
+        return requireLevel(Member.RESERVATIONS_LEVEL)
+                .exceptionallyCompose(failure -> CompletableFuture.failedFuture(
+                        failure.getCause() instanceof Rejection rejection && rejection.reason() == Reason.FEATURE_LEVEL
+                                ? cannotReserve(reservation.peerAddress())
+                                : failure))
+                .thenCompose(_ -> make(reserved));
+    }
+
+    private static AdminException cannotReserve(String address) {
+        return new AdminException(
+                AdminException.Kind.NODE_UNREACHABLE,
+                "cannot reach a node at " + address + "; start the new node before you add it. To add it first, all"
+                        + " members must be reachable and support feature level " + Member.RESERVATIONS_LEVEL);
+    }
+
+    private static MemberId newId() {
+        return new MemberId(new SecureRandom().nextLong() | 1);
+    }
+
+    /** etcd's strict check: the steady ones of these voters must be a quorum of a cluster of this size. */
+    private void requireSteadyQuorum(List<MemberId> voters, int size) {
+        if (membership.steady(voters) <= size / 2) {
+            throw new Rejection(Reason.UNSAFE);
+        }
     }
 
     /** Promotes a learner that has caught up. */
@@ -73,7 +134,7 @@ public final class MemberChanges {
                 view -> view.configuration()
                         .filter(each -> each.isVoter(member))
                         .isPresent(),
-                awaitsCatchUp));
+                awaitsCatchUp)).thenCompose(this::settled);
     }
 
     /** Raises the feature level, unless the cluster has reached it. */
@@ -88,7 +149,27 @@ public final class MemberChanges {
 
     /** Removes a member. */
     public CompletableFuture<ClusterView> remove(MemberId member) {
-        return make(new Wanted(view -> membership.remove(view.epoch(), member), view -> !has(view, member), false));
+        List<MemberId> voters = new ArrayList<>(membership.view().configuration().map(Configuration::voters).orElse(List.of()));
+        if (voters.remove(member) && !voters.isEmpty()) {
+            requireSteadyQuorum(voters, voters.size());
+        }
+        return make(new Wanted(view -> membership.remove(view.epoch(), member), view -> !has(view, member), false)).thenCompose(this::settled);
+    }
+
+    /**
+     * Waits, while there is time, until the previous voters are not needed. kubeadm deletes a member as soon as its removal
+     * is answered, and the other one of two voters could not complete the change alone.
+     */
+    private CompletableFuture<ClusterView> settled(ClusterView changed) {
+        ClusterView now = membership.view();
+        boolean isSettled = now.configCommitted() || now.epoch() > changed.epoch() || now.node().state() == NodeStatus.State.REMOVED;
+        return isSettled || isOver()
+                ? CompletableFuture.completedFuture(changed)
+                : CompletableFuture.runAsync(() -> {}, LATER).thenCompose(_ -> settled(changed));
+    }
+
+    private boolean isOver() {
+        return System.nanoTime() - endNanos > 0;
     }
 
     /**
@@ -118,7 +199,7 @@ public final class MemberChanges {
     public static Optional<Member> at(ClusterView view, String peerAddress) {
         return view.configuration().stream()
                 .flatMap(configuration -> configuration.members().stream())
-                .filter(member -> member.peerAddress().equals(peerAddress))
+                .filter(member -> Hosts.sameAddress(member.peerAddress(), peerAddress))
                 .findFirst();
     }
 
@@ -136,9 +217,12 @@ public final class MemberChanges {
     }
 
     private CompletableFuture<ClusterView> next(Wanted wanted, boolean mayBeDone, ChangeOutcome outcome) {
-        boolean isOver = System.nanoTime() - endNanos > 0;
+        boolean isOver = isOver();
         return switch (outcome) {
-            case ChangeOutcome.Done _ -> membership.confirmed();
+            case ChangeOutcome.Done done -> {
+                ClusterView known = membership.view(); // a member that has removed itself may get no confirmation
+                yield known.epoch() >= done.epoch() ? CompletableFuture.completedFuture(known) : membership.confirmed();
+            }
             case ChangeOutcome.Unknown _ ->
                 isOver
                         ? CompletableFuture.failedFuture(

@@ -4,6 +4,7 @@ import dev.paxoskv.node.paxos.model.Member;
 import dev.paxoskv.node.paxos.model.MemberId;
 import dev.paxoskv.node.replica.NodeAdmin.NodeIdentity;
 import dev.paxoskv.node.service.members.AdminException.Kind;
+import java.util.List;
 import java.util.regex.Pattern;
 
 /**
@@ -17,7 +18,7 @@ import java.util.regex.Pattern;
  */
 public record MemberDetails(MemberId member, String name, String peerAddress, String httpAddress, String grpcAddress) {
 
-    private static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]{0,62}");
+    
     private static final Pattern ADDRESS = Pattern.compile("(\\[[0-9A-Fa-f:.%]+]|[^\\s:/\\[\\]]{1,253}):[0-9]{1,5}");
     private static final int MAX_PORT = 65_535;
 
@@ -27,12 +28,11 @@ public record MemberDetails(MemberId member, String name, String peerAddress, St
      * @throws AdminException if a name or an address is invalid
      */
     public MemberDetails {
-        if (!name.isEmpty() && !NAME.matcher(name).matches()) {
+        if (!name.isEmpty() && !Member.isName(name)) {
             throw new AdminException(
                     Kind.INVALID,
                     "'" + name
-                            + "' is not a valid member name: use at most 63 letters, digits, '.', '_' and '-', starting with a letter or a"
-                            + " digit");
+                            + "' is not a valid member name: use " + Member.NAME_RULE);
         }
         check("peer", peerAddress);
         check("http", httpAddress);
@@ -76,13 +76,16 @@ public record MemberDetails(MemberId member, String name, String peerAddress, St
 
     /** Returns the member with the given details changed. */
     Member changed(Member present) {
+        String grpc = or(grpcAddress, present.grpcAddress());
         return new Member(
                 present.id(),
                 or(name, present.name()),
                 present.role(),
                 or(peerAddress, present.peerAddress()),
                 or(httpAddress, present.httpAddress()),
-                or(grpcAddress, present.grpcAddress()));
+                grpc,
+                grpc.equals(present.grpcAddress()) ? present.clientUrls() : List.of(),
+                present.reservation());
     }
 
     Member asLearner() {

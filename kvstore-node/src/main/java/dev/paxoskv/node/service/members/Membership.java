@@ -1,5 +1,6 @@
 package dev.paxoskv.node.service.members;
 
+import dev.paxoskv.client.internal.input.Hosts;
 import dev.paxoskv.node.paxos.model.Change;
 import dev.paxoskv.node.paxos.model.ChangeOutcome;
 import dev.paxoskv.node.paxos.model.ChangeOutcome.Reason;
@@ -13,9 +14,11 @@ import dev.paxoskv.node.replica.NodeAdmin.NodeIdentity;
 import dev.paxoskv.node.replica.request.RequestException;
 import dev.paxoskv.node.service.members.AdminException.Kind;
 import dev.paxoskv.node.statemachine.AuthState;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.TimeUnit;
 
 /**
  * Changes the members of the cluster, for all interfaces. Each change is a compare-and-set on the configuration's epoch.
@@ -71,6 +74,28 @@ public final class Membership {
                     Kind.INVALID, "peer is missing: give the new node's address for peers, as host:port"));
         }
         return completed(candidate).thenCompose(complete -> add(expectedEpoch, complete.asLearner()));
+    }
+
+    /** Returns the node that answers at an address in time. Fails if it belongs to another cluster. */
+    CompletableFuture<Optional<MemberDetails>> runningAt(String address, long patienceNanos) {
+        MemberDetails candidate = new MemberDetails(MemberId.NONE, "", address, "", "");
+        return node.identify(address).orTimeout(patienceNanos, TimeUnit.NANOSECONDS).handle((found, failure) -> {
+            if (failure != null) {
+                return Optional.empty();
+            }
+            checkSame(candidate, found);
+            return Optional.of(candidate.orElse(found));
+        });
+    }
+
+    /** Adds a member whose node starts later. */
+    CompletableFuture<ChangeOutcome> reserve(long expectedEpoch, Change.Reserve reservation) {
+        return admin.change(expectedEpoch, reservation);
+    }
+
+    /** Counts the {@linkplain NodeAdmin#isSteady steady} members among these. */
+    long steady(List<MemberId> members) {
+        return members.stream().filter(node::isSteady).count();
     }
 
     private CompletableFuture<MemberDetails> completed(MemberDetails candidate) {
@@ -134,7 +159,7 @@ public final class Membership {
         return view.configuration().stream()
                 .flatMap(configuration -> configuration.members().stream())
                 .filter(present -> !present.id().equals(member.id())
-                        && present.peerAddress().equals(member.peerAddress()))
+                        && Hosts.sameAddress(present.peerAddress(), member.peerAddress()))
                 .findFirst()
                 .map(present -> new Rejected(
                         Reason.ALREADY_MEMBER,

@@ -83,6 +83,21 @@ public final class FormationRunner {
         }
     }
 
+    /** See {@link Formation#calledBy}. Does not block. */
+    public void calledBy(String peerAddress) {
+        synchronized (formation) {
+            formation.calledBy(peerAddress);
+        }
+        wake();
+    }
+
+    /** Waits for a call of an existing cluster, unless this node has one. Call it before {@link #run}. */
+    public void awaitCallers(Duration time) throws InterruptedException {
+        if (membership().isEmpty()) {
+            var _ = events.poll(time.toNanos(), TimeUnit.NANOSECONDS);
+        }
+    }
+
     /** Returns the introduction of this node. Does not block. */
     public Introduction introduction() {
         synchronized (formation) {
@@ -261,7 +276,7 @@ public final class FormationRunner {
             lastText = status.text();
             switch (status.phase()) {
                 case WAITING, JOINING -> LOG.info(status.text());
-                case MISMATCH, REJECTED, REMOVED -> LOG.warn(status.text());
+                case MISMATCH, TAKEN, REJECTED, REMOVED -> LOG.warn(status.text());
                 case FORMED -> {}
             }
         }

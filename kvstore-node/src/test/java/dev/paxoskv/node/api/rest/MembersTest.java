@@ -268,7 +268,7 @@ class MembersTest extends HttpTestBase {
                 "{\"peer_address\":\":1\"}",
                 "{\"peer_address\":\"h:70000\"}",
                 "{\"peer_address\":\"http://h:1\"}",
-                "{\"peer_address\":\"h:1\",\"name\":\"a b\"}",
+                "{\"peer_address\":\"h:1\",\"name\":\"a\\nb\"}",
                 "{\"peer_address\":\"h:1\",\"member_id\":\"0\"}",
                 "{\"peer_address\":\"h:1\",\"member_id\":\"12345678901234567\"}"
             })

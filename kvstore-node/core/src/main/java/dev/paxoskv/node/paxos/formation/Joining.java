@@ -126,7 +126,7 @@ final class Joining {
         return stranger(cluster) + ", because member " + other.id() + " (" + other.name() + " at " + other.peerAddress()
                 + ") has already started with another directory, which has its votes. Start the node with that"
                 + " directory. If it is lost, and unless the Kubernetes operator replaces the member, run: paxoskv member remove "
-                + other.id() + ", and then: " + addCommand();
+                + other.id() + ", and then add this node as member " + self + ": " + addCommand();
     }
 
     private String stranger(ClusterId cluster) {

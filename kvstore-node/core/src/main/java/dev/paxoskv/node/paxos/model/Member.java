@@ -44,8 +44,15 @@ public record Member(
      */
     public record Reservation(MemberId directory, boolean asVoter) {}
 
-    /** Copies the URLs. */
+    /**
+     * Copies the URLs.
+     *
+     * @throws IllegalArgumentException if there are too many
+     */
     public Member {
+        if (clientUrls.size() > MAX_CLIENT_URLS) {
+            throw new IllegalArgumentException("a member has at most " + MAX_CLIENT_URLS + " client URLs");
+        }
         clientUrls = List.copyOf(clientUrls);
     }
 

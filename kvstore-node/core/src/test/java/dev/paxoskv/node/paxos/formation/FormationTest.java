@@ -60,7 +60,7 @@ class FormationTest {
                 world.round();
             }
             for (FormationWorld.Node node : world.nodes()) {
-                assertThat(node.status().phase()).as("seed %d", seed).isIn(Phase.FORMED, Phase.JOINING);
+                assertThat(node.status().phase()).as("seed %d", seed).isIn(Phase.FORMED, Phase.TAKEN);
             }
             formed += world.common().isPresent() ? 1 : 0;
         }
@@ -100,7 +100,7 @@ class FormationTest {
             for (FormationWorld.Node node : world.nodes()) {
                 Phase end = node.status().phase();
                 assertThat(end).as("seed %d, node %d", seed, node.label).isEqualTo(expected(world, node));
-                ends.merge(end, 1, Integer::sum);
+                ends.merge(end == Phase.TAKEN ? Phase.JOINING : end, 1, Integer::sum);
             }
         }
         assertThat(ends).containsOnlyKeys(Phase.FORMED, Phase.JOINING, Phase.REMOVED);
@@ -113,7 +113,10 @@ class FormationTest {
         if (node.membership != null || latest.member(node.disk).isPresent()) {
             return Phase.FORMED;
         }
-        return latest.isRemoved(node.disk) ? Phase.REMOVED : Phase.JOINING;
+        if (latest.isRemoved(node.disk)) {
+            return Phase.REMOVED;
+        }
+        return latest.named(ListedPeer.name(node.label)).isPresent() ? Phase.TAKEN : Phase.JOINING;
     }
 
     @Test
@@ -220,7 +223,7 @@ class FormationTest {
                         question,
                         new Introduction(new MemberId(1), "n1", 1, THREE, Membership.of(formed), MemberId.NONE)))
                 .isEmpty();
-        assertThat(node.status().phase()).isEqualTo(Phase.JOINING);
+        assertThat(node.status().phase()).isEqualTo(Phase.TAKEN);
         assertThat(node.status().text()).contains("cluster " + formed.cluster(), "as member " + new MemberId(3));
     }
 
@@ -234,7 +237,7 @@ class FormationTest {
                 questions.get(1),
                 new Introduction(new MemberId(3), "n3", 3, THREE, Membership.of(genesis(11, 2, 3)), MemberId.NONE));
         assertThat(coordinator.conclude()).isEmpty();
-        assertThat(coordinator.status().phase()).isEqualTo(Phase.JOINING);
+        assertThat(coordinator.status().phase()).isEqualTo(Phase.TAKEN);
     }
 
     @Test

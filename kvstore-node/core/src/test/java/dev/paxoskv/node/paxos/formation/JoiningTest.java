@@ -7,6 +7,7 @@ import dev.paxoskv.node.paxos.formation.Formation.Question;
 import dev.paxoskv.node.paxos.formation.FormationPlan.Mode;
 import dev.paxoskv.node.paxos.formation.FormationStatus.Phase;
 import dev.paxoskv.node.paxos.formation.Introduction.Membership;
+import dev.paxoskv.node.paxos.model.Change;
 import dev.paxoskv.node.paxos.model.ClusterId;
 import dev.paxoskv.node.paxos.model.Configuration;
 import dev.paxoskv.node.paxos.model.Genesis;
@@ -22,6 +23,9 @@ class JoiningTest {
     private static final MemberId SELF = new MemberId(4);
     private static final Member FIRST = member(1, "n1", Role.VOTER);
     private static final Genesis GENESIS = new Genesis(new ClusterId(0xc), 8, new Configuration(1, List.of(FIRST)));
+
+    private static final Change.Reserve PLACE = new Change.Reserve(new MemberId(77), "host:3004", true);
+    private static final Configuration RESERVED = GENESIS.configuration().after(PLACE);
 
     private final Formation node = node(Mode.JOIN, "host:3001");
 
@@ -105,6 +109,56 @@ class JoiningTest {
         answer(node, Membership.of(new Genesis(new ClusterId(0xd), 8, new Configuration(1, List.of(FIRST)))));
         assertThat(learnsOf(configuration(2, List.of(FIRST, member(4, "n4", Role.LEARNER)))))
                 .contains(GENESIS);
+    }
+
+    // --- reserved members ---
+
+    @Test
+    void takesAReservedIdOnlyWhenItsClaimIsChosen() {
+        assertThat(learnsOf(RESERVED)).isEmpty();
+        assertThat(node.status().text()).contains("is claiming member " + PLACE.id());
+        assertThat(learnsOf(claimedBy(SELF))).contains(GENESIS);
+        assertThat(node.member()).isEqualTo(PLACE.id());
+        node.stored();
+        assertThat(node.introduction().member()).isEqualTo(PLACE.id());
+        assertThat(node.introduction().claim(PLACE.member())).isEmpty();
+    }
+
+    @Test
+    void aSecondDirectoryStaysOutAndSaysWhy() {
+        assertThat(learnsOf(claimedBy(new MemberId(5)))).isEmpty();
+        assertThat(node.status().phase()).isEqualTo(Phase.TAKEN);
+        assertThat(node.status().text()).contains("has already started with another directory", "member remove " + PLACE.id());
+    }
+
+    @Test
+    void aCopyFromBeforeTheClaimDoesNotReturnAsVoter() {
+        assertThat(learnsOf(claimedBy(SELF).after(new Change.Promote(PLACE.id())))).isEmpty();
+        assertThat(node.status().text()).contains("has lost the promises", "member remove " + PLACE.id());
+    }
+
+    @Test
+    void aWipedFounderThatListsOnlyItselfFoundsNothingOnceItIsCalled() {
+        Formation founder = node(Mode.STATIC);
+        founder.calledBy("host:3001");
+        assertThat(founder.conclude()).isEmpty();
+        assertThat(founder.ask()).extracting(Question::address).containsExactly("host:3001");
+        answer(founder, new Membership(GENESIS, configuration(2, List.of(FIRST, member(3, "n4", Role.VOTER)))));
+        assertThat(founder.conclude()).isEmpty();
+        assertThat(founder.status().phase()).isEqualTo(Phase.TAKEN);
+    }
+
+    @Test
+    void hostsMatchRegardlessOfCaseAndFinalDot() {
+        PeerList other = new PeerList(List.of(new ListedPeer(1, "HOST.:3001", "", "")));
+        assertThat(FormationWorld.list(1).merge(other)).isPresent();
+        var claim = new MemberLocations.Claim(SELF, 1, "HOST.:3001", MemberLocations.Origin.UNKNOWN);
+        assertThat(new MemberLocations().isMember(claim, "host:3001")).isTrue();
+    }
+
+    private static Configuration claimedBy(MemberId directory) {
+        Member described = new Member(PLACE.id(), "n4", Role.LEARNER, PLACE.peerAddress(), "host:4004", "host:5004");
+        return RESERVED.after(new Change.Claim(described, directory));
     }
 
     // --- bootstrap ---
