@@ -150,7 +150,7 @@ public final class Network {
     }
 
     /** Sends something that is not a message of the protocol: the task runs when it arrives, if it does. */
-    void send(int from, int to, Runnable arrival) {
+    public void send(int from, int to, Runnable arrival) {
         if (!world.conditions().loses()) {
             world.after(world.conditions().networkDelay(), () -> {
                 if (!isCut(from, to)) {

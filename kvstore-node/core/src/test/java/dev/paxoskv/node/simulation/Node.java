@@ -26,6 +26,7 @@ public final class Node {
     private int incarnation;
     private int version;
     private boolean lost;
+    private boolean vacant;
     private boolean diverged;
     private boolean knowsRemoval;
     private boolean ticking = true;
@@ -91,6 +92,11 @@ public final class Node {
         return lost;
     }
 
+    /** Sets whether this is a reserved member without a data directory, which cannot start. */
+    public void vacant(boolean isVacant) {
+        vacant = isVacant;
+    }
+
     /** Whether it reports wrong hashes of its state. */
     public boolean isDiverged() {
         return diverged;
@@ -98,7 +104,7 @@ public final class Node {
 
     /** Whether its disk and its state are intact. */
     public boolean isIntact() {
-        return !lost && !diverged && disk.image().isWhole();
+        return !lost && !vacant && !diverged && disk.image().isWhole();
     }
 
     /** Closes the node for clients, or opens it again. */
@@ -161,7 +167,7 @@ public final class Node {
 
     /** Starts a process with the data on the disk. */
     public void start() {
-        if (process != null || lost) {
+        if (process != null || lost || vacant) {
             return;
         }
         incarnation++;

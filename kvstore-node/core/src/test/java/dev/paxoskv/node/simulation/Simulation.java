@@ -5,6 +5,7 @@ import dev.paxoskv.node.paxos.model.Entry;
 import dev.paxoskv.node.paxos.model.Genesis;
 import dev.paxoskv.node.simulation.clients.Administrator;
 import dev.paxoskv.node.simulation.clients.Clients;
+import dev.paxoskv.node.simulation.clients.Newcomers;
 import dev.paxoskv.node.simulation.clients.Operations;
 import dev.paxoskv.node.simulation.faults.Fault;
 import dev.paxoskv.node.simulation.faults.FaultInjector;
@@ -12,6 +13,7 @@ import dev.paxoskv.node.simulation.faults.Losses;
 import dev.paxoskv.node.simulation.faults.Survivors;
 import dev.paxoskv.node.simulation.faults.Tamper;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -43,6 +45,7 @@ public final class Simulation {
     private final Losses losses;
     private final Administrator administrator;
     private final SeededRandom dice;
+    private @Nullable Newcomers newcomers;
     private int convergenceTicks;
 
     /**
@@ -105,6 +108,18 @@ public final class Simulation {
     /** Runs a seed with a defect in every node. */
     public static Result run(long seed, Tamper.Factory tampers) {
         return new Simulation(seed, null, Trace.COUNT, tampers).run();
+    }
+
+    /** A run with {@link Newcomers}, and how often each thing happened to them. */
+    record WithClaims(Result result, Map<Newcomers.Event, Integer> events) {}
+
+    /** Runs a seed in which members are also added before they start. */
+    static WithClaims runWithClaims(long seed, int keptLines) {
+        Simulation simulation = new Simulation(seed, null, keptLines, Tamper.Factory.NONE);
+        Newcomers added = new Newcomers(simulation.world, simulation.dice.split(), simulation.losses);
+        simulation.newcomers = added;
+        added.start();
+        return new WithClaims(simulation.run(), added.events());
     }
 
     /** The log of a run, and the hash of the whole state after each of its slots. */
@@ -180,6 +195,9 @@ public final class Simulation {
         clients.stop();
         administrator.stop();
         injector.stop();
+        if (newcomers != null) {
+            newcomers.stop();
+        }
         Survivors survivors = heal();
         // half of the runs start with reads: a write repairs many things that a read must not depend on
         if (dice.chance(0.5)) {

@@ -2,9 +2,12 @@ package dev.paxoskv.node.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.paxoskv.node.simulation.clients.Newcomers;
 import dev.paxoskv.node.simulation.faults.Fault;
 import dev.paxoskv.node.simulation.faults.Tamper;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.LongFunction;
 import org.junit.jupiter.api.Test;
 
@@ -17,6 +20,9 @@ import org.junit.jupiter.api.Test;
 class SimulationTest {
     /** One in this many seeds runs twice, and must have the same trace. */
     private static final int REPLAY_EVERY = 5;
+
+    /** Enough seeds for everything that can happen to a claim. */
+    private static final int CLAIM_SEEDS = 15;
 
     private static final boolean TRACE = Boolean.getBoolean("simulation.trace");
 
@@ -44,6 +50,27 @@ class SimulationTest {
         Statistics statistics = new Statistics();
         Seeds.of("simulation.peace", Tier.size(8, 15), 15).forEach(seed -> statistics.add(checkPeaceful(seed)));
         System.out.println("without faults: " + statistics);
+    }
+
+    /** {@code simulation.claims.from} and {@code simulation.claims.seeds} select the seeds. */
+    @Test
+    void oneDirectoryClaimsAReservedMember() {
+        Map<Newcomers.Event, Integer> events = new TreeMap<>();
+        long[] seeds = Seeds.of("simulation.claims", Tier.size(CLAIM_SEEDS, 40), 40).toArray();
+        for (long seed : seeds) {
+            int keptLines = TRACE ? Integer.MAX_VALUE : replays(seed) ? 0 : Trace.COUNT;
+            Simulation.WithClaims run = Simulation.runWithClaims(seed, keptLines);
+            run.result().lines().forEach(System.out::println);
+            assertThat(run.result().violation()).as("seed %d with claims", seed).isNull();
+            if (replays(seed)) {
+                assertThat(Simulation.runWithClaims(seed, 0).result().hash()).isEqualTo(run.result().hash());
+            }
+            run.events().forEach((event, count) -> events.merge(event, count, Integer::sum));
+        }
+        System.out.println(seeds.length + " seeds with claims: " + events);
+        if (seeds.length >= CLAIM_SEEDS) {
+            assertThat(events).containsOnlyKeys(Newcomers.Event.values());
+        }
     }
 
     private static boolean replays(long seed) {

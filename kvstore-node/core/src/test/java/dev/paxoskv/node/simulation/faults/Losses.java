@@ -68,7 +68,7 @@ public final class Losses {
     }
 
     /** Whether this node's disk may be lost or damaged now. */
-    boolean mayLose(Node node) {
+    public boolean mayLose(Node node) {
         for (SortedSet<MemberId> voters : inForce()) {
             long intact = voters.stream()
                     .filter(voter -> !voter.equals(node.id()) && isIntact(voter))

@@ -110,6 +110,15 @@ public final class MembershipDefects {
         return List.of(new Patch(PHASE_ONE, "if (received.faulty.isEmpty()) {", "if (received.chosenUpTo >= 0) {"));
     }
 
+    /** Defects that let two directories act as one member. */
+    static List<Defect> ofClaims() {
+        return List.of(
+                new Defect("a second claim replaces the first", "rule 11", List.of(new Patch("paxos/MembershipRules.java", "if (reserved.isStarted()) {", "if (false) {"))),
+                new Defect("a directory takes the member with its name", "rule 11", List.of(
+                        new Patch("paxos/formation/Joining.java", "latest.ofDirectory(self)", "latest.named(plan.name())"),
+                        new Patch("paxos/formation/Formation.java", ".ofDirectory(self)", ".named(plan.name())"))));
+    }
+
     static List<Defect> all() {
         return List.of(
                 new Defect("new configuration without the alpha window", "rule 10", withoutAlphaWindow(), 10),

@@ -2,6 +2,7 @@ package dev.paxoskv.node.simulation.mutation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.paxoskv.node.simulation.ClaimSeed;
 import dev.paxoskv.node.simulation.PeacefulSeed;
 import dev.paxoskv.node.simulation.Seed;
 import dev.paxoskv.node.simulation.Simulation;
@@ -152,6 +153,16 @@ class MutationTest {
                 defect.firstSeed(),
                 INTACT_PEACEFUL,
                 new PatchedCore(defect.patches()).create(PeacefulSeed.class, LongFunction.class)::apply);
+    }
+
+    static Stream<MembershipDefects.Defect> claimDefects() {
+        return MembershipDefects.ofClaims().stream();
+    }
+
+    @ParameterizedTest
+    @MethodSource("claimDefects")
+    void findsDoubleClaim(MembershipDefects.Defect defect) {
+        search(defect.name(), defect.rule(), defect.firstSeed(), new ClaimSeed(), new PatchedCore(defect.patches()).create(ClaimSeed.class, LongFunction.class)::apply);
     }
 
     static void search(String name, String source, long first, LongFunction<String> intact, LongFunction<?> run) {

@@ -11,7 +11,7 @@ class PatchesTest {
 
     @Test
     void eachDefectFitsTheSource() {
-        Stream<Defect> defects = Stream.concat(MutationTest.sourceDefects(), MutationTest.peaceDefects());
+        Stream<Defect> defects = Stream.of(MutationTest.sourceDefects(), MutationTest.peaceDefects(), MutationTest.claimDefects()).flatMap(some -> some);
 
         assertThat(defects)
                 .allSatisfy(defect ->

@@ -27,6 +27,7 @@ public final class MembershipOracle {
     private final int alpha;
     private final NavigableMap<Long, Configuration> bySlot = new TreeMap<>();
     private final TreeSet<MemberId> everRemoved = new TreeSet<>();
+    private final Map<MemberId, MemberId> directories = new TreeMap<>();
     private long prefix;
     private boolean checksDisabled;
 
@@ -91,6 +92,8 @@ public final class MembershipOracle {
         String what =
                 "slot " + slot + " changes " + describe.configuration(before) + " to " + describe.configuration(next);
         require(next.epoch() == before.epoch() + 1, "epochs ascend by one", () -> what);
+        Entry entry = new Entry.Reconfiguration(next);
+        require(Entry.decode(entry.encoded()).equals(entry), "configurations survive their encoding", () -> what);
         TreeSet<MemberId> changed = new TreeSet<>();
         for (Member member : next.members()) {
             if (next.isVoter(member.id()) != before.isVoter(member.id())) {
@@ -126,6 +129,15 @@ public final class MembershipOracle {
         }
         require(changed.size() <= 1, "one voter at a time", () -> what);
         require(next.featureLevel() >= before.featureLevel(), "feature level never decreases", () -> what);
+    }
+
+    /** A data directory that was empty has stored the genesis, and acts as this member from now on. */
+    public void occupied(MemberId member, MemberId directory) {
+        boolean isFounder = bySlot.firstEntry().getValue().member(member).isPresent();
+        require(
+                directories.putIfAbsent(member, directory) == null && !isFounder,
+                "one directory for a member",
+                () -> directory + " is the second directory that acts as " + describe.member(member));
     }
 
     /** The latest chosen configuration. */
