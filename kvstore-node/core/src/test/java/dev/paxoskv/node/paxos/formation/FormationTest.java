@@ -223,7 +223,7 @@ class FormationTest {
                         question,
                         new Introduction(new MemberId(1), "n1", 1, THREE, Membership.of(formed), MemberId.NONE)))
                 .isEmpty();
-        assertThat(node.status().phase()).isEqualTo(Phase.TAKEN);
+        assertThat(node.status().phase()).isEqualTo(Phase.JOINING);
         assertThat(node.status().text()).contains("cluster " + formed.cluster(), "as member " + new MemberId(3));
     }
 
@@ -237,7 +237,7 @@ class FormationTest {
                 questions.get(1),
                 new Introduction(new MemberId(3), "n3", 3, THREE, Membership.of(genesis(11, 2, 3)), MemberId.NONE));
         assertThat(coordinator.conclude()).isEmpty();
-        assertThat(coordinator.status().phase()).isEqualTo(Phase.TAKEN);
+        assertThat(coordinator.status().phase()).isEqualTo(Phase.JOINING);
     }
 
     @Test
