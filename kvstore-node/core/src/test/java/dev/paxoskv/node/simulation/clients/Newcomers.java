@@ -183,7 +183,8 @@ public final class Newcomers {
             asking.ask().stream().findFirst().ifPresent(question -> send(place, member, () -> {
                 if (member.isRunning()) {
                     Membership known = new Membership(world.cast().genesis(), latest(member));
-                    Introduction answer = new Introduction(member.id(), member.name(), question.label(), plan.list(), known, MemberId.NONE);
+                    world.oracles().knows(member, member.requireProcess().status().latestSlot(), known.latest());
+Introduction answer = new Introduction(member.id(), member.name(), question.label(), plan.list(), known, MemberId.NONE);
                     send(member, place, () -> answered(asking, question, answer));
                     known.latest().member(place.id()).filter(listed -> !listed.isStarted())
                             .flatMap(asking.introduction()::claim)
