@@ -9,6 +9,8 @@ import dev.paxoskv.node.statemachine.store.KeyRange;
 import dev.paxoskv.node.statemachine.store.Keys;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
@@ -21,7 +23,9 @@ import org.jspecify.annotations.Nullable;
 final class TxnWrites {
 
     private final TreeSet<byte[]> puts = new TreeSet<>(Keys.ORDER);
-    private final List<KeyRange> deletes = new ArrayList<>();
+    
+    /** By their start. Ranges that touch are merged, so that a put is compared with only one. */
+    private final TreeMap<byte[], KeyRange> deletes = new TreeMap<>(Keys.ORDER);
 
     private TxnWrites() {}
 
@@ -55,51 +59,51 @@ final class TxnWrites {
             return null;
         }
         success.puts.addAll(failure.puts);
-        success.deletes.addAll(failure.deletes);
+        failure.deletes.values().forEach(success::merge);
         return success;
     }
 
     private boolean addPut(byte[] key) {
-        for (KeyRange delete : deletes) {
-            if (Keys.compare(key, delete.from()) >= 0 && Keys.isBefore(key, delete.to())) {
-                return false;
-            }
-        }
-        return puts.add(key);
+        Map.Entry<byte[], KeyRange> delete = deletes.floorEntry(key);
+        return (delete == null || !Keys.isBefore(key, delete.getValue().to())) && puts.add(key);
     }
 
     private boolean addDelete(KeyRange range) {
+        merge(range);
+        return !hasPutIn(range);
+    }
+
+    private boolean hasPutIn(KeyRange range) {
         byte[] firstPut = puts.ceiling(range.from());
-        if (firstPut != null && Keys.isBefore(firstPut, range.to())) {
-            return false;
+        return firstPut != null && Keys.isBefore(firstPut, range.to());
+    }
+
+    private void merge(KeyRange range) {
+        if (range.isEmpty()) {
+            return;
         }
-        deletes.add(range);
-        return true;
+        Map.Entry<byte[], KeyRange> before = deletes.floorEntry(range.from());
+        KeyRange merged = before != null && before.getValue().touches(range) ? before.getValue().union(range) : range;
+        Map.Entry<byte[], KeyRange> next = deletes.higherEntry(merged.from());
+        while (next != null && merged.touches(next.getValue())) {
+            merged = merged.union(next.getValue());
+            deletes.remove(next.getKey());
+            next = deletes.higherEntry(merged.from());
+        }
+        deletes.put(merged.from(), merged);
     }
 
     private boolean addAll(@Nullable TxnWrites inner) {
-        if (inner == null) {
+        // compare only with the earlier writes here: the nested ones were already compared, or exclude each other
+        if (inner == null || inner.deletes.values().stream().anyMatch(this::hasPutIn)) {
             return false;
         }
-        // compare only with the earlier writes here: the nested ones were already compared, or exclude each other
-        for (KeyRange delete : deletes) {
-            byte[] firstPut = inner.puts.ceiling(delete.from());
-            if (firstPut != null && Keys.isBefore(firstPut, delete.to())) {
-                return false;
-            }
-        }
-        for (KeyRange delete : inner.deletes) {
-            byte[] firstPut = puts.ceiling(delete.from());
-            if (firstPut != null && Keys.isBefore(firstPut, delete.to())) {
-                return false;
-            }
-        }
         for (byte[] key : inner.puts) {
-            if (!puts.add(key)) {
+            if (!addPut(key)) {
                 return false;
             }
         }
-        deletes.addAll(inner.deletes);
+        inner.deletes.values().forEach(this::merge);
         return true;
     }
 }

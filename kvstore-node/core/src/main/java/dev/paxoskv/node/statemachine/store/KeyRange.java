@@ -41,12 +41,12 @@ public record KeyRange(byte[] from, byte @Nullable [] to) {
     }
 
     /** Whether this range contains the first key of a range that does not start before it, or ends there. */
-    boolean touches(KeyRange next) {
+    public boolean touches(KeyRange next) {
         return to == null || Keys.compare(next.from, to) <= 0;
     }
 
     /** The range from the start of this one to the later end, if they {@linkplain #touches touch}. */
-    KeyRange union(KeyRange next) {
+    public KeyRange union(KeyRange next) {
         return new KeyRange(from, next.to != null && Keys.isBefore(next.to, to) ? to : next.to);
     }
 
