@@ -24,11 +24,22 @@ public final class Batches {
 
     /** The store to revert. An exception ends the revert, which can then be resumed. */
     public interface Store {
-        /** Executes all steps if each key still has its {@link Step#seenRevision()}, else none; returns which. */
+        /**
+         * Executes all steps if each key still has its {@link Step#seenRevision()}, else none; returns which.
+         *
+         * @throws TooLargeException if the cluster does not admit such a transaction
+         */
         boolean write(List<Step> steps);
 
         /** Reads a key linearizably; null if it does not exist. */
         @Nullable KeyValue read(byte[] key);
+    }
+
+    /** A transaction exceeds the limits for requests, which only the cluster knows. */
+    public static final class TooLargeException extends RuntimeException {
+        public TooLargeException() {
+            super(null, null, false, false);
+        }
     }
 
     /** Why a key was left alone. */
@@ -74,17 +85,24 @@ public final class Batches {
 
     private void write(List<Step> steps) {
         Step first = steps.getFirst();
-        if (first.size() > Limits.DEFAULT.maxRequestBytes()) {
-            listener.left(first.key(), Reason.TOO_LARGE);
-        } else if (store.write(steps)) {
+        Reason rejection = attempt(steps);
+        if (rejection == null) {
             listener.reverted(steps.size());
         } else if (steps.size() > 1) {
             write(steps.subList(0, steps.size() / 2));
             write(steps.subList(steps.size() / 2, steps.size()));
-        } else if (first.isReachedBy(store.read(first.key()))) {
+        } else if (rejection == Reason.CHANGED && first.isReachedBy(store.read(first.key()))) {
             listener.reverted(1);
         } else {
-            listener.left(first.key(), Reason.CHANGED);
+            listener.left(first.key(), rejection);
+        }
+    }
+
+    private @Nullable Reason attempt(List<Step> steps) {
+        try {
+            return store.write(steps) ? null : Reason.CHANGED;
+        } catch (TooLargeException _) {
+            return Reason.TOO_LARGE;
         }
     }
 }

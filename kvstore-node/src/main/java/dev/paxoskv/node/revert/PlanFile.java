@@ -1,5 +1,6 @@
 package dev.paxoskv.node.revert;
 
+import dev.paxoskv.node.statemachine.command.RequestSize;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
 import java.io.Closeable;
@@ -31,7 +32,7 @@ public final class PlanFile implements Closeable {
     private static final int PROGRESS_BYTES = 3 * Long.BYTES;
     private static final int BUFFER_BYTES = 1 << 16;
     /** More than a key or value has. A damaged length must not exhaust the memory. */
-    private static final int MAX_BYTES = 4 << 20;
+    private static final int MAX_BYTES = RequestSize.MOST.bytes();
 
     /**
      * How far a revert got.

@@ -16,6 +16,7 @@ import dev.paxoskv.node.statemachine.command.Operation.Txn;
 import dev.paxoskv.node.statemachine.command.Operation.TxnOperation;
 import dev.paxoskv.node.statemachine.command.Reply.RangeReply;
 import dev.paxoskv.node.statemachine.command.Reply.TxnReply;
+import dev.paxoskv.node.statemachine.command.Reply;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -141,7 +142,12 @@ public final class Reverts {
             Txn txn = Step.transaction(steps);
             writes.addAll(txn.success());
             request.counts(access.meter(), new Txn(List.of(), writes, List.of()), true);
-            return StoreException.unlessFailed(access.propose(request, txn).join(), TxnReply.class)
+            Reply reply = access.propose(request, txn).join();
+            if (reply instanceof Reply.Failure failure
+                    && (failure.code() == ErrorCode.REQUEST_TOO_LARGE || failure.code() == ErrorCode.VALUE_TOO_LARGE)) {
+                throw new Batches.TooLargeException();
+            }
+            return StoreException.unlessFailed(reply, TxnReply.class)
                     .succeeded();
         }
 

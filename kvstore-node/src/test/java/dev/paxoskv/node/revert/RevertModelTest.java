@@ -6,9 +6,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.paxoskv.node.statemachine.ReadView;
 import dev.paxoskv.node.statemachine.StateMachine;
+import dev.paxoskv.node.statemachine.command.ErrorCode;
 import dev.paxoskv.node.statemachine.command.KeyValue;
 import dev.paxoskv.node.statemachine.command.Limits;
 import dev.paxoskv.node.statemachine.command.Operation;
+import dev.paxoskv.node.statemachine.command.OperationValidator;
 import dev.paxoskv.node.statemachine.command.Outcome;
 import dev.paxoskv.node.statemachine.command.Reply;
 import dev.paxoskv.node.statemachine.memory.MemoryStateStore;
@@ -145,6 +147,9 @@ class RevertModelTest {
 
         @Override
         public boolean write(List<Step> steps) {
+            if (OperationValidator.check(Step.transaction(steps), Limits.DEFAULT) == ErrorCode.REQUEST_TOO_LARGE) {
+                throw new Batches.TooLargeException();
+            }
             mayBreak();
             Reply reply = apply(Step.transaction(steps));
             mayBreak();

@@ -12,15 +12,27 @@ import dev.paxoskv.client.model.TxnResult;
 import dev.paxoskv.node.cli.common.CommandFailure;
 import dev.paxoskv.node.cli.common.Console;
 import java.time.Duration;
+import java.util.Optional;
+import java.util.Set;
 
 /** Sends the transactions of a long job, and tells the user while it waits for the cluster. */
 public final class BulkWrites {
     private static final Duration PATIENCE = Duration.ofMinutes(2);
+    private static final Set<String> TOO_LARGE = Set.of("too_large", "value_too_large", "request_too_large", "too_many_operations");
 
     private BulkWrites() {}
 
     /** Retries also after an unknown outcome, so the transaction must do no harm if it is executed twice. */
     public static TxnResult commit(RestClient client, Console console, TxnBody transaction) {
+        return send(client, console, transaction, Set.of()).orElseThrow();
+    }
+
+    /** The same, but empty if the transaction exceeds the cluster's limits for requests. */
+    public static Optional<TxnResult> commitIfAdmitted(RestClient client, Console console, TxnBody transaction) {
+        return send(client, console, transaction, TOO_LARGE);
+    }
+
+    private static Optional<TxnResult> send(RestClient client, Console console, TxnBody transaction, Set<String> expected) {
         Call call = Call.write("POST", RestPaths.TXN).json(transaction).repeatable();
         Waiting waiting = new Waiting(console, PATIENCE);
         while (true) {
@@ -32,9 +44,12 @@ public final class BulkWrites {
                 continue;
             }
             if (answer.isSuccess()) {
-                return answer.as(TxnResult.class);
+                return Optional.of(answer.as(TxnResult.class));
             }
             Problem problem = Problem.of(answer);
+            if (expected.contains(problem.code())) {
+ return Optional.empty();
+ }
             pauseOrFail(waiting, problem.isPassing(), problem.asException(true));
         }
     }

@@ -13,6 +13,7 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -21,7 +22,7 @@ import java.util.Set;
  */
 final class ImportBatches implements AutoCloseable {
     private static final int MAX_KEYS = 128;
-    /** Of keys and values; a node accepts 1.5 MiB. A larger value gets a transaction of its own. */
+    /** Of keys and values; a node accepts 1.5 MiB by default. A larger value gets a transaction of its own. */
     private static final int MAX_BYTES = 1 << 20;
 
     private final RestClient client;
@@ -77,7 +78,11 @@ final class ImportBatches implements AutoCloseable {
     }
 
     private void write(List<ImportEntry> entries) {
-        if (send(transaction(entries)).succeeded()) {
+        Optional<TxnResult> result = send(entries);
+        if (result.isEmpty()) {
+            write(entries.subList(0, entries.size() / 2));
+            write(entries.subList(entries.size() / 2, entries.size()));
+        } else if (result.get().succeeded()) {
             written += entries.size();
         } else if (entries.size() == 1) {
             kept++;
@@ -99,10 +104,11 @@ final class ImportBatches implements AutoCloseable {
         return new TxnBody(conditions, puts, List.of());
     }
 
-    private TxnResult send(TxnBody transaction) {
+    /** Empty if the cluster does not admit so many entries at once. */
+    private Optional<TxnResult> send(List<ImportEntry> entries) {
         sent = true;
         try {
-            return BulkWrites.commit(client, console, transaction);
+            return entries.size() == 1 ? Optional.of(BulkWrites.commit(client, console, transaction(entries))) : BulkWrites.commitIfAdmitted(client, console, transaction(entries));
         } catch (CommandFailure failure) {
             throw resumable(failure);
         }
