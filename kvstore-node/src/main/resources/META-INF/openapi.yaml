@@ -13,7 +13,7 @@ info:
     strings if the bytes are UTF-8; otherwise `key_base64` and `value_base64` replace them. Revisions, log indexes and ids
     are strings, because JSON numbers cannot represent all of them.
 
-    Limits: 64 KiB for a key (4 KiB in a URI), 1.5 MiB for a value.
+    Limits: 64 KiB for a key (4 KiB in a URI), 1.5 MiB for a value by default.
 servers:
   - url: /
 tags:

@@ -6,8 +6,8 @@ import { consistency } from './cluster.js';
 
 /** @typedef {{ value: Bytes, mod_revision: string, create_revision: string, version: string, lease?: string }} Entry */
 
-/** For a key and its value together. */
-export const MAX_BYTES = 1.5 * 1024 * 1024;
+/** For a key and its value together, in any cluster. A node checks its own limit. */
+export const MAX_BYTES = 10 * 1024 * 1024;
 
 /** @param {Omit<Entry, 'value'>} json @returns {Entry} */
 export function entryOf(json) {

@@ -133,7 +133,7 @@ public record NodeConfig(
                     settings.engine().strip().toLowerCase(Locale.ROOT),
                     storage,
                     space(settings, storage),
-                    replica(settings),
+                    replica(settings, flaws),
                     TransportOptions.defaults(),
                     settings.compaction().retention(),
                     notNegative(settings.compaction().maxRevisions()),
@@ -205,7 +205,7 @@ public record NodeConfig(
         return revisions;
     }
 
-    private static ReplicaOptions replica(NodeSettings settings) {
+    private static ReplicaOptions replica(NodeSettings settings, Flaws.Collector flaws) {
         NodeSettings.Protocol protocol = settings.protocol();
         MemoryPlan memory = MemoryPlan.ofProcess();
         Tuning usual = Tuning.defaults();
@@ -220,7 +220,8 @@ public record NodeConfig(
                 settings.storage().checkpointInterval(),
                 new ReplicaOptions.Tail(
                         tailEntries(settings.storage()), settings.storage().tailBytes()),
-                memory.queueBytes());
+                memory.queueBytes(),
+                RequestSettings.largest(settings, memory, flaws::warn));
     }
 
     private static Topology topology(NodeSettings settings, Flaws.Collector flaws) {

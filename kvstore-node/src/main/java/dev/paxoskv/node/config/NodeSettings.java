@@ -99,6 +99,15 @@ public interface NodeSettings {
     @WithConverter(DurationSetting.class)
     Duration requestTimeout();
 
+    /** The size of the keys and values of a request. */
+    @WithDefault("1536KiB")
+    @WithConverter(SizeSetting.class)
+    long maxRequestBytes();
+
+    /** The number of comparisons, or of operations in a branch, of a transaction. */
+    @WithDefault("128")
+    long maxTxnOps();
+
     /** The alpha window of a new cluster, in slots. */
     @WithDefault("1024")
     int alpha();

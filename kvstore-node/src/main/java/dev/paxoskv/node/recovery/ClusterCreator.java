@@ -72,9 +72,9 @@ final class ClusterCreator implements SnapshotSink, AutoCloseable {
     }
 
     /** Begins with a state from another system, whose revision is not known yet. */
-    StateSink beginImport() {
+    StateSink beginImport(boolean hasLargeValues) {
         addedRevisions = bump.addedTo(0);
-        return begin(DEFAULT_ALPHA, 1, Envelope.AUTOMATIC_LEVEL);
+        return begin(DEFAULT_ALPHA, 1, hasLargeValues ? Limits.LARGE_REQUESTS_LEVEL : Envelope.AUTOMATIC_LEVEL);
     }
 
     private StateSink begin(int alpha, long epoch, int featureLevel) {

@@ -8,7 +8,9 @@ import dev.paxoskv.node.paxos.PaxosNode;
 import dev.paxoskv.node.paxos.message.Envelope;
 import dev.paxoskv.node.paxos.model.Change;
 import dev.paxoskv.node.paxos.model.ChangeOutcome;
+import dev.paxoskv.node.paxos.model.Configuration;
 import dev.paxoskv.node.paxos.model.Genesis;
+import dev.paxoskv.node.paxos.model.Member;
 import dev.paxoskv.node.paxos.model.MemberId;
 import dev.paxoskv.node.paxos.model.Stamp;
 import dev.paxoskv.node.replica.NodeStatus.State;
@@ -25,10 +27,12 @@ import dev.paxoskv.node.snapshot.SnapshotFormat;
 import dev.paxoskv.node.statemachine.AuthState;
 import dev.paxoskv.node.statemachine.ReadView;
 import dev.paxoskv.node.statemachine.command.ErrorCode;
+import dev.paxoskv.node.statemachine.command.Limits;
 import dev.paxoskv.node.statemachine.command.Operation;
 import dev.paxoskv.node.statemachine.command.OperationValidator;
 import dev.paxoskv.node.statemachine.command.Principal;
 import dev.paxoskv.node.statemachine.command.Reply;
+import dev.paxoskv.node.statemachine.command.RequestSize;
 import dev.paxoskv.node.storage.NodeStorage;
 import java.time.Duration;
 import java.util.List;
@@ -74,6 +78,7 @@ public final class Replica implements ReplicatedStore, ClusterAdmin, SnapshotSer
         this.self = storage.member();
         this.name = name;
         this.around = around;
+        around.space().allow(options.largestRequest());
         this.threads = new ReplicaThreads(options, storage, genesis, name, around, phase, this::leaveLeadership);
     }
 
@@ -115,23 +120,42 @@ public final class Replica implements ReplicatedStore, ClusterAdmin, SnapshotSer
 
     @Override
     public CompletableFuture<Reply> write(Operation request) {
-        int level = threads.coreView().protocol().latest().featureLevel();
+        Configuration latest = threads.coreView().protocol().latest();
+        int level = latest.featureLevel();
         Operation operation = OperationValidator.atLevel(request, level);
         ErrorCode error = OperationValidator.check(operation, options.limits());
+        if (error != null && !agreed(latest).equals(RequestSize.DEFAULT)) {
+            error = OperationValidator.check(operation, options.limits().with(agreed(latest)));
+            if (error == null && level < Limits.LARGE_REQUESTS_LEVEL) {
+                return LargeRequestLevel.raise(this)
+                        .thenComposeAsync(raised -> raised ? write(request) : failed(ErrorCode.LARGE_REQUESTS_UNAVAILABLE));
+            }
+        }
         if (error == null) {
             error = OperationValidator.checkLevel(operation, level);
         }
         if (error != null) {
-            return CompletableFuture.completedFuture(
-                    new Reply.Failure(error, threads.state().revision()));
+            return failed(error);
         }
         if (AddedData.isIn(operation) && !around.space().admitsData()) {
-            return CompletableFuture.completedFuture(
-                    new Reply.Failure(ErrorCode.NO_SPACE, threads.state().revision()));
+            return failed(ErrorCode.NO_SPACE);
+        }
+        byte[] command = OperationCodec.encode(operation);
+        // Only the ports limit some fields, such as the key of a delete, and they follow the setting of this node.
+        if (command.length > RequestSize.DEFAULT.jsonBytes() && command.length > agreed(latest).messageBytes()) {
+            return failed(ErrorCode.REQUEST_TOO_LARGE);
         }
         RequestFuture<Reply> reply = new WriteFuture();
-        submit(new CoreInput.Write(OperationCodec.encode(operation), reply), reply);
+        submit(new CoreInput.Write(command, reply), reply);
         return reply;
+    }
+
+    private RequestSize agreed(Configuration latest) {
+        return around.space().agreedRequest(latest.members().stream().map(Member::id).toList());
+    }
+
+    private CompletableFuture<Reply> failed(ErrorCode error) {
+        return CompletableFuture.completedFuture(new Reply.Failure(error, threads.state().revision()));
     }
 
     @Override

@@ -195,7 +195,7 @@ final class Access {
         if (client.equals(Principal.UNCHECKED)) {
             return CompletableFuture.failedFuture(enabledMeanwhile());
         }
-        ErrorCode error = OperationValidator.check(operation, Limits.DEFAULT);
+        ErrorCode error = OperationValidator.check(operation, Limits.DEFAULT.with(turns.largestRequest()));
         ErrorCode rejection = client.equals(Principal.ANONYMOUS) ? ErrorCode.USER_NAME_EMPTY : ErrorCode.INVALID_TOKEN;
         return CompletableFuture.completedFuture(new Reply.Failure(
                 error == null ? rejection : error, node.status().revision()));

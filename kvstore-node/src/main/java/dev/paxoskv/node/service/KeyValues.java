@@ -22,6 +22,7 @@ import dev.paxoskv.node.statemachine.command.OperationValidator;
 import dev.paxoskv.node.statemachine.command.Reply;
 import dev.paxoskv.node.statemachine.command.Reply.RangeReply;
 import dev.paxoskv.node.statemachine.command.Reply.TxnReply;
+import dev.paxoskv.node.statemachine.command.RequestSize;
 import dev.paxoskv.node.statemachine.store.Keys;
 import dev.paxoskv.node.statemachine.store.VersionCursor;
 import java.nio.charset.StandardCharsets;
@@ -42,20 +43,25 @@ public final class KeyValues {
 
     private final Access access;
     private final Leases leases;
+    private final Limits admitted;
+    private final boolean admitsLessThanDefault;
 
     KeyValues(Access access, Leases leases) {
         this.access = access;
         this.leases = leases;
+        RequestSize largest = access.turns().largestRequest();
+        admitted = Limits.DEFAULT.with(largest);
+        admitsLessThanDefault = !largest.atLeast(RequestSize.DEFAULT).equals(largest);
     }
 
     /** Executes a put, a delete or a transaction once, in the order of the log. */
     public CompletableFuture<Reply> write(RequestContext request, TxnOperation operation) {
-        return access.write(request, operation, Reply.class);
+        return access.write(request, admit(operation), Reply.class);
     }
 
     /** Writes a key if the token is still the next one. */
     public CompletableFuture<Reply> write(RequestContext request, TokenWrite write) {
-        return access.write(request, write, Reply.class);
+        return access.write(request, admit(write), Reply.class);
     }
 
     /** Returns the token with which the next {@link TokenWrite} succeeds. */
@@ -71,7 +77,7 @@ public final class KeyValues {
      */
     public CompletableFuture<Written> put(
             RequestContext request, Put put, long ttl, Precondition precondition, LongConsumer attached) {
-        return resolve(request, put.key(), precondition, conditions -> {
+        return resolve(request, admit(put).key(), precondition, conditions -> {
             if (ttl == 0) {
                 attached.accept(put.lease());
                 return putIf(request, put, conditions);
@@ -122,7 +128,7 @@ public final class KeyValues {
                 conditions.isEmpty() ? List.of() : List.of(Range.of(key).withKeysOnly());
         TxnOperation operation =
                 conditions.isEmpty() && writes.size() == 1 ? writes.getFirst() : new Txn(conditions, writes, otherwise);
-        return write(request, operation).thenApply(Written::of);
+        return access.write(request, operation, Reply.class).thenApply(Written::of);
     }
 
     /** Whether a put of this client would be rejected as overload, whatever its key. Then it need not be decoded. */
@@ -165,8 +171,8 @@ public final class KeyValues {
                         txn,
                         consistency,
                         view -> encoder.apply(
-                                StoreException.unlessFailed(Meter.sent(request, view.read(txn)), TxnReply.class)))
-                : access.write(request, txn, TxnReply.class).thenApply(encoder);
+                                StoreException.unlessFailed(Meter.sent(request, view.read(txn, admitted)), TxnReply.class)))
+                : access.write(request, admit(txn), TxnReply.class).thenApply(encoder);
     }
 
     /** Reads a range in the order of its keys, in parts that all have the same revision. */
@@ -285,9 +291,17 @@ public final class KeyValues {
         return access.list(request, view.examinedKeys(operation), false, () -> reader.apply(view));
     }
 
+    /** The replica admits each write of the default size, because locks and preconditions need transactions of their own. */
+    private <O extends Operation> O admit(O write) {
+        if (admitsLessThanDefault) {
+            validate(write);
+        }
+        return write;
+    }
+
     /** Rejects a read that cannot succeed before it waits for a state. The replica checks writes. */
     private void validate(Operation operation) {
-        ErrorCode error = OperationValidator.check(operation, Limits.DEFAULT);
+        ErrorCode error = OperationValidator.check(operation, admitted);
         if (error != null) {
             throw new StoreException(error, access.node().status().revision());
         }

@@ -12,6 +12,6 @@ public record Frame(byte[] bytes, FramePosition next) {
     /** The target size of a frame; its last entry may exceed it. */
     static final int FULL_BYTES = 256 << 10;
 
-    /** The maximum size of a frame. Sources fail above it, and readers reject it. */
-    public static final int MAX_BYTES = 8 << 20;
+    /** The maximum size of a frame, with room for the largest value. Sources fail above it, and readers reject it. */
+    public static final int MAX_BYTES = 12 << 20;
 }

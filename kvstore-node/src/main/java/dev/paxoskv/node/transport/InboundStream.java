@@ -40,6 +40,7 @@ final class InboundStream implements StreamObserver<ConnectRequest> {
     private final StreamObserver<ConnectReply> replies;
     private final Caller caller;
     private final long openedNanos;
+    private final FrameReader frames = new FrameReader();
     private volatile boolean closed;
     private volatile MemberId from = MemberId.NONE;
     private volatile int version;
@@ -92,7 +93,7 @@ final class InboundStream implements StreamObserver<ConnectRequest> {
                 return;
             }
             heard(probe.getMarksList());
-            streams.guests().hasSpace(from, new MemberSpace(probe.getNoSpace(), Math.max(0, probe.getUsedBytes())));
+            streams.guests().hasSpace(from, new MemberSpace(probe.getNoSpace(), Math.max(0, probe.getUsedBytes()), probe.getRequestBytes(), probe.getTxnOperations()));
             streams.guests().tokenUses().heard().accept(probe.getUsedTokensList());
         }
         reply(ConnectReply.newBuilder()
@@ -165,7 +166,7 @@ final class InboundStream implements StreamObserver<ConnectRequest> {
     private List<Envelope> decode(Frame frame) {
         List<Envelope> envelopes = new ArrayList<>(frame.getMessagesCount());
         LocalMember self = streams.self();
-        for (PeerMessage message : frame.getMessagesList()) {
+        for (PeerMessage message : frames.messages(frame, streams.maxMessageBytes())) {
             Message decoded = MessageCodec.decode(message);
             if (decoded instanceof Message.Forward forward) {
                 forward.commands().forEach(InboundStream::requireOperation);

@@ -101,6 +101,10 @@ final class InboundStreams {
         this.nanoTime = nanoTime;
     }
 
+    int maxMessageBytes() {
+        return options.maxMessageBytes();
+    }
+
     LocalMember self() {
         return self;
     }

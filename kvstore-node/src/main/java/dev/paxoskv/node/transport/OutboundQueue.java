@@ -16,6 +16,9 @@ import org.jspecify.annotations.Nullable;
  * <p>Messages keep their order while all of them fit in one frame. Otherwise urgent ones may overtake others. Thread-safe.
  */
 final class OutboundQueue {
+    /** A larger message can take longer to send than the protocol waits before it retransmits. */
+    static final int LARGE_BYTES = 2 << 20;
+
     /** Maximum size of the names and addresses of a member, or of the text of a rejection. */
     private static final int TEXT_BYTES = 2_048;
 
@@ -28,6 +31,7 @@ final class OutboundQueue {
     private final ArrayDeque<Waiting> bulk = new ArrayDeque<>();
     private long bulkBytes;
     private long number;
+    private @Nullable Object beingSent;
 
     private record Waiting(long number, long bytes, Message message) {}
 
@@ -37,7 +41,7 @@ final class OutboundQueue {
     }
 
     /**
-     * Adds a message.
+     * Adds a message, unless it is large and a copy has not left yet.
      *
      * @param bytes its {@link #size}
      * @return the number of messages that were dropped for it
@@ -48,6 +52,9 @@ final class OutboundQueue {
             urgent.add(waiting);
             return urgent.size() > maxMessages ? drop(urgent) : 0;
         }
+        if (bytes > LARGE_BYTES && hasCopy(content(message))) {
+            return 0;
+        }
         bulk.add(waiting);
         bulkBytes += bytes;
         int dropped = 0;
@@ -56,6 +63,27 @@ final class OutboundQueue {
             dropped += drop(bulk);
         }
         return dropped;
+    }
+
+    private boolean hasCopy(Object content) {
+        return content.equals(beingSent)
+                || bulk.stream().anyMatch(each -> each.bytes() > LARGE_BYTES && content.equals(content(each.message())));
+    }
+
+    /** What stays equal when a message is retransmitted. */
+    private static Object content(Message message) {
+        return switch (message) {
+            case Message.Accept accept -> List.of(accept.ballot(), accept.slot());
+            case Message.ChosenPage page -> page.entries().stream().map(AcceptedEntry::slot).toList();
+            case Message.Forward forward ->
+                forward.commands().stream().map(each -> List.of(each.session(), each.sequence())).toList();
+            case Message _ -> message;
+        };
+    }
+
+    /** Sets the large message that was taken and has not left completely; null for none. */
+    synchronized void sending(@Nullable Message large) {
+        beingSent = large == null ? null : content(large);
     }
 
     /**
@@ -72,6 +100,15 @@ final class OutboundQueue {
             bytes += next.bytes();
             frame.add(next.message());
         }
+        return withUrgent(frame, frameBytes);
+    }
+
+    /** Takes only urgent messages, up to this size. */
+    synchronized List<Message> takeUrgent(int frameBytes) {
+        return withUrgent(new ArrayList<>(), frameBytes);
+    }
+
+    private List<Message> withUrgent(List<Message> frame, int frameBytes) {
         for (long more = 0; more < frameBytes && !urgent.isEmpty(); ) {
             Waiting next = urgent.remove();
             more += next.bytes();

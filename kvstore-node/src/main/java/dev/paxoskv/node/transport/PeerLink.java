@@ -41,6 +41,7 @@ final class PeerLink implements OutboundStream.Owner {
     private final TransportOptions options;
     private final TransportListener listener;
     private final OutboundQueue queue;
+    private final FrameWriter frames;
     private final Backoff backoff;
     private final PeerRoute route = new PeerRoute();
     private final AtomicBoolean drainScheduled = new AtomicBoolean();
@@ -101,6 +102,7 @@ final class PeerLink implements OutboundStream.Owner {
         this.options = options;
         this.listener = listener;
         this.queue = new OutboundQueue(options.queueMessages(), options.queueBytes());
+        this.frames = new FrameWriter(queue, options.frameBytes());
         this.backoff = new Backoff(options.minBackoff(), options.maxBackoff(), random);
     }
 
@@ -350,7 +352,7 @@ final class PeerLink implements OutboundStream.Owner {
         version = 0;
         stream = null;
         home.identities().disconnected(peer.member());
-        int lost = queue.clear();
+        int lost = frames.clear();
         if (lost > 0) {
             listener.dropped(peer.member(), Drop.NOT_CONNECTED, lost);
         }
@@ -383,21 +385,12 @@ final class PeerLink implements OutboundStream.Owner {
             home.identities().ownRollback().ifPresent(to::end);
             to.reportChangeOfSpace();
         }
-        while (to != null && to.isReady() && !queue.isEmpty()) {
-            List<Message> messages = queue.take(options.frameBytes());
-            ConnectRequest request = frame(messages);
+        while (to != null && to.isReady() && frames.hasNext()) {
+            Frame.Builder frame = frames.next(to.version()).setMark(home.identities().rollbacks().own());
+            ConnectRequest request = ConnectRequest.newBuilder().setFrame(frame).build();
             to.send(request);
-            listener.sent(peer.member(), messages.size(), request.getSerializedSize());
+            listener.sent(peer.member(), frame.getMessagesCount() + (frame.getLastPart() ? 1 : 0), request.getSerializedSize());
         }
-    }
-
-    private ConnectRequest frame(List<Message> messages) {
-        Frame.Builder frame =
-                Frame.newBuilder().setMark(home.identities().rollbacks().own());
-        for (Message message : messages) {
-            frame.addMessages(MessageCodec.encode(message));
-        }
-        return ConnectRequest.newBuilder().setFrame(frame).build();
     }
 
     private void finishBy(long deadline) {
@@ -409,7 +402,7 @@ final class PeerLink implements OutboundStream.Owner {
         long left = deadline - System.nanoTime();
         if (left <= 0 || version == 0) {
             last.end("this node is stopping");
-        } else if (queue.isEmpty()) {
+        } else if (!frames.hasNext()) {
             last.finish();
             later(() -> last.end("this node is stopping"), left);
         } else {

@@ -9,6 +9,7 @@ import dev.paxoskv.node.paxos.formation.FormationPlan;
 import dev.paxoskv.node.paxos.formation.FormationPlan.Mode;
 import dev.paxoskv.node.paxos.formation.ListedPeer;
 import dev.paxoskv.node.replica.space.SpaceLimits;
+import dev.paxoskv.node.statemachine.command.RequestSize;
 import dev.paxoskv.node.tls.TestCertificates;
 import io.smallrye.config.PropertiesConfigSource;
 import io.smallrye.config.SmallRyeConfigBuilder;
@@ -16,6 +17,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -145,6 +147,21 @@ class NodeConfigTest {
                         .hostNames())
                 .containsExactlyInAnyOrder("n1.example", "kv.example", "*.b.example");
         rejects(Map.of("allowed-hosts", "https://kv.example"), "https://kv.example");
+    }
+
+    @Test
+    void lowersLimitsForRequestsToWhatFits() {
+        assertThat(config(Map.of()).replica().largestRequest()).isEqualTo(RequestSize.DEFAULT);
+        assertThat(config(Map.of("max-request-bytes", "2MiB", "max-txn-ops", "5")).replica().largestRequest())
+                .isEqualTo(new RequestSize(2 << 20, 5));
+        rejects(Map.of("max-txn-ops", "0"), "max-txn-ops");
+
+        List<String> told = new ArrayList<>();
+        assertThat(RequestSettings.limit("x", 10, 10, 10, told::add)).isEqualTo(10);
+        assertThat(RequestSettings.limit("x", 1L << 40, 20, 10, told::add)).isEqualTo(10);
+        assertThat(RequestSettings.limit("x", 10, 5, 10, told::add)).isEqualTo(5);
+        assertThat(told).satisfiesExactly(
+                first -> assertThat(first).contains("to 10", "maximum"), second -> assertThat(second).contains("to 5", "heap"));
     }
 
     @Test

@@ -103,9 +103,13 @@ final class LocalReplicas implements AutoCloseable {
 
     /** Starts a node, which must not be running. */
     Replica start(int index) {
+        return start(index, options);
+    }
+
+    /** The same with settings of its own. */
+    Replica start(int index, ReplicaOptions own) {
         NodeStorage storage = storages.get(index);
-        Replica replica = new Replica(
-                options,
+        Replica replica = new Replica(own,
                 storage,
                 genesis,
                 "n" + index,

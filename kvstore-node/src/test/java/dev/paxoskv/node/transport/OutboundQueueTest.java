@@ -1,7 +1,9 @@
 package dev.paxoskv.node.transport;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.paxoskv.node.codec.MalformedException;
 import dev.paxoskv.node.codec.MessageCodec;
 import dev.paxoskv.node.paxos.message.Message;
 import dev.paxoskv.node.paxos.model.AcceptedEntry;
@@ -14,6 +16,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Random;
+import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 import org.junit.jupiter.api.Test;
 
@@ -145,6 +148,36 @@ class OutboundQueueTest {
             }
             backoff.reset();
         }
+    }
+
+    @Test
+    void urgentMessagesPassTheLargeOneThatIsBeingSentAndItsCopiesAreDropped() {
+        OutboundQueue roomy = new OutboundQueue(100, 64 << 20);
+        FrameWriter writer = new FrameWriter(roomy, FRAME);
+        FrameReader reader = new FrameReader();
+        Consumer<Message> send = message -> roomy.add(message, OutboundQueue.size(message));
+        Message large = bulk(1, OutboundQueue.LARGE_BYTES);
+        List.of(large, large, bulk(2, 10)).forEach(send);
+
+        Frame first = writer.next(FrameWriter.PARTS_VERSION).build();
+        assertThat(reader.messages(first, FRAME)).isEmpty();
+        List.of(large, urgent(1)).forEach(send);
+        List<Message> received = new ArrayList<>();
+        while (writer.hasNext()) {
+            Frame frame = writer.next(FrameWriter.PARTS_VERSION).build();
+            assertThat(frame.getSerializedSize()).isLessThan(2 * FRAME);
+            reader.messages(frame, 4 << 20).forEach(each -> received.add(MessageCodec.decode(each)));
+        }
+        assertThat(received).containsExactly(urgent(1), large, bulk(2, 10));
+        assertThatThrownBy(() -> reader.messages(first, FRAME - 1)).isInstanceOf(MalformedException.class);
+
+        send.accept(large);
+        assertThat(writer.next(FrameWriter.PARTS_VERSION).build()).isEqualTo(first);
+        assertThat(writer.clear()).isEqualTo(1);
+        send.accept(large);
+        assertThat(writer.next(FrameWriter.PARTS_VERSION - 1).getMessagesList())
+                .as("an older member gets it whole")
+                .containsExactly(MessageCodec.encode(large));
     }
 
     private int add(Message message) {

@@ -84,7 +84,7 @@ final class CommandExecutor implements TxnPlan.Executor {
     }
 
     Reply execute(Operation operation) {
-        ErrorCode error = OperationValidator.check(operation, limits);
+        ErrorCode error = OperationValidator.check(operation, limits.atLevel(featureLevel));
         if (error == null) {
             error = OperationValidator.checkLevel(operation, featureLevel);
         }

@@ -284,7 +284,11 @@ public final class ReadView {
     }
 
     private @Nullable ErrorCode check(Operation operation) {
-        ErrorCode error = OperationValidator.check(operation, limits);
+        return check(operation, limits);
+    }
+
+    private @Nullable ErrorCode check(Operation operation, Limits admitted) {
+        ErrorCode error = OperationValidator.check(operation, admitted);
         return error == null ? authorization().check(operation) : error;
     }
 
@@ -294,10 +298,15 @@ public final class ReadView {
      * @throws IllegalArgumentException if the transaction is not read-only
      */
     public Reply read(Txn txn) {
+        return read(txn, limits);
+    }
+
+    /** The same for a node that admits requests of another size. */
+    public Reply read(Txn txn, Limits admitted) {
         if (!txn.isReadOnly()) {
             throw new IllegalArgumentException("a view can only answer a transaction without puts and deletes");
         }
-        ErrorCode error = check(txn);
+        ErrorCode error = check(txn, admitted);
         if (error != null) {
             return new Reply.Failure(error, revision);
         }

@@ -2,6 +2,7 @@ package dev.paxoskv.node.replica.space;
 
 import dev.paxoskv.node.paxos.model.MemberId;
 import dev.paxoskv.node.replica.peers.MemberSpace;
+import dev.paxoskv.node.statemachine.command.RequestSize;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
@@ -58,5 +59,14 @@ final class PeerSpaceReports {
                 .mapToLong(report -> report.space().usedBytes())
                 .min()
                 .orElse(0);
+    }
+
+    /** Lowers a size to what each of these members last allowed. One that has never reported does not count. */
+    synchronized RequestSize allowed(RequestSize size, Collection<MemberId> members) {
+        return reports.entrySet().stream()
+                .filter(report -> members.contains(report.getKey()))
+                .map(report -> report.getValue().space())
+                .map(space -> new RequestSize(space.requestBytes(), space.txnOperations()))
+                .reduce(size, RequestSize::atMost);
     }
 }

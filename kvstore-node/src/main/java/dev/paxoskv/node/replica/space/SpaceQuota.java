@@ -4,6 +4,7 @@ import dev.paxoskv.node.paxos.model.MemberId;
 import dev.paxoskv.node.replica.peers.MemberSpace;
 import dev.paxoskv.node.replica.peers.SpaceExchange;
 import dev.paxoskv.node.replica.space.SpaceStatus.State;
+import dev.paxoskv.node.statemachine.command.RequestSize;
 import dev.paxoskv.node.storage.StorageException;
 import dev.paxoskv.node.storage.StorageSpace;
 import dev.paxoskv.node.storage.StorageSpace.Usage;
@@ -53,6 +54,7 @@ public final class SpaceQuota implements SpaceExchange {
     private long fullSince;
     private boolean missesData;
     private volatile boolean lacksMemory;
+    private volatile RequestSize largestRequest = RequestSize.DEFAULT;
 
     /**
      * Creates a guard without measurements, which reports that there is space.
@@ -129,7 +131,17 @@ public final class SpaceQuota implements SpaceExchange {
     @Override
     public MemberSpace own() {
         SpaceStatus now = status;
-        return new MemberSpace(now.state() != State.OK, now.usedBytes());
+        return new MemberSpace(now.state() != State.OK, now.usedBytes(), largestRequest.bytes(), largestRequest.operations());
+    }
+
+    /** Tells the other members the largest request that this one allows. */
+    public void allow(RequestSize size) {
+        largestRequest = size;
+    }
+
+    /** The largest write that all of these members allow. Each member takes writes of the default size. */
+    public RequestSize agreedRequest(Collection<MemberId> members) {
+        return others.allowed(largestRequest, members).atLeast(RequestSize.DEFAULT);
     }
 
     @Override

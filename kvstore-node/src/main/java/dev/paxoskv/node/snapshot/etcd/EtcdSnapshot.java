@@ -3,6 +3,7 @@ package dev.paxoskv.node.snapshot.etcd;
 import dev.paxoskv.node.snapshot.SnapshotException;
 import dev.paxoskv.node.statemachine.ImportedState;
 import dev.paxoskv.node.statemachine.command.Limits;
+import dev.paxoskv.node.statemachine.command.RequestSize;
 import dev.paxoskv.node.statemachine.store.Keys;
 import dev.paxoskv.node.statemachine.store.StateSink;
 import dev.paxoskv.node.statemachine.store.Version;
@@ -141,7 +142,7 @@ public final class EtcdSnapshot implements AutoCloseable {
      * Reads the whole snapshot.
      *
      * @param sink receives the state
-     * @param limits the limits that all keys and values must meet
+     * @param limits the limits of the new cluster
      * @param slot the slot that the new state belongs to
      * @throws SnapshotException if it is damaged, or if it exceeds a limit: then the state must not be used
      */
@@ -180,6 +181,19 @@ public final class EtcdSnapshot implements AutoCloseable {
                 users.isLoginRequired(),
                 channel.size(),
                 sha256);
+    }
+
+    /** Whether a value needs {@link Limits#LARGE_REQUESTS_LEVEL}. Reads all versions. */
+    public boolean hasLargeValues() throws IOException {
+        int usual = RequestSize.DEFAULT.bytes();
+        BoltCursor all = file.bucket("key");
+        while (all.next()) {
+            byte[] stored = all.value();
+            if (stored.length > usual && EtcdRecords.change(all.key(), stored).version().value().length > usual) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /** Returns the ids in ascending order. */
@@ -260,7 +274,7 @@ public final class EtcdSnapshot implements AutoCloseable {
 
         private void requireLimits(EtcdRecords.Change change) {
             require("key", change.key().length, limits.maxKeyBytes(), change);
-            require("value", change.version().value().length, limits.maxValueBytes(), change);
+            require("value", change.version().value().length, RequestSize.MOST.bytes(), change);
         }
 
         private static void require(String what, int length, int limit, EtcdRecords.Change change) {

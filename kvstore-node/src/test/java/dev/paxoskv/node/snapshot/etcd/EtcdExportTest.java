@@ -100,6 +100,19 @@ class EtcdExportTest {
                 .toList();
     }
 
+    @ParameterizedTest
+    @CsvSource({"1572864, false", "10485000, true"})
+    void keepsLargeValuesAndSaysWhetherTheyNeedTheirFeatureLevel(int bytes, boolean isLarge) throws IOException {
+        store.featureLevel(Limits.LARGE_REQUESTS_LEVEL);
+        write(store, Operation.Put.of(key(1), new byte[bytes]));
+        export();
+
+        try (EtcdSnapshot snapshot = EtcdSnapshot.open(file())) {
+            assertThat(snapshot.hasLargeValues()).isEqualTo(isLarge);
+        }
+        assertThat(Objects.requireNonNull(Exports.imported(file()).view().get(key(1))).value().length).isEqualTo(bytes);
+    }
+
     @Test
     void keepsARevisionThatChangedNoKey() throws IOException {
         write(store, Operation.Put.of(key(1), VALUE));

@@ -37,4 +37,8 @@ public final class Exchanges {
     public Recorder recorder(String api, String operation) {
         return recorders.computeIfAbsent(api + " " + operation, _ -> metrics.recorder(api, operation));
     }
+
+    int maxTransactionBytes() {
+        return services.largestRequest().jsonBytes();
+    }
 }

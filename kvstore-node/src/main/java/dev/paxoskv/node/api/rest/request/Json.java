@@ -32,22 +32,29 @@ public final class Json implements ObjectMapperCustomizer {
     private static final int MAX_DEPTH = 10;
     private static final int MAX_TOKENS = 50_000;
 
+    /** For a condition, and an operation in each branch. */
+    private static final int TOKENS_OF_OPERATION = 50;
+
     /** Where a message of the parser turns to its own classes and settings. */
     private static final Pattern INTERNALS = Pattern.compile(": enable | \\(for | \\(not recognized| \\(consider|`");
 
     /** Holds the mapper for bodies and raw routes, so that the start of a node does not wait for it. */
     private static final class Own {
         /** Small limits, because a tree needs far more memory than its text. */
-        static final ObjectMapper MAPPER = configure(JsonMapper.builder(JsonFactory.builder()
-                        .streamReadConstraints(StreamReadConstraints.builder()
-                                .maxNestingDepth(MAX_DEPTH)
-                                .maxTokenCount(MAX_TOKENS)
-                                .build())
-                        .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
-                        .enable(JsonReadFeature.ALLOW_JAVA_COMMENTS)
-                        .build())
+        static final ObjectMapper MAPPER = configure(JsonMapper.builder(factory(MAX_TOKENS))
                 .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
                 .build());
+    }
+
+    private static JsonFactory factory(int tokens) {
+        return JsonFactory.builder()
+                .streamReadConstraints(StreamReadConstraints.builder()
+                        .maxNestingDepth(MAX_DEPTH)
+                        .maxTokenCount(tokens)
+                        .build())
+                .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
+                .enable(JsonReadFeature.ALLOW_JAVA_COMMENTS)
+                .build();
     }
 
     @Override
@@ -101,21 +108,29 @@ public final class Json implements ObjectMapperCustomizer {
 
     /** Returns the value in a text; a missing node if it is blank. Errors name the cause and nothing of the parser. */
     static JsonNode parse(String text) {
+        return parse(text, 0);
+    }
+
+    /** The same with room for a transaction of this many operations. */
+    static JsonNode parse(String text, int operations) {
+        int tokens = Math.max(MAX_TOKENS, TOKENS_OF_OPERATION * operations);
         try {
-            return Own.MAPPER.readTree(text);
+            return tokens == MAX_TOKENS || text.length() <= MAX_TOKENS
+                    ? Own.MAPPER.readTree(text)
+                    : Own.MAPPER.reader().with(factory(tokens)).readTree(text);
         } catch (JsonProcessingException malformed) {
             JsonLocation at = malformed.getLocation();
             String position = at == null ? "" : " at line " + at.getLineNr() + ", column " + at.getColumnNr();
-            throw Problem.invalid("the body is not valid JSON" + position + ": " + cause(malformed));
+            throw Problem.invalid("the body is not valid JSON" + position + ": " + cause(malformed, tokens));
         }
     }
 
-    private static String cause(JsonProcessingException malformed) {
+    private static String cause(JsonProcessingException malformed, int tokens) {
         return switch (malformed) {
             case JsonEOFException _ -> "it is incomplete";
             case MismatchedInputException _ -> "more text follows the first value";
             case StreamConstraintsException _ ->
-                "it has more than " + MAX_DEPTH + " levels or " + MAX_TOKENS
+                "it has more than " + MAX_DEPTH + " levels or " + tokens
                         + " elements, or a name or number is too long";
             default -> INTERNALS.split(malformed.getOriginalMessage(), 2)[0];
         };

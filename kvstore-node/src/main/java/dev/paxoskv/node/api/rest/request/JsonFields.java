@@ -44,7 +44,12 @@ public final class JsonFields {
      * @param known the allowed fields; fields with bytes may end with {@code _base64}
      */
     public static JsonFields of(byte[] body, String... known) {
-        return new JsonFields(Json.parse(Json.text(body)), "", Arrays.asList(known));
+        return ofTransaction(body, 0, known);
+    }
+
+    /** The same with room for this many operations in each list. */
+    public static JsonFields ofTransaction(byte[] body, int operations, String... known) {
+        return new JsonFields(Json.parse(Json.text(body), operations), "", Arrays.asList(known));
     }
 
     /** Returns the objects in an array; none if the field is missing. */

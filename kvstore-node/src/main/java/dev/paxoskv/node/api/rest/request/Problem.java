@@ -149,12 +149,12 @@ public record Problem(int status, String code, String detail, Effect effect) {
             case VALUE_PROVIDED -> badRequest("a new value cannot be combined with keeping the current one");
             case LEASE_PROVIDED -> badRequest("a new lease cannot be combined with keeping the current one");
             case TOO_MANY_OPERATIONS ->
-                none(400, name, "the transaction has too many operations; split it into several");
+                none(400, name, "the transaction has too many operations; split it into several, or raise max-txn-ops on all members");
             case DUPLICATE_KEY -> none(400, name, "the transaction writes a key twice; write each key once");
             case INVALID_SORT_OPTION -> badRequest("invalid sort order or sort target");
-            case REQUEST_TOO_LARGE -> none(413, name, "the keys and values of a request are limited to 1.5 MiB");
+            case REQUEST_TOO_LARGE -> none(413, name, "the keys and values of a request are limited to 1.5 MiB, or to the max-request-bytes of all members");
             case KEY_TOO_LARGE -> none(413, name, "a key is limited to 64 KiB");
-            case VALUE_TOO_LARGE -> none(413, name, "a value is limited to 1.5 MiB");
+            case VALUE_TOO_LARGE -> none(413, name, "a value is limited to 1.5 MiB, or to the max-request-bytes of all members");
             case COMPACTED ->
                 none(410, name, "the revision was compacted; read a newer one, or restart the list without a cursor");
             case FUTURE_REVISION ->
@@ -176,7 +176,7 @@ public record Problem(int status, String code, String detail, Effect effect) {
             case INVALID_CLASS -> none(400, name, code.message());
             case CLASS_NOT_FOUND -> none(404, name, code.message());
             case TOO_MANY_QUOTAS, TOO_MANY_CLASSES -> none(409, name, code.message());
-            case QUOTAS_UNAVAILABLE, CLASSES_UNAVAILABLE -> none(503, name, code.message());
+            case QUOTAS_UNAVAILABLE, CLASSES_UNAVAILABLE, LARGE_REQUESTS_UNAVAILABLE -> none(503, name, code.message());
             case TOO_MANY_REQUESTS -> none(429, name, "this node has too many unfinished writes; try again later");
             case REPLY_TOO_LARGE, TOO_MANY_KEYS -> none(400, name, code.message());
             case TOKEN_CONFLICT -> none(409, name, code.message());

@@ -35,9 +35,6 @@ public class ResourceFilters {
     /** The only path that has large bodies, and answers with JSON whatever the client accepts. */
     public static final String TRANSACTIONS = "/api/v1/txn";
 
-    /** Keys and values of a request are limited to 1.5 MiB; base64 and escapes make the body longer. */
-    private static final int MAX_TRANSACTION_BYTES = 4 << 20;
-
     /** Enough for the 16,384 characters of a {@link JsonBody}. */
     private static final int MAX_BODY_BYTES = 64 << 10;
 
@@ -66,7 +63,7 @@ public class ResourceFilters {
         }
         return Uni.createFrom()
                 .emitter(resource -> exchange.readBody(
-                        txn ? MAX_TRANSACTION_BYTES : MAX_BODY_BYTES,
+                        txn ? exchanges.maxTransactionBytes() : MAX_BODY_BYTES,
                         body -> {
                             request.setEntityStream(new ByteArrayInputStream(inUnicode(body, routing.request())));
                             resource.complete(null);

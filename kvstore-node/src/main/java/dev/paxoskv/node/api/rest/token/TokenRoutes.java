@@ -53,7 +53,7 @@ public record TokenRoutes(Services services) {
 
     /** Writes a key, if the token is the next one. */
     public void write(Exchange exchange) {
-        exchange.readBody(Limits.DEFAULT.maxValueBytes(), value -> {
+        exchange.readBody(services.largestRequest().bytes(), value -> {
             RequestTarget target = exchange.target();
             byte[] key = target.pathAfter(KEY);
             if (key.length == 0) {

@@ -76,7 +76,7 @@ public record KeyRoutes(Services services) {
 
     /** Writes a key. */
     public void put(Exchange exchange) {
-        exchange.readBody(Limits.DEFAULT.maxValueBytes(), value -> {
+        exchange.readBody(services.largestRequest().bytes(), value -> {
             RequestTarget target = exchange.target().requireOnly(RequestTarget.KEY_BASE64, "lease", "ttl");
             byte[] key = key(target);
             Precondition precondition = EntityTags.forWrite(exchange.request().headers(), key);

@@ -44,8 +44,8 @@ final class TxnJson {
      *
      * @throws ProblemException with the reason and the position of an error
      */
-    static Txn parse(byte[] body) {
-        JsonFields txn = JsonFields.of(body, "compare", "success", "failure");
+    static Txn parse(byte[] body, int maxOperations) {
+        JsonFields txn = JsonFields.ofTransaction(body, maxOperations, "compare", "success", "failure");
         return new Txn(
                 txn
                         .objects(

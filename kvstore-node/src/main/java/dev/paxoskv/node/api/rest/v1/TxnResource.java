@@ -21,9 +21,11 @@ import java.util.concurrent.CompletionStage;
 @Path(ResourceFilters.TRANSACTIONS)
 public class TxnResource {
     private final KeyValues keyValues;
+    private final int maxOperations;
 
     TxnResource(Services services) {
         keyValues = services.keyValues();
+        maxOperations = services.largestRequest().operations();
     }
 
     /** Executes a transaction. */
@@ -36,7 +38,7 @@ public class TxnResource {
         if (keyValues.rejectsPuts(exchange.context()) && TxnJson.hasPut(body)) {
             return keyValues.rejectPut(exchange.context());
         }
-        Txn txn = TxnJson.parse(body);
+        Txn txn = TxnJson.parse(body, maxOperations);
         if (txn.isReadOnly()) {
             exchange.onlyReads();
         }

@@ -9,6 +9,7 @@ import dev.paxoskv.node.api.rest.request.Parameters;
 import dev.paxoskv.node.api.rest.request.ProblemException;
 import dev.paxoskv.node.api.rest.request.RequestTarget;
 import dev.paxoskv.node.fuzzing.FuzzTarget;
+import dev.paxoskv.node.statemachine.command.RequestSize;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -35,7 +36,7 @@ public final class RestTargets {
                         "/api/v1/kv?prefix=a%2Fb&limit=10&keys_only",
                         "http://h:4000/api/v1/kv?start=%00&end=%ff&revision=7",
                         "/api/v1/kv?cursor=" + new ListCursor(7, new byte[] {1}, new byte[] {2}).encoded()),
-                target("transaction", TxnJson::parse, TXN),
+                target("transaction", body -> TxnJson.parse(body, RequestSize.DEFAULT.operations()), TXN),
                 target(
                         "JSON body",
                         input -> Parameters.memberId(
