@@ -127,8 +127,7 @@ public final class Replica implements ReplicatedStore, ClusterAdmin, SnapshotSer
         if (error != null && !agreed(latest).equals(RequestSize.DEFAULT)) {
             error = OperationValidator.check(operation, options.limits().with(agreed(latest)));
             if (error == null && level < Limits.LARGE_REQUESTS_LEVEL) {
-                return LargeRequestLevel.raise(this)
-                        .thenComposeAsync(raised -> raised ? write(request) : failed(ErrorCode.LARGE_REQUESTS_UNAVAILABLE));
+                error = ErrorCode.LARGE_REQUESTS_UNAVAILABLE;
             }
         }
         if (error == null) {

@@ -24,7 +24,6 @@ import dev.paxoskv.node.replica.space.SpaceStatus;
 import dev.paxoskv.node.snapshot.SnapshotFormat;
 import dev.paxoskv.node.statemachine.AuthState;
 import dev.paxoskv.node.statemachine.ReadView;
-import dev.paxoskv.node.statemachine.command.ErrorCode;
 import dev.paxoskv.node.statemachine.command.Operation;
 import dev.paxoskv.node.statemachine.command.Principal;
 import dev.paxoskv.node.statemachine.command.Reply;
@@ -32,10 +31,7 @@ import dev.paxoskv.node.transport.Exclusion;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Future;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -48,12 +44,6 @@ public final class StartupGate implements ReplicatedStore, ClusterAdmin, NodeAdm
     static final String STARTING = "the node is starting";
 
     private static final String NO_VOTER_YET = "the member is catching up before it becomes a voter";
-
-    /** A new cluster is ready a moment before it reaches the feature level for these. */
-    private static final Set<ErrorCode> TOO_EARLY = Set.of(ErrorCode.LEASES_UNAVAILABLE, ErrorCode.AUTH_UNAVAILABLE, ErrorCode.QUOTAS_UNAVAILABLE);
-
-    private static final int EARLY_RETRIES = 100;
-    private static final long EARLY_PAUSE_MILLIS = 20;
 
     private volatile @Nullable Replica replica;
     private volatile @Nullable NodeAdmin admin;
@@ -109,16 +99,8 @@ public final class StartupGate implements ReplicatedStore, ClusterAdmin, NodeAdm
 
     @Override
     public CompletableFuture<Reply> write(Operation operation) {
-        return write(operation, EARLY_RETRIES);
-    }
-
-    private CompletableFuture<Reply> write(Operation operation, int retries) {
         Replica running = admitted();
-        CompletableFuture<Reply> reply = running == null ? rejected() : running.write(operation);
-        boolean isEarly = reply.state() == Future.State.SUCCESS && reply.resultNow() instanceof Reply.Failure failure && TOO_EARLY.contains(failure.code());
-        return isEarly && retries > 0
-                ? reply.thenComposeAsync(_ -> write(operation, retries - 1), CompletableFuture.delayedExecutor(EARLY_PAUSE_MILLIS, TimeUnit.MILLISECONDS))
-                : reply;
+        return running == null ? rejected() : running.write(operation);
     }
 
     @Override

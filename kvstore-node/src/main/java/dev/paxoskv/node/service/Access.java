@@ -39,12 +39,14 @@ final class Access {
 
     private final Meter meter;
     private final Turns turns;
+    private final Levels levels;
     private final ReadPool reads = new ReadPool("client-read-", Turns.LIST_THREADS);
 
     /** A hash reads the whole store, and must not delay other reads. */
     private final ReadPool hashes = new ReadPool("client-hash-", 1);
 
-    Access(ReplicatedStore node, Turns turns, boolean protectsAdministration) {
+    Access(ReplicatedStore node, Turns turns, Levels levels, boolean protectsAdministration) {
+        this.levels = levels;
         this.turns = turns;
         this.node = node;
         meter = new Meter(node, turns);
@@ -166,11 +168,11 @@ final class Access {
             request.audit().administers(OperationText.of(operation));
         }
         if (!protectsAdministration || !isProtected(operation)) {
-            return writeAsClient(request, operation);
+            return levels.write(() -> writeAsClient(request, operation));
         }
         return request.await(node.read(Consistency.LINEARIZABLE)).thenCompose(view -> {
             requireRootWithoutUsers(request, view.auth());
-            return writeAsClient(request, operation);
+            return levels.write(() -> writeAsClient(request, operation));
         });
     }
 

@@ -18,9 +18,6 @@ import java.util.concurrent.TimeUnit;
 
 /** The classes of requests. Only administrators may use it, because classes name the users and prefixes of all tenants. */
 public final class Classes {
-    /** Enough for another change of the configuration, and short enough to tell a client that a member is down or too old. */
-    private static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(2);
-
     private final Access access;
     private final Membership cluster;
 
@@ -46,7 +43,7 @@ public final class Classes {
         SetClass change = new SetClass(rule);
         return access.administerCluster(request, OperationText.of(change))
                 .thenCompose(_ ->
-                        new MemberChanges(cluster, System.nanoTime() + RETRY_NANOS).requireLevel(Limits.CLASSES_LEVEL))
+                        new MemberChanges(cluster, System.nanoTime() + Levels.RETRY_NANOS).requireLevel(Limits.CLASSES_LEVEL))
                 .exceptionallyCompose(failure -> CompletableFuture.failedFuture(
                         failure.getCause() instanceof MemberChanges.Rejection
                                 ? new DeniedException(ErrorCode.CLASSES_UNAVAILABLE)

@@ -10,6 +10,7 @@ import dev.paxoskv.node.replica.SnapshotService;
 import dev.paxoskv.node.replica.lease.LeaseKeeper;
 import dev.paxoskv.node.service.audit.AuditLog;
 import dev.paxoskv.node.service.auth.Authenticator;
+import dev.paxoskv.node.service.members.MemberChanges;
 import dev.paxoskv.node.service.members.Membership;
 import dev.paxoskv.node.statemachine.command.RequestSize;
 import dev.paxoskv.node.tls.NodeTls;
@@ -51,7 +52,10 @@ public final class Services implements AutoCloseable {
 
     /** Creates the services. They start threads only when they need them. */
     public Services(Backend backend, Turns turns, Authenticator authenticator, NodeTls tls, AuditLog audit) {
-        access = new Access(backend.store(), turns, tls.protectsAdministration());
+        Membership membership = new Membership(backend.cluster(), backend.node());
+        Levels levels = new Levels(
+                level -> new MemberChanges(membership, System.nanoTime() + Levels.RETRY_NANOS).requireLevel(level));
+        access = new Access(backend.store(), turns, levels, tls.protectsAdministration());
         logins = new Logins(backend.store(), authenticator, tls, audit);
         watching = new Watching(access, backend.watches());
         leases = new Leases(access, backend.leases());
@@ -60,7 +64,6 @@ public final class Services implements AutoCloseable {
         users = new Users(access, authenticator);
         quotas = new Quotas(access);
         overview = new Overview(access, backend.cluster(), backend.watches());
-        Membership membership = new Membership(backend.cluster(), backend.node());
         members = new Members(access, membership);
         classes = new Classes(access, membership);
         pointsInTime = new PointsInTime(access, backend.log());

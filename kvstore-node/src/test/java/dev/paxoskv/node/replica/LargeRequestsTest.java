@@ -3,6 +3,7 @@ package dev.paxoskv.node.replica;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.paxoskv.node.cluster.Await;
+import dev.paxoskv.node.paxos.model.Change;
 import dev.paxoskv.node.replica.ReplicatedStore.Consistency;
 import dev.paxoskv.node.statemachine.command.ErrorCode;
 import dev.paxoskv.node.statemachine.command.Limits;
@@ -41,16 +42,16 @@ class LargeRequestsTest {
             assertRejected(first, large, ErrorCode.LARGE_REQUESTS_UNAVAILABLE);
 
             Replica last = cluster.start(2, options(RequestSize.DEFAULT));
-            // waits for its report with a write that does not raise the feature level
-            while (!(first.write(DeleteRange.of(new byte[5 << 20])).join() instanceof Reply.Failure)) {
+            while (first.write(large).join() instanceof Reply.Failure failure && failure.code() == ErrorCode.LARGE_REQUESTS_UNAVAILABLE) {
                 Await.nextCheck();
             }
             assertRejected(first, large, ErrorCode.VALUE_TOO_LARGE);
-            assertThat(first.view().featureLevel()).isLessThan(Limits.LARGE_REQUESTS_LEVEL);
+            assertRejected(first, DeleteRange.of(new byte[5 << 20]), ErrorCode.REQUEST_TOO_LARGE);
 
             cluster.stop(last);
             last = cluster.start(2);
             while (first.write(large).join() instanceof Reply.Failure) {
+ first.change(first.view().epoch(), new Change.RaiseFeatures(Limits.LARGE_REQUESTS_LEVEL)).join();
                 Await.nextCheck();
             }
             assertThat(first.view().featureLevel()).isEqualTo(Limits.LARGE_REQUESTS_LEVEL);

@@ -48,7 +48,7 @@ class TurnsTest {
     private final BlockingQueue<Runnable> loop = new LinkedBlockingQueue<>();
     private final AtomicLong clock = new AtomicLong();
     private final Turns turns = new Turns(store, ReplicaOptions.defaults(), clock::get, ticks::add);
-    private final Access access = new Access(store, turns, false);
+    private final Access access = new Access(store, turns, new Levels(CompletableFuture::completedFuture), false);
 
     @AfterEach
     void stop() {

@@ -88,7 +88,7 @@ public enum ErrorCode {
     USER_WITHOUT_PASSWORD(Status.UNKNOWN, "auth: authentication failed, password was given for no password user"),
     INVALID_TOKEN(Status.UNAUTHENTICATED, "etcdserver: invalid auth token"),
     PERMISSION_DENIED(Status.PERMISSION_DENIED, "etcdserver: permission denied"),
-    /** The cluster cannot reach {@link Limits#LARGE_REQUESTS_LEVEL} now. Never the result of a command in the log. */
+    /** The cluster is below {@link Limits#LARGE_REQUESTS_LEVEL}. Never the result of a command in the log. */
     LARGE_REQUESTS_UNAVAILABLE(
             Status.FAILED_PRECONDITION,
             "the first large request needs all members: start or upgrade the other members");
