@@ -27,7 +27,7 @@ import java.util.Objects;
 
 /**
  * Certificates for tests, from two authorities that do not trust each other. They are created once a day for all test JVMs,
- * because keytool is slow, and again after a change of {@link LocalAuthority}.
+ * and again after a change of {@link LocalAuthority}.
  */
 @SuppressWarnings("ImmutableEnumChecker") // the lists of hosts do not change
 public enum TestCertificates {
