@@ -1,7 +1,5 @@
 package dev.paxoskv.node.memory;
 
-import com.sun.management.OperatingSystemMXBean;
-import java.lang.management.ManagementFactory;
 import java.util.function.LongSupplier;
 
 /**
@@ -27,6 +25,12 @@ public final class MemoryPlan {
     /** The tables of the collector, as a fraction of the heap. */
     private static final int COLLECTOR_SHARE = 32;
 
+    /** The native executable outside the heap: stacks, and the pages of its file that it writes or uses often. */
+    private static final long NATIVE_BYTES = 32 * MIB;
+
+    /** Its collector copies small objects. They are at most this fraction of the heap, because the data is in large arrays. */
+    private static final int COPIED_SHARE = 4;
+
     /** Direct buffers that no budget counts: those of the journal, the store file and the peers, and gaps in Netty's pools. */
     private static final long BUFFER_BYTES = 32 * MIB;
 
@@ -35,6 +39,9 @@ public final class MemoryPlan {
 
     /** Enough for usual bursts. A tighter container gets a warning, because all shares are rarely full at once. */
     private static final int LEAST_NETWORK_SHARE = 32 << 20;
+
+    /** Fits a container of 256 MiB. */
+    private static final int LEAST_NATIVE_NETWORK_SHARE = 24 << 20;
 
     /** The frameworks, the stored replies of sessions, and the cache for the inner pages of the store file. */
     private static final long PROCESS_BYTES = 32 * MIB;
@@ -61,10 +68,11 @@ public final class MemoryPlan {
     private static final int CONNECTION_BYTES = 8 << 10;
 
     private static final MemoryPlan OF_PROCESS =
-            new MemoryPlan(Runtime.getRuntime().maxMemory(), () -> Container.BYTES);
+            new MemoryPlan(Runtime.getRuntime().maxMemory(), () -> Container.BYTES, Build.current());
 
     private final long heap;
     private final LongSupplier container;
+    private final Build build;
     private volatile Store store = new Store(0, () -> 0);
     private volatile LongSupplier openLastingCalls = () -> 0;
     private volatile LongSupplier openConnections = () -> 0;
@@ -74,8 +82,7 @@ public final class MemoryPlan {
 
     /** Read on first use, because that loads classes which commands do not need. */
     private static final class Container {
-        static final long BYTES =
-                ((OperatingSystemMXBean) ManagementFactory.getOperatingSystemMXBean()).getTotalMemorySize();
+        static final long BYTES = ContainerLimits.memoryOfProcess();
     }
 
     /**
@@ -83,7 +90,8 @@ public final class MemoryPlan {
      *
      * @param container the memory limit of the container, or else the memory of the machine
      */
-    MemoryPlan(long heap, LongSupplier container) {
+    MemoryPlan(long heap, LongSupplier container, Build build) {
+        this.build = build;
         this.heap = heap;
         this.container = container;
     }
@@ -157,7 +165,7 @@ public final class MemoryPlan {
     /** Returns the smallest heap whose {@link #dataBytes()} are at least this many. */
     public static long heapFor(long dataBytes) {
         long heap = Math.ceilDiv(2 * dataBytes, MIB) * MIB;
-        while (new MemoryPlan(heap, () -> Long.MAX_VALUE).dataBytes() < dataBytes) {
+        while (new MemoryPlan(heap, () -> Long.MAX_VALUE, Build.current()).dataBytes() < dataBytes) {
             heap += MIB;
         }
         return heap;
@@ -253,17 +261,23 @@ public final class MemoryPlan {
 
     /** The memory of the process if each part reaches its limit. Above {@link #containerBytes()} if the heap is too large. */
     public long residentBytes() {
-        return heap + jvmBytes() + BUFFER_BYTES + NETWORK_SHARES * networkShare();
+        return heap + runtimeBytes() + bufferBytes() + NETWORK_SHARES * networkShare();
     }
 
-    private long jvmBytes() {
-        return JVM_BYTES + heap / COLLECTOR_SHARE;
+    private long runtimeBytes() {
+        return build == Build.JVM ? JVM_BYTES + heap / COLLECTOR_SHARE : NATIVE_BYTES + heap / COPIED_SHARE;
+    }
+
+    /** The native executable has fewer pools of buffers if its heap is small. */
+    private long bufferBytes() {
+        return build == Build.JVM ? BUFFER_BYTES : Math.clamp(heap / 8, BUFFER_BYTES / 2, BUFFER_BYTES);
     }
 
     /** By default, the JVM allows as many bytes for direct buffers as for the heap, whatever the container has. */
     private long networkShare() {
-        long direct = Math.min(heap, containerBytes() - heap - jvmBytes());
-        return Math.min(heap / 8, Math.max(scaled(LEAST_NETWORK_SHARE), (direct - BUFFER_BYTES) / NETWORK_SHARES));
+        long direct = Math.min(heap, containerBytes() - heap - runtimeBytes());
+        int least = scaled(build == Build.JVM ? LEAST_NETWORK_SHARE : LEAST_NATIVE_NETWORK_SHARE);
+        return Math.min(heap / 8, Math.max(least, (direct - bufferBytes()) / NETWORK_SHARES));
     }
 
     /** The limit for the answers that the clients of one port have not read. */

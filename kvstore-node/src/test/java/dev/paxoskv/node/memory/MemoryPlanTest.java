@@ -21,7 +21,7 @@ class MemoryPlanTest {
     private final AtomicLong data = new AtomicLong();
 
     private MemoryPlan plan(long heap, long cache) {
-        MemoryPlan plan = new MemoryPlan(heap, () -> 3 * heap);
+        MemoryPlan plan = new MemoryPlan(heap, () -> 3 * heap, Build.JVM);
         plan.follow(cache, data::get);
         return plan;
     }
@@ -64,15 +64,25 @@ class MemoryPlanTest {
     @CsvSource({"128, 452", "128, 4096", "256, 640", "512, 1016", "512, 1024", "512, 1536", "1536, 2072", "16384, 32768"
     })
     void theProcessFitsIntoItsContainer(long heap, long container) {
-        MemoryPlan plan = new MemoryPlan(heap * MIB, () -> container * MIB);
+        MemoryPlan plan = new MemoryPlan(heap * MIB, () -> container * MIB, Build.JVM);
         long network = 2 * (plan.unreadAnswerBytes() + plan.requestBytes()) + plan.firstMessageBytes();
         assertThat(plan.residentBytes()).isBetween((heap + 200) * MIB + network, container * MIB);
         assertThat(network).as("the JVM's limit for direct buffers").isLessThanOrEqualTo((heap - 32) * MIB);
     }
 
     @Test
+    void theNativeExecutableFitsEachContainerFrom256MiB() {
+        for (long limit = 256 * MIB; limit <= 4096 * MIB; limit += 8 * MIB) {
+            long container = limit;
+            MemoryPlan plan = new MemoryPlan(container / 2, () -> container, Build.NATIVE);
+            assertThat(plan.residentBytes()).isLessThanOrEqualTo(container);
+            assertThat(plan.requestBytes()).isGreaterThanOrEqualTo(4 * MIB);
+        }
+    }
+
+    @Test
     void aContainerThatIsTooSmallStillAdmitsBursts() {
-        MemoryPlan plan = new MemoryPlan(1000 * MIB, () -> 1024 * MIB);
+        MemoryPlan plan = new MemoryPlan(1000 * MIB, () -> 1024 * MIB, Build.JVM);
         assertThat(plan.residentBytes()).isGreaterThan(plan.containerBytes());
         assertThat(plan.requestBytes()).isEqualTo(32 * MIB);
     }
