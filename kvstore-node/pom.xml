@@ -183,6 +183,12 @@
       <groupId>org.jspecify</groupId>
       <artifactId>jspecify</artifactId>
     </dependency>
+    <!-- The API of the native executable and its builder. -->
+    <dependency>
+      <groupId>org.graalvm.sdk</groupId>
+      <artifactId>nativeimage</artifactId>
+      <scope>provided</scope>
+    </dependency>
     <!-- For the web console. The build copies a few files from them. The exclusions avoid the version ranges of their POMs. -->
     <dependency>
       <groupId>org.mvnpm</groupId>
@@ -469,6 +475,82 @@
           </plugin>
         </plugins>
       </build>
+    </profile>
+    <!-- `-Dnative` also builds target/paxoskv, with the Mandrel or GraalVM of GRAALVM_HOME. The integration tests then run it. -->
+    <profile>
+      <id>native</id>
+      <activation>
+        <property>
+          <name>native</name>
+        </property>
+      </activation>
+      <properties>
+        <quarkus.native.enabled>true</quarkus.native.enabled>
+        <quarkus.package.output-name>paxoskv</quarkus.package.output-name>
+        <quarkus.package.jar.add-runner-suffix>false</quarkus.package.jar.add-runner-suffix>
+        <!-- GraalVM's default with the instructions for AES-GCM. It uses them only if each target has them. -->
+        <quarkus.native.march>haswell</quarkus.native.march>
+      </properties>
+      <dependencies>
+        <dependency>
+          <groupId>io.quarkus</groupId>
+          <artifactId>quarkus-core-deployment</artifactId>
+          <scope>provided</scope>
+        </dependency>
+      </dependencies>
+      <build>
+        <resources>
+          <resource>
+            <directory>src/native/resources</directory>
+          </resource>
+        </resources>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-compiler-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>compile-build-step</id>
+                <!-- Right after the resource that names the class, so that a failed build does not leave one without the other. -->
+                <phase>process-resources</phase>
+                <goals>
+                  <goal>compile</goal>
+                </goals>
+                <configuration>
+                  <compileSourceRoots>
+                    <compileSourceRoot>${project.basedir}/src/native/java</compileSourceRoot>
+                  </compileSourceRoots>
+                  <useIncrementalCompilation>false</useIncrementalCompilation>
+                  <skipMain>false</skipMain>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-failsafe-plugin</artifactId>
+            <configuration>
+              <environmentVariables>
+                <NATIVE_PAXOSKV>${project.build.directory}/paxoskv</NATIVE_PAXOSKV>
+              </environmentVariables>
+            </configuration>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
+      <id>native-arm64</id>
+      <activation>
+        <property>
+          <name>native</name>
+        </property>
+        <os>
+          <arch>aarch64</arch>
+        </os>
+      </activation>
+      <properties>
+        <quarkus.native.march>armv8.1-a+aes</quarkus.native.march>
+      </properties>
     </profile>
   </profiles>
 </project>

@@ -1,5 +1,7 @@
 package dev.paxoskv.node.cli;
 
+import dev.paxoskv.node.executable.NativeLauncher;
+import dev.paxoskv.node.memory.Build;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.paxoskv.client.error.PaxosKvException;
@@ -70,7 +72,7 @@ public final class PaxosKv {
 
     public static void main(String... args) {
         Console console = Console.ofProcess();
-        int exitCode = run(console, args);
+        int exitCode = Build.current() == Build.NATIVE ? runNative(console, args) : run(console, args);
         if (console.out().checkError() && exitCode == ExitCode.OK) {
             console.err().println("paxoskv: cannot write the output");
             exitCode = ExitCode.ERROR;
@@ -78,6 +80,17 @@ public final class PaxosKv {
         if (!isInDevelopmentMode(args)) {
             System.exit(exitCode);
         }
+    }
+
+    private static int runNative(Console console, String... given) {
+        String[] args = NativeLauncher.withImpliedCommand(given);
+        try {
+            NativeLauncher.prepare(CommandWords.command(List.of(args), Subcommands.NAMES));
+        } catch (IllegalArgumentException invalid) {
+            console.err().println("paxoskv: " + invalid.getMessage());
+            return ExitCode.USAGE;
+        }
+        return run(console, args);
     }
 
     static int run(Console console, String... args) {

@@ -1,5 +1,7 @@
 package dev.paxoskv.node.runtime;
 
+import dev.paxoskv.node.executable.NativeCollector;
+import dev.paxoskv.node.memory.Build;
 import com.sun.management.HotSpotDiagnosticMXBean;
 import java.lang.management.ManagementFactory;
 import java.time.Duration;
@@ -14,6 +16,8 @@ import java.util.function.LongSupplier;
  *
  * <p>Under a steady load, G1 grows the heap to its limit before it starts a cycle. The option {@code G1PeriodicGCInterval}
  * does not prevent this, because each young collection resets its timer.
+ *
+ * <p>The native executable has no G1, and runs its {@link NativeCollector} instead.
  */
 final class PeriodicGc implements AutoCloseable {
     private static final int CHECKS_PER_INTERVAL = 30;
@@ -31,6 +35,10 @@ final class PeriodicGc implements AutoCloseable {
 
     /** Starts a cycle after each interval at the latest. */
     void start(Duration interval, LongSupplier dataBytes) {
+        if (Build.current() == Build.NATIVE) {
+            timer.execute(NativeCollector::run);
+            return;
+        }
         long nanos = interval.toNanos() / CHECKS_PER_INTERVAL;
         Runnable check = () -> {
             if (isDue(dataBytes.getAsLong())) {

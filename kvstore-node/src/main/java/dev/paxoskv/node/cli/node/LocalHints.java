@@ -1,5 +1,6 @@
 package dev.paxoskv.node.cli.node;
 
+import dev.paxoskv.node.executable.NativeLauncher;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -34,18 +35,20 @@ final class LocalHints {
             Console: {first}/ui/
             {count} up; data and logs in {data}
 
-            Try (from the top of the repository):
+            Try{where}:
               curl{secured} -X PUT --data-binary 'hello' {first}/api/v1/kv/greeting
               curl{secured} {last}/api/v1/kv/greeting
               curl{secured} '{first}/api/v1/kv?prefix=gr'
-              deploy/local/paxoskv --help
-              deploy/local/paxoskv status{secured} --endpoints {http}
+              {paxoskv} --help
+              {paxoskv} status{secured} --endpoints {http}
               ETCDCTL_API=3 etcdctl{secured} --endpoints {grpc} put color blue
               ETCDCTL_API=3 etcdctl{secured} --endpoints {grpc} get color
 
             API browser: {first}/q/swagger-ui   Metrics: {first}/q/metrics
             {stop}\
             """.replace("{count}", nodes.size() == 1 ? "1 node is" : nodes.size() + " nodes are")
+                .replace("{where}", NodeJvm.isWithoutScripts() ? "" : " (from the top of the repository)")
+                .replace("{paxoskv}", program())
                 .replace("{data}", data.toString())
                 .replace("{secured}", secured)
                 .replace("{first}", first)
@@ -57,7 +60,11 @@ final class LocalHints {
 
     /** Returns the command that stops the cluster in this directory. */
     static String stopCommand(Path data) {
-        return "deploy/local/down --data " + quoted(data);
+        return (NodeJvm.isWithoutScripts() ? program() + " local --stop" : "deploy/local/down") + " --data " + quoted(data);
+    }
+
+    private static String program() {
+        return NodeJvm.isWithoutScripts() ? quoted(Path.of(NativeLauncher.calledAs())) : "deploy/local/paxoskv";
     }
 
     /** Returns a path as one word of a shell command. */

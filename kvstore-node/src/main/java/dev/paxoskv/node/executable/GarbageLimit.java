@@ -1,0 +1,60 @@
+package dev.paxoskv.node.executable;
+
+/**
+ * Decides when a full collection is worth its pause. The rules of the runtime compare only times, so the heap of a node on a
+ * large machine could grow to gigabytes of garbage. All sizes are in bytes. Not thread-safe.
+ */
+final class GarbageLimit {
+    /** A node is idle if it allocates less between two checks. */
+    private static final long IDLE_GROWTH = 2 << 20;
+
+    private static final long IDLE_GARBAGE = 4 << 20;
+
+    /** The garbage can always reach this fraction of the live objects. */
+    private static final int GARBAGE_SHARE = 4;
+
+    private final long young;
+    private final long uncollected;
+    private long live;
+    private long atCheck;
+    private boolean busy;
+    private boolean hasReleased;
+
+    /**
+     * Creates the limit.
+     *
+     * @param young the size of the young generation
+     * @param uncollected a busy node needs no full collection below this size
+     */
+    GarbageLimit(long young, long uncollected) {
+        this.young = young;
+        this.uncollected = uncollected;
+    }
+
+    /** Returns whether a full collection must follow the young one that has just ended. */
+    boolean isExceeded(long used) {
+        busy = true;
+        hasReleased = false;
+        live = Math.min(live, used);
+        return used > Math.max(uncollected, live + Math.max(young, live / GARBAGE_SHARE));
+    }
+
+    /** Counts a periodic check, and returns whether the node is idle and has memory to return. */
+    boolean canRelease(long used) {
+        boolean idle = !busy && used - atCheck < IDLE_GROWTH;
+        busy = false;
+        atCheck = used;
+        return idle && (!hasReleased || used - live > Math.max(IDLE_GARBAGE, live / GARBAGE_SHARE));
+    }
+
+    /** Notes the result of a full collection. */
+    void collected(long used, boolean released) {
+        live = used;
+        atCheck = used;
+        hasReleased = released;
+    }
+
+    long live() {
+        return live;
+    }
+}
