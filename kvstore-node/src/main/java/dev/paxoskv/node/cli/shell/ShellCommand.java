@@ -34,7 +34,7 @@ import picocli.CommandLine.IExecutionStrategy;
             "  paxoskv shell < commands.txt"
         })
 public final class ShellCommand extends ClientCommand {
-    private static final Set<String> REJECTED = Set.of("shell", "node", "local");
+    private static final Set<String> REJECTED = Set.of("shell", "node", "etcd", "local");
     private static final Set<String> EXIT = Set.of("exit", "quit");
     private static final int LONGEST_LINE = 16 << 20;
 
