@@ -538,6 +538,8 @@
             <excludedGroups>${test.excludedTags}</excludedGroups>
             <enableAssertions>true</enableAssertions>
             <forkedProcessTimeoutInSeconds>${test.timeout}</forkedProcessTimeoutInSeconds>
+            <!-- It selects the native executable, which only integration tests run. -->
+            <excludedEnvironmentVariables>NATIVE_PAXOSKV</excludedEnvironmentVariables>
             <!-- Without jdk.trackAllThreads=false, the threads of killed processes in simulations would stay in memory. -->
             <argLine>@{argLine} ${test.compiler} -Xmx${test.heap} -XX:+EnableDynamicAgentLoading -Djdk.trackAllThreads=false --add-opens java.base/java.lang=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow --enable-native-access=ALL-UNNAMED</argLine>
             <systemPropertyVariables>
