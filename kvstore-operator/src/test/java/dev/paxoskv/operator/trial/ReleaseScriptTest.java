@@ -1,5 +1,7 @@
 package dev.paxoskv.operator.trial;
 
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import static dev.paxoskv.operator.trial.BuildVersion.VERSION;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -107,6 +109,42 @@ class ReleaseScriptTest {
                         line -> line.startsWith("-rwxr-xr-x") && line.endsWith(" paxoskv-" + VERSION + "/bin/paxoskv"))
                 .anyMatch(line -> line.endsWith(" paxoskv-" + VERSION + "/quarkus-run.jar"))
                 .anyMatch(line -> line.endsWith(" paxoskv-" + VERSION + "/systemd/paxoskv.service"));
+    }
+
+    private StubbedCopy withExecutable() throws IOException {
+        StubbedCopy copy = copy().built("kvstore-node/target/paxoskv");
+        assertThat(directory.resolve("kvstore-node/target/paxoskv").toFile().setExecutable(true)).isTrue();
+        return copy;
+    }
+
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void nativeArchiveHasExecutableUnderBothNames() throws IOException {
+        StubbedCopy copy = withExecutable();
+        Run without = copy.runFile("deploy/release", "--native", "--no-images");
+        assertThat(without.output()).contains("GRAALVM_HOME");
+        assertThat(without.callsWith("mvnw")).isEmpty();
+
+        Run run = copy.withTools("native-image").runFile("deploy/release", "--native", "--no-images");
+
+        assertThat(run.exitCode()).as(run.output()).isZero();
+        assertThat(run.callsWith("-Dnative")).hasSize(1);
+        assertThat(output("sh", "-c", "tar -tvzf *-native-linux-*.tar.gz"))
+                .anyMatch(line -> line.startsWith("-rwxr-xr-x") && line.endsWith(VERSION + "-native/bin/paxoskv"))
+                .anyMatch(line -> line.endsWith("/bin/etcd -> paxoskv"))
+                .anyMatch(line -> line.endsWith("/systemd/paxoskv.service"));
+        assertThat(release().resolve("SHA256SUMS")).content().contains("-native-linux-");
+    }
+
+    @Test
+    void imageForKubeadmDerivesFromThatOfTheNode() throws IOException {
+        Run run = withExecutable().withTools("podman")
+                .runFile("deploy/images/build", "--native --etcd --base b --repository r --tag 1".split(" ", -1));
+
+        assertThat(run.exitCode()).as(run.output()).isZero();
+        assertThat(run.callsWith("podman")).satisfiesExactly(
+                node -> assertThat(node).contains("BASE=b ", "Dockerfile.native -t r/paxoskv:1-native "),
+                etcd -> assertThat(etcd).contains("BASE=r/paxoskv:1-native ", "Dockerfile.etcd -t r/etcd:1-native "));
     }
 
     /** By default, systemd stops to restart a node that fails five times within ten seconds. */

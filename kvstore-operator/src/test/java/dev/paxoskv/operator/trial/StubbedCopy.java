@@ -26,8 +26,10 @@ final class StubbedCopy {
             "date",
             "dirname",
             "env",
-            "grep",
+"find",
+"grep",
             "gzip",
+            "ln",
             "ls",
             "mkdir",
             "mktemp",
@@ -37,7 +39,8 @@ final class StubbedCopy {
             "sh",
             "sha256sum",
             "sleep",
-            "tar");
+            "tar",
+"uname");
 
     private final Path directory;
     private final Path bin;
@@ -151,6 +154,7 @@ final class StubbedCopy {
         ProcessBuilder builder =
                 new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(output.toFile());
         builder.environment().put("PATH", bin.toString());
+        builder.environment().put("GRAALVM_HOME", directory.toString()); // valid with the tool native-image
         Process process = builder.start();
         try {
             if (!process.waitFor(2, TimeUnit.MINUTES)) {
