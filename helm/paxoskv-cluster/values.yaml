@@ -28,6 +28,7 @@ spec:
   # The default version is the appVersion of the chart. Then an upgrade of the chart upgrades the members.
   # version: 0.2.0
   #
+  # image: {variant: Native}               # the native executable instead of the JVM
   # storage: {storageClassName: fast}
   # resources:
   #   requests: {cpu: "1", memory: 2Gi}

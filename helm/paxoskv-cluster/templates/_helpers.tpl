@@ -59,7 +59,7 @@ helm.sh/chart: {{ printf "%s-%s" .Chart.Name .Chart.Version | replace "+" "_" }}
 {{- if $image.digest -}}
 {{- printf "%s@%s" $repository $image.digest -}}
 {{- else -}}
-{{- printf "%s:%s" $repository (include "paxoskv-cluster.version" .) -}}
+{{- printf "%s:%s%s" $repository (include "paxoskv-cluster.version" .) (eq (default "" $image.variant) "Native" | ternary "-native" "") -}}
 {{- end -}}
 {{- end -}}
 

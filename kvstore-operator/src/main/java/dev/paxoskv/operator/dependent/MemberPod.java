@@ -127,8 +127,9 @@ public final class MemberPod {
     private static String image(PaxosKVClusterSpec spec, String defaultImage) {
         ImageSpec image = spec.image();
         String repository = image == null || image.repository() == null ? defaultImage : image.repository();
+        String variant = image != null && image.variant() == ImageSpec.Variant.Native ? "-native" : "";
         return image == null || image.digest() == null
-                ? repository + ":" + spec.version()
+                ? repository + ":" + spec.version() + variant
                 : repository + "@" + image.digest();
     }
 

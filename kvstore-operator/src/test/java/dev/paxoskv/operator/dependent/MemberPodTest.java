@@ -42,6 +42,19 @@ class MemberPodTest {
     }
 
     @Test
+    void variantChangesOnlyTheTag() {
+        PodSpec usual = pod("", PLAIN);
+        assertThat(pod("image: {variant: JVM}", PLAIN)).isEqualTo(usual);
+
+        usual.getContainers().getFirst().setImage("example.org/paxoskv:1.0.0-native");
+        assertThat(pod("image: {variant: Native}", PLAIN)).isEqualTo(usual);
+
+        String digest = "sha256:" + "a".repeat(64);
+        PodSpec pinned = pod("image: {variant: Native, digest: '" + digest + "'}", PLAIN);
+        assertThat(pinned.getContainers().getFirst().getImage()).isEqualTo("example.org/paxoskv@" + digest);
+    }
+
+    @Test
     void usesUserOfImageUnlessKubernetesAssignsOne() {
         PodSecurityContext plain = pod("", PLAIN).getSecurityContext();
         assertThat(plain.getRunAsUser()).isEqualTo(10_001);

@@ -72,6 +72,13 @@ class ClusterChartTest {
     }
 
     @Test
+    void nativeVariantAppliesToMembersAndTestPod() {
+        List<JsonNode> objects = template("spec: {version: 1.0.0, image: {variant: Native}}");
+        assertThat(named(objects, "PaxosKVCluster", "demo").at("/spec/image/variant").asText()).isEqualTo("Native");
+        assertThat(named(objects, "Pod", "demo-test").at("/spec/containers/0/image").asText()).endsWith(":1.0.0-native");
+    }
+
+    @Test
     void allowsHostsOfHttpIngress() {
         String ingress = "ingress: {http: {enabled: true, hosts: [{host: a.example}]}}\n";
         assertThat(allowedHosts(ingress)).isEqualTo("a.example");

@@ -62,7 +62,7 @@ final class RealProgram {
         container.getArgs().forEach(argument -> command.add(toHostPath(argument, mounted)));
         ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
         builder.redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()));
-        builder.environment().keySet().retainAll(Set.of("PATH", "HOME", "TMPDIR"));
+        builder.environment().keySet().retainAll(Set.of("PATH", "HOME", "TMPDIR", "NATIVE_PAXOSKV"));
         builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
         builder.environment().putAll(environment);
         try {

@@ -60,6 +60,18 @@ class RolloutScenarioTest {
         assertThat(world.nodes.formed).isOne();
     }
 
+    @Tag("full")
+    @Test
+    void changesToNativeExecutableAndBack() {
+        world.apply(OperatorHarness.THREE);
+        world.until("three members", () -> world.isStable(3));
+        world.patch("{\"spec\":{\"image\":{\"variant\":\"Native\"}}}");
+        world.until("the native image in all pods", () -> world.isStable(3) && images().stream().allMatch(image -> image.endsWith(":1.0.0-native")));
+        world.patch("{\"spec\":{\"image\":{\"variant\":\"JVM\"}}}");
+        world.until("the first image in all pods", () -> world.isStable(3) && images().stream().allMatch(image -> image.endsWith(":1.0.0")));
+        assertThat(world.nodes.formed).isOne();
+    }
+
     /** {@code kubectl wait}, Flux and {@code helm --wait} rely on this. */
     @Tag("full")
     @Test

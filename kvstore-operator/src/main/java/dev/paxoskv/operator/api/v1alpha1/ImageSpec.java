@@ -13,12 +13,22 @@ public record ImageSpec(
         @JsonPropertyDescription("The repository, without a tag. The default is a setting of the operator.")
         @Size(min = 1, max = 255) @Nullable String repository,
 
+        @JsonPropertyDescription("The build of PaxosKV for members, jobs and the archiver. The default is JVM. Native "
+                + "adds -native to the tag.")
+        @Nullable Variant variant,
+
         @JsonPropertyDescription("The digest of the image. It replaces the tag.")
         @Pattern("^sha256:[0-9a-f]{64}$") @Nullable String digest,
 
         @JsonPropertyDescription("When a node pulls the image.") @Nullable PullPolicy pullPolicy,
 
         @JsonPropertyDescription("Names of Secrets with the credentials of the registry.") @Nullable List<String> pullSecrets) {
+
+    /** The build of PaxosKV. The schema has no default, because that would change the spec of existing clusters. */
+    public enum Variant {
+        JVM,
+        Native
+    }
 
     /** When a node pulls the image. */
     public enum PullPolicy {
