@@ -62,6 +62,8 @@ class Cluster:
         self.scheme = "https" if certificates else "http"
         self.tls = certificates.context(certificates.root, certificates.root_key) if certificates else None
         self.headers: dict[str, str] = {}
+        self.wrapper: list[object] = []  # a command that replaces itself with that of a node
+        self.ready_at = 0.0  # when the last node served its first read
 
     def __enter__(self) -> Cluster:
         signal.signal(signal.SIGTERM, lambda *_: sys.exit(143))  # so that the nodes are stopped then, too
@@ -70,6 +72,7 @@ class Cluster:
                 self.processes.append(self.launch(node))
             for node in range(len(self.grpc_ports)):
                 self.wait_until_ready(node)
+                self.ready_at = time.monotonic()
                 self.wait_for_state(node)
             if self.certificates and self.users:
                 self.enable_authentication()
@@ -125,7 +128,7 @@ class Cluster:
 
     def launch(self, node: int) -> subprocess.Popen:
         with (self.directory / f"node{node}.log").open("a") as log:
-            return subprocess.Popen([str(word) for word in self.command(node)], stdout=log, stderr=log)
+            return subprocess.Popen([str(word) for word in (*self.wrapper, *self.command(node))], stdout=log, stderr=log)
 
     def wait_until_ready(self, node: int) -> None:
         def ready() -> bool:
@@ -251,6 +254,7 @@ class Etcd(Cluster):
 
 class PaxosKv(Cluster):
     name = "PaxosKV"
+    executable = ""  # the native executable, if only the nodes use it
 
     def command(self, node: int) -> list[object]:
         file = self.directory / "cluster.json"
@@ -267,7 +271,7 @@ class PaxosKv(Cluster):
         security = []
         if files := self.certificates:
             security = ["--tls-cert", files.node, "--tls-key", files.node_key, "--tls-ca", files.authority]
-        return [PAXOSKV, "node", "--cluster", file, "--index", node, *security]
+        return [self.executable or PAXOSKV, "node", "--cluster", file, "--index", node, *security]
 
     def state(self, node: int) -> dict | None:
         cluster = self.request(self.http_ports[node], "/api/v1/cluster")

@@ -1,0 +1,93 @@
+"""Figures of compare-etcd under a CPU limit: the start of one node, and its first seconds under a light load."""
+
+from __future__ import annotations
+
+import argparse
+import contextlib
+import json
+import os
+import pathlib
+import subprocess
+import sys
+import time
+from collections.abc import Iterator
+
+from etcd_and_paxoskv import PAXOSKV, Cluster, Etcd, PaxosKv
+from light_load_figures import CLIENT_WARM_UP, CLIENTS, LEAST_PAIRS, cell
+
+CGROUPS = pathlib.Path("/sys/fs/cgroup")
+PERIOD = 100_000  # microseconds, as in Kubernetes
+RATE = 100
+FAILED = "failed puts"
+
+
+def cores(text: str) -> float:
+    if not 0.01 <= float(text) <= 1024:
+        raise argparse.ArgumentTypeError("expected 0.01 to 1024 cores")
+    return float(text)
+
+
+@contextlib.contextmanager
+def cpu_group(limit: float) -> Iterator[pathlib.Path]:
+    """A control group with a limit in cores. Programs detect it as they do in a container."""
+    version_1 = (CGROUPS / "cpu/cpu.cfs_quota_us").exists()
+    group = (CGROUPS / "cpu" if version_1 else CGROUPS) / f"paxoskv-compare-{os.getpid()}"
+    group.mkdir()
+    try:
+        if version_1:
+            (group / "cpu.cfs_period_us").write_text(str(PERIOD))
+            (group / "cpu.cfs_quota_us").write_text(str(round(limit * PERIOD)))
+        else:
+            (group / "cpu.max").write_text(f"{round(limit * PERIOD)} {PERIOD}")
+        yield group
+    finally:
+        group.rmdir()
+
+
+def obstacle() -> str | None:
+    """Why this process cannot limit a node; None if it can."""
+    try:
+        with cpu_group(1):
+            return None
+    except OSError as failure:
+        return f"a CPU limit needs root and a writable control group: {failure}"
+
+
+def measure(options: argparse.Namespace) -> None:
+    """Prints the table. Each sample has a new node, and the other system begins each pair."""
+    samples: list[list[dict[str, float]]] = [[], []]
+    for pair in range(max(LEAST_PAIRS, options.rounds)):
+        for system in (pair % 2, 1 - pair % 2):
+            samples[system].append(sample((Etcd, PaxosKv)[system](options.work, 1, options.certificates), options))
+    print(f"\n| one node with {options.cpus:g} cores | etcd : PaxosKV |\n|---|---|")
+    for name in samples[0][0]:
+        etcd, paxoskv = ([each[name] for each in of_system] for of_system in samples)
+        if name == FAILED:
+            print(f"| {name}, in all runs | {sum(etcd):,.0f} : {sum(paxoskv):,.0f} |", flush=True)
+        else:
+            print(f"| {name} | {cell(etcd, paxoskv)} |", flush=True)
+
+
+def sample(cluster: Cluster, options: argparse.Namespace) -> dict[str, float]:
+    print(f"{cluster.name}: limited", file=sys.stderr, flush=True)
+    with cpu_group(options.cpus) as group:
+        cluster.wrapper = ["sh", "-c", 'echo $$ >"$0" && exec "$@"', group / "cgroup.procs"]
+        started = time.monotonic()
+        with cluster:
+            start = {"ms until the first linearizable read": 1000 * (cluster.ready_at - started)}
+            return start | first_puts(cluster, options.seconds) | {"resident MiB": cluster.resident_mib()}
+
+
+def first_puts(cluster: Cluster, seconds: int) -> dict[str, float]:
+    """Puts that time out are a result here, so the exit code of the load generator does not matter."""
+    command = [
+        *(PAXOSKV, "bench", "-o", "json", *cluster.connection(), "--workload", "put", "--skip-load"),
+        *("--clients", CLIENTS, "--rate", RATE, "--warmup", CLIENT_WARM_UP, "--seconds", seconds),
+    ]
+    words = [str(word) for word in command]
+    run = subprocess.run(words, capture_output=True, text=True, timeout=2 * seconds + 120, check=False)
+    if not run.stdout:
+        raise RuntimeError(f"paxoskv bench failed:\n{run.stderr[-1000:]}")
+    result = json.loads(run.stdout)
+    latencies = {f"then {RATE} puts a second: {name} ms": result["latency_ms"][name] for name in ("p50", "p99")}
+    return latencies | {FAILED: result["errors"]}
