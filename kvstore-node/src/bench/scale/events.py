@@ -6,7 +6,7 @@ import dataclasses
 import pathlib
 import re
 
-PAUSE = re.compile(r"GC\(\d+\) Pause .*->(\d+)M\(\d+M\) (\d+)[.,](\d+)ms$", re.MULTILINE)
+PAUSE = re.compile(r"GC\(\d+\) Pause .*->(\d+)(?:M\(\d+M\)|\.\d+M) (\d+)[.,](\d+)ms$", re.MULTILINE)
 ELECTED = "is the leader with ballot"
 
 

@@ -146,7 +146,8 @@ class PaxosKvSystem(System, PaxosKv):
 
     def command(self, node: int) -> list[object]:
         # A synchronous log would extend a pause while the disk is busy.
-        return [*self.with_heap("-Xlog:async -Xlog:gc:stderr:time"), *super().command(node)[1:]]
+        log = "-XX:+PrintGC" if os.environ.get("NATIVE_PAXOSKV") else "-Xlog:async -Xlog:gc:stderr:time"
+        return [*self.with_heap(log), *super().command(node)[1:]]
 
     def data(self, node: int) -> pathlib.Path:
         return self.directory / f"data/n{node}"

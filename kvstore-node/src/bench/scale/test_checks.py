@@ -78,6 +78,11 @@ class ChecksTest(unittest.TestCase):
             self.assertEqual(logs.take(), Events(0, 1, 300, 30 << 20))
             self.assertEqual(logs.take(), Events())
 
+    def test_pause_of_the_native_executable_counts(self):
+        with tempfile.TemporaryDirectory() as name:
+            pathlib.Path(name, "node0.log").write_text("[1.2s] GC(3) Pause Full GC (java.lang.System.gc()) 9.00M->2.50M 5.1ms\n")
+            self.assertEqual(EventLogs(pathlib.Path(name)).take(), Events(0, 1, 5.1, 2 << 20))
+
     def test_missing_metric_has_no_ratio(self):
         self.assertEqual(growth([Peaks(disk=5, memory=9)] * 4), {"disk": 1, "memory": 1})
 

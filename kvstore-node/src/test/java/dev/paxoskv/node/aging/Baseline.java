@@ -1,5 +1,6 @@
 package dev.paxoskv.node.aging;
 
+import dev.paxoskv.node.cluster.NativeExecutable;
 import dev.paxoskv.node.api.limits.UnreadAnswers;
 import dev.paxoskv.node.cluster.Member;
 import dev.paxoskv.node.cluster.TestCluster;
@@ -101,7 +102,7 @@ final class Baseline {
             grown.add("too many descriptors on " + summary);
         }
         if (value(now, THREADS) > value(warm, THREADS) + SPARE_THREADS) {
-            grown.add("too many threads on " + summary + "; see " + jcmd("Thread.print"));
+            grown.add("too many threads on " + summary + "; see " + threadDump());
         }
         for (Class<?> type :
                 UnreadAnswers.class.getDeclaredClasses()) { // also finds them in versions without the gauge
@@ -125,9 +126,16 @@ final class Baseline {
         return summary;
     }
 
-    /** The bytes of each class after a full garbage collection, without the collector's own fillers. */
+    /**
+     * The bytes of each class after a full garbage collection, without the collector's own fillers. For the native
+     * executable, only the size of its heap dump.
+     */
     private Map<String, Long> liveHeap() {
         try {
+            if (NativeExecutable.isSelected()) {
+                Path dump = cluster.directory().resolve(member.name() + (warmHeap.isEmpty() ? ".warm.hprof" : ".hprof"));
+                return new HashMap<>(Map.of("the heap dump", HeapDump.write(member.process(), dump)));
+            }
             Map<String, Long> heap = HISTOGRAM_LINE
                     .matcher(Files.readString(jcmd("GC.class_histogram")))
                     .results()
@@ -141,6 +149,14 @@ final class Baseline {
         } catch (IOException unreadable) {
             throw new UncheckedIOException(unreadable);
         }
+    }
+
+    private Path threadDump() {
+        if (!NativeExecutable.isSelected()) {
+            return jcmd("Thread.print");
+        }
+        member.process().signal("QUIT");
+        return cluster.directory().resolve(member.name() + ".log");
     }
 
     private Path jcmd(String command) {

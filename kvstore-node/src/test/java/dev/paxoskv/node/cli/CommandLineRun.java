@@ -1,5 +1,12 @@
 package dev.paxoskv.node.cli;
 
+import dev.paxoskv.node.cluster.NativeExecutable;
+import dev.paxoskv.node.cluster.TestCluster;
+import java.io.IOException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.ExecutionException;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.paxoskv.node.cli.common.Console;
@@ -9,7 +16,7 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.PrintStream;
 
-/** The result of one run of the command line. */
+/** The result of one run of the command line: in this process, or by the native executable if the tests select it. */
 public record CommandLineRun(int exitCode, byte[] output, String errors) {
 
     public static CommandLineRun of(String... arguments) {
@@ -17,10 +24,37 @@ public record CommandLineRun(int exitCode, byte[] output, String errors) {
     }
 
     public static CommandLineRun withInput(byte[] input, String... arguments) {
+        if (NativeExecutable.isSelected()) {
+            return ofProcess(NativeExecutable.command(arguments), input);
+        }
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         ByteArrayOutputStream err = new ByteArrayOutputStream();
         int exitCode = execute(new ByteArrayInputStream(input), out, err, arguments);
         return new CommandLineRun(exitCode, out.toByteArray(), err.toString(UTF_8));
+    }
+
+    /** Runs a process until it exits. */
+    public static CommandLineRun ofProcess(ProcessBuilder command, byte[] input) {
+        try (ExecutorService threads = Executors.newCachedThreadPool()) {
+            Process process = command.start();
+            try {
+                Future<byte[]> output = threads.submit(process.getInputStream()::readAllBytes);
+                Future<byte[]> errors = threads.submit(process.getErrorStream()::readAllBytes);
+                var _ = threads.submit(() -> { // fails if the command does not read all of it
+                    try (OutputStream in = process.getOutputStream()) {
+                        return new ByteArrayInputStream(input).transferTo(in);
+                    }
+                });
+                if (!process.waitFor(TestCluster.PATIENCE)) {
+                    throw new IllegalStateException(command.command() + " does not end");
+                }
+                return new CommandLineRun(process.exitValue(), output.get(), new String(errors.get(), UTF_8));
+            } finally {
+                process.destroyForcibly();
+            }
+        } catch (IOException | ExecutionException | InterruptedException failure) {
+            throw new IllegalStateException("cannot run " + command.command(), failure);
+        }
     }
 
     /** Runs a command whose output is read before it ends. */

@@ -1,5 +1,6 @@
 package dev.paxoskv.node.cluster;
 
+import org.junit.jupiter.api.condition.DisabledIfEnvironmentVariable;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
@@ -8,6 +9,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The launcher uses the AOT caches that {@link PackagedProgram} creates with the script of the image build. */
+@DisabledIfEnvironmentVariable(named = NativeExecutable.VARIABLE, matches = ".+")
 class AotCacheIT {
     private final NodePorts ports = NodePorts.free(1).getFirst();
 

@@ -1,5 +1,6 @@
 package dev.paxoskv.node.cluster;
 
+import org.junit.jupiter.api.condition.DisabledIfEnvironmentVariable;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -26,6 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Runs {@code ./mvnw quarkus:dev -pl kvstore-node -Dquick} in a copy of the sources that was never built. */
 @Tag("full")
+@DisabledIfEnvironmentVariable(named = NativeExecutable.VARIABLE, matches = ".+")
 class DevModeIT {
     private static final List<String> SOURCES = List.of(
             "mvnw",

@@ -1,5 +1,6 @@
 package dev.paxoskv.node.cluster;
 
+import java.util.List;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.paxoskv.node.cli.CommandLineProcess;
@@ -89,9 +90,15 @@ class LargeRevertIT {
     }
 
     private Process start(String... arguments) throws IOException {
-        ProcessBuilder command = CommandLineProcess.of(connected(arguments));
-        command.command().add(1, "-Xmx32m");
-        command.command().add(1, "-Djava.io.tmpdir=" + directory);
+        List<String> options = List.of("-Xmx32m", "-Djava.io.tmpdir=" + directory);
+        ProcessBuilder command;
+        if (NativeExecutable.isSelected()) {
+            command = NativeExecutable.command(connected(arguments));
+            command.environment().put("PAXOSKV_JAVA_OPTS", String.join(" ", options));
+        } else {
+            command = CommandLineProcess.of(connected(arguments));
+            command.command().addAll(1, options);
+        }
         return command.redirectErrorStream(true)
                 .redirectOutput(directory.resolve("revert.log").toFile())
                 .start();

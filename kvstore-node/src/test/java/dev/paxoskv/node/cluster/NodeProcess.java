@@ -118,7 +118,8 @@ public final class NodeProcess implements AutoCloseable {
         signal("CONT");
     }
 
-    private void signal(String name) {
+    /** Sends a signal, whose name has no prefix {@code SIG}. */
+    public void signal(String name) {
         try {
             int exitCode = new ProcessBuilder(
                             "kill", "-" + name, Long.toString(running().pid()))

@@ -29,7 +29,7 @@ public final class PackagedProgram {
     static {
         try (FileChannel file = FileChannel.open(LOCK, CREATE, WRITE);
                 FileLock _ = file.lock()) {
-            if (!hasCache()) {
+            if (!NativeExecutable.isSelected() && !hasCache()) {
                 createCache();
             }
         } catch (IOException failure) {

@@ -43,11 +43,11 @@ public final class FaultCampaign {
     private final LockLog locks = new LockLog();
     private final Map<String, List<Round.Result>> results = new TreeMap<>();
 
-    private FaultCampaign(Path directory, boolean networkFails, boolean disksFail, long seed, List<FaultKind> kinds) {
+    private FaultCampaign(Path directory, boolean networkFails, boolean disksFail, boolean mixed, long seed, List<FaultKind> kinds) {
         this.directory = directory;
         NodeNetwork network =
                 networkFails ? NodeNetwork.namespaces(FaultCluster.NODES) : NodeNetwork.loopback(FaultCluster.NODES);
-        this.cluster = new FaultCluster(directory, network, disksFail);
+        this.cluster = new FaultCluster(directory, network, disksFail, mixed);
         this.injector = new FaultInjector(cluster, network);
         this.plan = new FaultPlan(seed, kinds);
     }
@@ -67,7 +67,8 @@ public final class FaultCampaign {
         Duration length = Duration.ofSeconds(Long.parseLong(arguments[0]));
         long seed = Long.parseLong(arguments[1]);
         Path directory = Files.createDirectories(Path.of(arguments[2]));
-        FaultCampaign campaign = new FaultCampaign(directory, networkFails, disksFail, seed, kinds);
+        boolean mixed = !arguments[5].isEmpty();
+        FaultCampaign campaign = new FaultCampaign(directory, networkFails, disksFail, mixed, seed, kinds);
         Runtime.getRuntime().addShutdownHook(new Thread(campaign.cluster::close));
         boolean passed = campaign.run(length);
         System.out.print(campaign.table());

@@ -1,5 +1,7 @@
 package dev.paxoskv.node.faults;
 
+import dev.paxoskv.node.cluster.NativeExecutable;
+import org.junit.jupiter.api.condition.EnabledIfEnvironmentVariable;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -18,8 +20,18 @@ class FaultCheckIT {
 
     @Test
     void clientsSeeNoViolation(@TempDir Path directory) throws IOException, InterruptedException {
+        check(directory, COMMAND.toString(), "--seconds", "0");
+    }
+
+    @Test
+    @EnabledIfEnvironmentVariable(named = NativeExecutable.VARIABLE, matches = ".+")
+    void clientsOfBothBuildsSeeNoViolation(@TempDir Path directory) throws IOException, InterruptedException {
+        check(directory, COMMAND.toString(), "--seconds", "0", "--mixed");
+    }
+
+    private static void check(Path directory, String... command) throws IOException, InterruptedException {
         Path output = directory.resolve("output");
-        Process check = new ProcessBuilder(COMMAND.toString(), "--seconds", "0")
+        Process check = new ProcessBuilder(command)
                 .redirectErrorStream(true)
                 .redirectOutput(output.toFile())
                 .start();

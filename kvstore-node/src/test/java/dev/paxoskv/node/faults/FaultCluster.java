@@ -1,5 +1,6 @@
 package dev.paxoskv.node.faults;
 
+import dev.paxoskv.node.cluster.NativeExecutable;
 import dev.paxoskv.node.cluster.Await;
 import dev.paxoskv.node.cluster.GrpcClient;
 import dev.paxoskv.node.cluster.HttpNode;
@@ -44,16 +45,19 @@ final class FaultCluster implements AutoCloseable {
     private final Path directory;
     private final NodeNetwork network;
     private final boolean hasDisks;
+    private final boolean mixed;
     private final Map<Integer, NodeDisk> disks = new ConcurrentHashMap<>();
     private final List<Member> members = new CopyOnWriteArrayList<>();
 
     /** The members, and a node that joins or leaves. */
     private final Set<Member> started = ConcurrentHashMap.newKeySet();
 
-    FaultCluster(Path directory, NodeNetwork network, boolean hasDisks) {
+    /** In a mixed cluster, every second node runs on the JVM, so any three nodes have both builds. */
+    FaultCluster(Path directory, NodeNetwork network, boolean hasDisks, boolean mixed) {
         this.directory = directory;
         this.network = network;
         this.hasDisks = hasDisks;
+        this.mixed = mixed;
     }
 
     /** Forms the cluster. */
@@ -94,6 +98,9 @@ final class FaultCluster implements AutoCloseable {
         NodeProcess process = new NodeProcess(all, directory.resolve("n" + (index + 1) + ".log"))
                 .wrappedBy(network.wrapper(index))
                 .with("PAXOSKV_INSECURE", "true");
+        if (mixed && index % 2 == 1) {
+            process.with(NativeExecutable.VARIABLE, "");
+        }
         process.start();
         Member member = new Member(
                 index, ports, process, new HttpNode(ports, CLIENT_TIMEOUT), new GrpcClient(ports, CLIENT_TIMEOUT));
