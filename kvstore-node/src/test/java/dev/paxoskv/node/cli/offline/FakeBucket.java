@@ -17,7 +17,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
 
 /** An in-memory server with the parts of S3 and STS that snapshots need. */
-final class FakeBucket implements AutoCloseable {
+public final class FakeBucket implements AutoCloseable {
     /** The key that clients get for a token. */
     static final String TEMPORARY_KEY = "TEMPORARY";
 
@@ -39,7 +39,7 @@ final class FakeBucket implements AutoCloseable {
 
     private final HttpServer server;
 
-    FakeBucket() throws IOException {
+    public FakeBucket() throws IOException {
         server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         server.createContext("/", this::answer);
         server.start();
@@ -51,7 +51,7 @@ final class FakeBucket implements AutoCloseable {
     }
 
     /** Replaces the key of the commands with a token, which they exchange for a temporary key. */
-    void requireToken(Path file) {
+    public void requireToken(Path file) {
         System.clearProperty(BucketSettings.KEY);
         System.clearProperty(BucketSettings.SECRET);
         identity.put("aws.roleArn", "arn:aws:iam::123456789012:role/backups");
