@@ -1,7 +1,5 @@
 package dev.paxoskv.node.cli;
 
-import dev.paxoskv.node.executable.NativeLauncher;
-import dev.paxoskv.node.memory.Build;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.paxoskv.client.error.PaxosKvException;
@@ -11,6 +9,8 @@ import dev.paxoskv.node.cli.common.ExitCode;
 import dev.paxoskv.node.cli.usage.CommandWords;
 import dev.paxoskv.node.cli.usage.Quantities;
 import dev.paxoskv.node.cli.usage.UsageErrors;
+import dev.paxoskv.node.executable.NativeLauncher;
+import dev.paxoskv.node.memory.Build;
 import io.quarkus.runtime.LaunchMode;
 import io.quarkus.runtime.annotations.QuarkusMain;
 import java.io.PrintWriter;

@@ -20,9 +20,16 @@ final class AdministrationCodec {
             case Change.AddLearner(Member member) ->
                 out.setAddLearner(encode(member)).build();
             case Change.Reserve(MemberId id, String peerAddress, boolean asVoter) ->
-                out.setReserve(ConfigurationChange.Reserve.newBuilder().setId(id.value()).setPeerAddress(peerAddress).setAsVoter(asVoter)).build();
+                out.setReserve(ConfigurationChange.Reserve.newBuilder()
+                                .setId(id.value())
+                                .setPeerAddress(peerAddress)
+                                .setAsVoter(asVoter))
+                        .build();
             case Change.Claim(Member member, MemberId directory) ->
-                out.setClaim(ConfigurationChange.Claim.newBuilder().setMember(encode(member)).setDirectory(directory.value())).build();
+                out.setClaim(ConfigurationChange.Claim.newBuilder()
+                                .setMember(encode(member))
+                                .setDirectory(directory.value()))
+                        .build();
             case Change.Promote(MemberId member) ->
                 out.setPromote(member.value()).build();
             case Change.Remove(MemberId member) -> out.setRemove(member.value()).build();
@@ -34,8 +41,15 @@ final class AdministrationCodec {
     static Change decode(ConfigurationChange in) {
         return switch (in.getKindCase()) {
             case ADD_LEARNER -> new Change.AddLearner(decode(in.getAddLearner()));
-            case RESERVE -> new Change.Reserve(new MemberId(in.getReserve().getId()), text(in.getReserve().getPeerAddress()), in.getReserve().getAsVoter());
-            case CLAIM -> new Change.Claim(decode(in.getClaim().getMember()), new MemberId(in.getClaim().getDirectory()));
+            case RESERVE ->
+                new Change.Reserve(
+                        new MemberId(in.getReserve().getId()),
+                        text(in.getReserve().getPeerAddress()),
+                        in.getReserve().getAsVoter());
+            case CLAIM ->
+                new Change.Claim(
+                        decode(in.getClaim().getMember()),
+                        new MemberId(in.getClaim().getDirectory()));
             case PROMOTE -> new Change.Promote(new MemberId(in.getPromote()));
             case REMOVE -> new Change.Remove(new MemberId(in.getRemove()));
             case UPDATE -> new Change.Update(decode(in.getUpdate()));
@@ -66,7 +80,9 @@ final class AdministrationCodec {
                 Member.Role.LEARNER,
                 text(in.getPeerAddress()),
                 text(in.getHttpAddress()),
-                text(in.getGrpcAddress()), in.getClientUrlsList().stream().map(AdministrationCodec::text).toList(), null);
+                text(in.getGrpcAddress()),
+                in.getClientUrlsList().stream().map(AdministrationCodec::text).toList(),
+                null);
     }
 
     static PeerMessage.Answer encode(long request, ChangeOutcome outcome) {

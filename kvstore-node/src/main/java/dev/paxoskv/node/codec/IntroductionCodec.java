@@ -22,8 +22,6 @@ public final class IntroductionCodec {
     /** Longest address, in characters: a domain name has at most 253. */
     private static final int MAX_ADDRESS = 300;
 
-    
-
     private IntroductionCodec() {}
 
     /** A question. The sender has no genesis, and its pledge does not matter to the receiver. */

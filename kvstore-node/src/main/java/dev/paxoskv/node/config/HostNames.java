@@ -25,6 +25,8 @@ final class HostNames {
     }
 
     private static boolean isValid(String name) {
-        return name.equals("*") || Hosts.isIpAddress(name) || Hosts.isName(name.startsWith("*.") ? name.substring(2) : name);
+        return name.equals("*")
+                || Hosts.isIpAddress(name)
+                || Hosts.isName(name.startsWith("*.") ? name.substring(2) : name);
     }
 }

@@ -29,7 +29,9 @@ final class NamedMembers {
         SortedMap<String, Address> peers = parse(list);
         String name = settings.name().orElse("");
         Address listed = peers.get(name);
-        Address own = settings.peerAddr().map(text -> Address.parse(text, "--peer-addr")).orElse(listed);
+        Address own = settings.peerAddr()
+                .map(text -> Address.parse(text, "--peer-addr"))
+                .orElse(listed);
         if (own == null || name.isEmpty()) {
             throw new ConfigException(
                     "--name must be one of the listed members " + peers.keySet() + ", got \"" + name + "\"");

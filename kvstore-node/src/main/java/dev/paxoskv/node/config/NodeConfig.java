@@ -286,15 +286,16 @@ public record NodeConfig(
         Address peer = settings.peerAddr()
                 .map(text -> Address.parse(text, "--peer-addr"))
                 .orElse(new Address("localhost", DEFAULT_PEER_PORT));
-        Path directory =
-                data.orElseGet(() -> settings.name().map(NodeConfig::directoryOf).orElse(DEFAULT_DATA));
+        Path directory = data.orElseGet(
+                () -> settings.name().map(NodeConfig::directoryOf).orElse(DEFAULT_DATA));
         return members.map(list -> NamedMembers.read(list, settings, directory, flaws))
                 .orElseGet(() -> new Topology(1, directory, List.of(NamedMembers.own(1, peer, settings))));
     }
 
     /** Whether other machines can send requests to a client port without a client certificate. */
     public boolean admitsRemoteClientsWithoutCertificate() {
-        return binds.admitRemoteClients(tls.filter(TlsOptions::requiresClientCertificate).isPresent());
+        return binds.admitRemoteClients(
+                tls.filter(TlsOptions::requiresClientCertificate).isPresent());
     }
 
     /** Returns the number of this node. */

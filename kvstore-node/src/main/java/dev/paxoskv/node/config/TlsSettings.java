@@ -82,7 +82,12 @@ final class TlsSettings {
 
     private boolean hasPeerFiles() {
         return isAnySet(
-                peer.certFile(), peer.keyFile(), peer.caFile(), peer.crlFile(), peer.allowedNames(), peer.allowedHosts());
+                peer.certFile(),
+                peer.keyFile(),
+                peer.caFile(),
+                peer.crlFile(),
+                peer.allowedNames(),
+                peer.allowedHosts());
     }
 
     private static boolean isAnySet(Optional<?>... settings) {

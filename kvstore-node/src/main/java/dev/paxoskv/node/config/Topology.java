@@ -66,7 +66,9 @@ public record Topology(int label, Path data, List<Addresses> nodes) {
         }
 
         ListedPeer listed() {
-            return isOnlyPeer() ? new ListedPeer(label, peer.toString(), "", "") : new ListedPeer(label, peer.toString(), http.toString(), grpc.toString());
+            return isOnlyPeer()
+                    ? new ListedPeer(label, peer.toString(), "", "")
+                    : new ListedPeer(label, peer.toString(), http.toString(), grpc.toString());
         }
     }
 

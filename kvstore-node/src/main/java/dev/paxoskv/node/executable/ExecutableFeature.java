@@ -23,7 +23,8 @@ import org.graalvm.nativeimage.hosted.RuntimeResourceAccess;
  * rules for libraries are in {@code src/native/resources}.
  */
 public final class ExecutableFeature implements Feature {
-    private static final Pattern OWN = Pattern.compile("dev/paxoskv/(client|node)/(?!executable/|cli/aot/)[^-]*\\.class");
+    private static final Pattern OWN =
+            Pattern.compile("dev/paxoskv/(client|node)/(?!executable/|cli/aot/)[^-]*\\.class");
     private static final Pattern OF_QUARKUS = Pattern.compile("_|\\$(\\$|quarkusrest|Generated|ExceptionMapper)");
 
     private static final List<String> SERVICES = List.of(
@@ -42,7 +43,8 @@ public final class ExecutableFeature implements Feature {
     @Override
     public void duringSetup(DuringSetupAccess access) {
         if (!"UTF-8".equals(System.getProperty("sun.jnu.encoding"))) {
-            throw new IllegalStateException("the executable keeps this encoding for file names: build with LC_ALL=C.UTF-8");
+            throw new IllegalStateException(
+                    "the executable keeps this encoding for file names: build with LC_ALL=C.UTF-8");
         }
         RuntimeClassInitialization.initializeAtRunTime("dev.paxoskv.node", "dev.paxoskv.client");
         List<String> names = access.getApplicationClassPath().stream()

@@ -26,7 +26,8 @@ final class LaunchOptions {
     private static final int MOST_ARENAS = 4;
 
     private static final Map<String, String> SIZES = Map.of("-Xmx", HEAP, "-Xmn", YOUNG, "-Xms", UNCOLLECTED);
-    private static final Set<String> SWITCHES = Set.of("PrintGC", "VerboseGC", "PrintGCTimes", "HeapDumpOnOutOfMemoryError");
+    private static final Set<String> SWITCHES =
+            Set.of("PrintGC", "VerboseGC", "PrintGCTimes", "HeapDumpOnOutOfMemoryError");
     private static final String PERCENTAGE = "-XX:MaxRAMPercentage=";
 
     final Map<String, Object> runtime = new HashMap<>();
@@ -44,7 +45,8 @@ final class LaunchOptions {
             read(option, memory, sizes);
         }
         boolean large = isNode(command) || LARGE.contains(command);
-        long heap = Math.max(LEAST_HEAP, sizes.getOrDefault(HEAP, large ? memory / 2 : Math.min(memory / 2, SMALL_HEAP)));
+        long heap =
+                Math.max(LEAST_HEAP, sizes.getOrDefault(HEAP, large ? memory / 2 : Math.min(memory / 2, SMALL_HEAP)));
         long young = sizes.getOrDefault(YOUNG, Math.min(heap / 10, large ? LARGE_YOUNG : SMALL_YOUNG));
         runtime.put(HEAP, heap);
         runtime.put(YOUNG, Math.min(young, heap / 3));
@@ -77,11 +79,14 @@ final class LaunchOptions {
     private void read(String option, long memory, Map<String, Long> sizes) {
         String size = option.length() < 4 ? null : SIZES.get(option.substring(0, 4));
         if (size != null) {
-            sizes.put(size, ContainerLimits.size(option.substring(0, 4) + " in PAXOSKV_JAVA_OPTS", option.substring(4), MIB));
+            sizes.put(
+                    size,
+                    ContainerLimits.size(option.substring(0, 4) + " in PAXOSKV_JAVA_OPTS", option.substring(4), MIB));
         } else if (option.startsWith(PERCENTAGE)) {
             String percent = option.substring(PERCENTAGE.length());
             if (!percent.matches("100(\\.0*)?|\\d\\d?(\\.\\d*)?")) {
-                throw new IllegalArgumentException("invalid " + option + " in PAXOSKV_JAVA_OPTS: expected a number up to 100");
+                throw new IllegalArgumentException(
+                        "invalid " + option + " in PAXOSKV_JAVA_OPTS: expected a number up to 100");
             }
             sizes.putIfAbsent(HEAP, (long) (Double.parseDouble(percent) / 100 * (double) memory));
         } else if (option.matches("-D[^=].*")) {

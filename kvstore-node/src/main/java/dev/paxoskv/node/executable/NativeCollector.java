@@ -15,8 +15,8 @@ import org.graalvm.nativeimage.RuntimeOptions;
 public final class NativeCollector {
     private static final Duration CHECK_INTERVAL = Duration.ofSeconds(5);
 
-    private final GarbageLimit limit =
-            new GarbageLimit(RuntimeOptions.<Long>get(LaunchOptions.YOUNG), RuntimeOptions.<Long>get(LaunchOptions.UNCOLLECTED));
+    private final GarbageLimit limit = new GarbageLimit(
+            RuntimeOptions.<Long>get(LaunchOptions.YOUNG), RuntimeOptions.<Long>get(LaunchOptions.UNCOLLECTED));
     private final ReferenceQueue<Object> cleared = new ReferenceQueue<>();
     private volatile long liveBytes;
 

@@ -40,12 +40,16 @@ public final class NativeLauncher {
         Map<String, String> environment = System.getenv();
         int processors = ContainerLimits.processorsOfProcess();
         LaunchOptions options = new LaunchOptions(
-                command, ContainerLimits.memoryOfProcess(), processors, environment.getOrDefault("PAXOSKV_JAVA_OPTS", ""));
+                command,
+                ContainerLimits.memoryOfProcess(),
+                processors,
+                environment.getOrDefault("PAXOSKV_JAVA_OPTS", ""));
         if (!environment.containsKey("MALLOC_ARENA_MAX")) {
             CLibrary.mallopt(CLibrary.M_ARENA_MAX, MALLOC_ARENAS);
         }
         options.runtime.forEach(RuntimeOptions::set);
-        // Installs the handlers of signals, and fixes the size of the heap. A runtime that reads no arguments waits for this call.
+        // Installs the handlers of signals, and fixes the size of the heap. A runtime that reads no arguments waits for
+        // this call.
         VMRuntime.initialize();
 
         options.suggest("cli.terminal", CLibrary.isatty(CLibrary.STDERR) == 1);

@@ -16,8 +16,8 @@ import java.util.stream.Stream;
 /** What the build of the native executable does with each class of the project. */
 public final class OwnClasses {
     /** Quarkus creates objects of these classes during the build. The build fails if one is missing here. */
-    private static final Set<String> CREATED_BY_QUARKUS = Set.of(
-            "dev.paxoskv.node.api.rest.request.JsonBody", "dev.paxoskv.node.api.rest.request.ResourceFilters");
+    private static final Set<String> CREATED_BY_QUARKUS =
+            Set.of("dev.paxoskv.node.api.rest.request.JsonBody", "dev.paxoskv.node.api.rest.request.ResourceFilters");
 
     /** These are fast only if the compiler knows their values. */
     private static final Set<Class<?>> HANDLES = Set.of(
@@ -27,7 +27,8 @@ public final class OwnClasses {
             AtomicLongFieldUpdater.class,
             AtomicReferenceFieldUpdater.class);
 
-    private static final List<String> REFLECTING_LIBRARIES = List.of("picocli.", "jakarta.ws.rs.", "com.fasterxml.jackson.");
+    private static final List<String> REFLECTING_LIBRARIES =
+            List.of("picocli.", "jakarta.ws.rs.", "com.fasterxml.jackson.");
 
     private OwnClasses() {}
 
@@ -35,7 +36,8 @@ public final class OwnClasses {
     public static boolean isInitializedByBuild(Class<?> type) {
         return CREATED_BY_QUARKUS.contains(type.getName())
                 || Stream.of(type.getDeclaredFields())
-                        .anyMatch(field -> Modifier.isStatic(field.getModifiers()) && HANDLES.contains(field.getType()));
+                        .anyMatch(
+                                field -> Modifier.isStatic(field.getModifiers()) && HANDLES.contains(field.getType()));
     }
 
     /** Returns the fields, methods and constructors of a class that are found by reflection. */
@@ -45,13 +47,17 @@ public final class OwnClasses {
         Stream.of(type.getDeclaredMethods()).filter(OwnClasses::isAnnotated).forEach(members::add);
         if (type.isRecord()) {
             members.addAll(List.of(type.getDeclaredConstructors()));
-            Stream.of(type.getRecordComponents()).map(RecordComponent::getAccessor).forEach(members::add);
+            Stream.of(type.getRecordComponents())
+                    .map(RecordComponent::getAccessor)
+                    .forEach(members::add);
         } else if (type.isEnum()) {
             members.addAll(List.of(type.getFields()));
         } else if (type.isInterface() && type.getPackageName().equals("dev.paxoskv.node.config")) {
             members.addAll(List.of(type.getDeclaredMethods()));
         } else if (type.getName().matches("dev\\.paxoskv\\.node\\.(cli|config)\\..*")) { // mixins and converters
-            Stream.of(type.getDeclaredConstructors()).filter(each -> each.getParameterCount() == 0).forEach(members::add);
+            Stream.of(type.getDeclaredConstructors())
+                    .filter(each -> each.getParameterCount() == 0)
+                    .forEach(members::add);
         }
         return members;
     }

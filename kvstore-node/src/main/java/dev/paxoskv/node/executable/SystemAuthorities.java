@@ -77,7 +77,8 @@ final class SystemAuthorities extends KeyStoreSpi {
     }
 
     @Override
-    public void engineLoad(@Nullable InputStream file, char @Nullable [] password) throws IOException, CertificateException {
+    public void engineLoad(@Nullable InputStream file, char @Nullable [] password)
+            throws IOException, CertificateException {
         CertificateFactory factory = CertificateFactory.getInstance("X.509");
         Matcher block = BLOCK.matcher(file == null ? "" : new String(file.readNBytes(MAX_BYTES), ISO_8859_1));
         while (block.find()) {

@@ -164,7 +164,8 @@ public record ClusterStatus(NodeStatus node, List<Reported> members) {
                     member,
                     "unreachable",
                     "was added, but has not started.",
-                    "Start its node at " + member.peerAddress() + " with an empty data directory, or remove the member."));
+                    "Start its node at " + member.peerAddress()
+                            + " with an empty data directory, or remove the member."));
         }
         if (!reported.reachable()) {
             return Optional.of(alarm(

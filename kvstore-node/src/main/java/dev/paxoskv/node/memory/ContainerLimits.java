@@ -48,7 +48,8 @@ public final class ContainerLimits {
 
     /** Returns the number of processors that this process can keep busy, rounded up. */
     public static int processorsOfProcess() {
-        return (int) Math.min(Runtime.getRuntime().availableProcessors(), new ContainerLimits(Path.of("/")).processors());
+        return (int)
+                Math.min(Runtime.getRuntime().availableProcessors(), new ContainerLimits(Path.of("/")).processors());
     }
 
     /**
@@ -98,7 +99,9 @@ public final class ContainerLimits {
         List<Path> groups = new ArrayList<>();
         for (String line : read(root.resolve("proc/self/mountinfo")).lines().toList()) {
             Matcher mount = MOUNT.matcher(line);
-            if (line.contains(" - cgroup") && mount.matches() && (mount.group(3).equals("2") || lists(mount.group(4), controller))) {
+            if (line.contains(" - cgroup")
+                    && mount.matches()
+                    && (mount.group(3).equals("2") || lists(mount.group(4), controller))) {
                 Path own = ownGroup(mount.group(3).equals("2") ? "" : controller);
                 Path mounted = Path.of(unescape(mount.group(1)));
                 Path top = root.resolve(unescape(mount.group(2)));

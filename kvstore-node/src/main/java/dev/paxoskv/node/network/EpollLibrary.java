@@ -34,7 +34,10 @@ public final class EpollLibrary {
     private static boolean canHoldCode(Path directory) {
         try {
             Path trial = Files.createTempFile(
-                    directory, "libnetty", ".so", PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+                    directory,
+                    "libnetty",
+                    ".so",
+                    PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
             boolean executable = Files.isExecutable(trial); // not on a volume with the option noexec
             Files.delete(trial);
             return executable;

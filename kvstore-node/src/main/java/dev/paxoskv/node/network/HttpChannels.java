@@ -64,16 +64,19 @@ public final class HttpChannels implements Transport {
     /** The TLS session of the client, also if its request came through a {@link LocalPort}; null for plain text. */
     public static @Nullable SSLSession sessionOf(HttpServerRequest request) {
         Channel channel = of(request.connection());
-        return channel.hasAttr(LocalPort.ORIGIN) ? channel.attr(LocalPort.ORIGIN).get().session() : request.sslSession();
+        return channel.hasAttr(LocalPort.ORIGIN)
+                ? channel.attr(LocalPort.ORIGIN).get().session()
+                : request.sslSession();
     }
 
     /** Lets the requests of a local connection have the address and the session of their client. */
     static void setOrigin(Channel accepted, LocalPort.Origin origin) {
         accepted.attr(LocalPort.ORIGIN).set(origin);
         accepted.attr(ConnectionBase.REMOTE_ADDRESS_OVERRIDE)
-                .set(origin.address() instanceof InetSocketAddress client
-                        ? SocketAddress.inetSocketAddress(client)
-                        : SocketAddress.inetSocketAddress(0, "localhost"));
+                .set(
+                        origin.address() instanceof InetSocketAddress client
+                                ? SocketAddress.inetSocketAddress(client)
+                                : SocketAddress.inetSocketAddress(0, "localhost"));
     }
 
     /** Otherwise the port would silently lack its limits. Compares names, because dev mode loads this class again. */

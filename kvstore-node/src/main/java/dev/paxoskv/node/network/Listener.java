@@ -73,7 +73,7 @@ public record Listener(String host, int port, Security security) {
         }
         try {
             SocketChannel.open(UnixDomainSocketAddress.of(file)).close();
-        } catch (ConnectException unused) {
+        } catch (ConnectException _) {
             Files.delete(file);
             return;
         }

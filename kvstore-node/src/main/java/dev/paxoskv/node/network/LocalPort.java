@@ -33,7 +33,8 @@ public final class LocalPort extends NioServerSocketChannel {
      *
      * @param session of the client's own connection; null for plain text
      */
-    public record Origin(@Nullable SocketAddress address, @Nullable SSLSession session) {}
+    public record Origin(
+            @Nullable SocketAddress address, @Nullable SSLSession session) {}
 
     /**
      * The event that follows each batch of bytes from the server. Netty's local channels have no flow control, so the server
@@ -112,7 +113,8 @@ public final class LocalPort extends NioServerSocketChannel {
                 paused = true;
                 context.flush();
                 client.pipeline()
-                        .fireUserEventTriggered(new Paused(() -> context.executor().execute(() -> resume(context))));
+                        .fireUserEventTriggered(
+                                new Paused(() -> context.executor().execute(() -> resume(context))));
             }
         }
 

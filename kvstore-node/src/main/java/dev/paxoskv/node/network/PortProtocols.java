@@ -70,7 +70,9 @@ public final class PortProtocols {
      * @param http takes over a connection that speaks HTTP/1.1, before its first byte is read
      */
     public static PortProtocols grpcOrHttp(
-            Consumer<Http2ConnectionHandler> http2, BiFunction<Attributes, Channel, Attributes> attributes, Consumer<Channel> http) {
+            Consumer<Http2ConnectionHandler> http2,
+            BiFunction<Attributes, Channel, Attributes> attributes,
+            Consumer<Channel> http) {
         PortProtocols grpc = grpc();
         return new PortProtocols(connection ->
                 new FirstBytes(HTTP_2, HTTP_SILENCE_SECONDS, (context, begun, isGrpc) -> {

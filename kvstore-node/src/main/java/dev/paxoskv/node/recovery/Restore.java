@@ -60,7 +60,8 @@ public final class Restore {
             ClusterId cluster,
             RevisionBump bump)
             throws IOException {
-        return run(engine, directory, cluster, (Builder<IOException>) held -> Replacement.build(held, engine, founder, cluster, bump, snapshot));
+        return run(engine, directory, cluster, (Builder<IOException>)
+                held -> Replacement.build(held, engine, founder, cluster, bump, snapshot));
     }
 
     /**

@@ -141,7 +141,8 @@ public final class Replica implements ReplicatedStore, ClusterAdmin, SnapshotSer
         }
         byte[] command = OperationCodec.encode(operation);
         // Only the ports limit some fields, such as the key of a delete, and they follow the setting of this node.
-        if (command.length > RequestSize.DEFAULT.jsonBytes() && command.length > agreed(latest).messageBytes()) {
+        if (command.length > RequestSize.DEFAULT.jsonBytes()
+                && command.length > agreed(latest).messageBytes()) {
             return failed(ErrorCode.REQUEST_TOO_LARGE);
         }
         RequestFuture<Reply> reply = new WriteFuture();
@@ -150,11 +151,13 @@ public final class Replica implements ReplicatedStore, ClusterAdmin, SnapshotSer
     }
 
     private RequestSize agreed(Configuration latest) {
-        return around.space().agreedRequest(latest.members().stream().map(Member::id).toList());
+        return around.space()
+                .agreedRequest(latest.members().stream().map(Member::id).toList());
     }
 
     private CompletableFuture<Reply> failed(ErrorCode error) {
-        return CompletableFuture.completedFuture(new Reply.Failure(error, threads.state().revision()));
+        return CompletableFuture.completedFuture(
+                new Reply.Failure(error, threads.state().revision()));
     }
 
     @Override

@@ -38,7 +38,8 @@ final class Claims {
         if (asker.line().isEmpty()) {
             return; // it has a cluster
         }
-        for (Member member : cluster.view().configuration().map(Configuration::members).orElse(List.of())) {
+        for (Member member :
+                cluster.view().configuration().map(Configuration::members).orElse(List.of())) {
             Attempt attempt = new Attempt(member.id(), asker.member());
             if (!member.isStarted() && running.size() < Configuration.MAX_MEMBERS && running.add(attempt)) {
                 var _ = claim(member, asker.member()).whenComplete((outcome, failure) -> {
@@ -53,7 +54,8 @@ final class Claims {
         return identify.apply(reserved.peerAddress())
                 .thenApply(answer -> answer.claim(reserved)
                         .filter(_ -> answer.member().equals(directory))
-                        .orElseThrow(() -> new IllegalStateException("another node answers at " + reserved.peerAddress())))
+                        .orElseThrow(
+                                () -> new IllegalStateException("another node answers at " + reserved.peerAddress())))
                 .thenCompose(claim -> cluster.change(cluster.view().epoch(), claim));
     }
 }

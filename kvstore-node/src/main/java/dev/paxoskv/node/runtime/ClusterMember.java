@@ -122,7 +122,11 @@ final class ClusterMember implements RenewalBackup {
         }
         Optional<Membership> membership = opened.genesis().map(genesis -> membership(opened, genesis));
         membership.ifPresent(found -> IdentityCheck.check(config, opened.member(), found.genesis(), found.latest()));
-        PlaintextCheck.check(config, membership.flatMap(found -> found.latest().member(opened.member())).filter(Member::isStarted));
+        PlaintextCheck.check(
+                config,
+                membership
+                        .flatMap(found -> found.latest().member(opened.member()))
+                        .filter(Member::isStarted));
         metrics.watch(service::status);
         metrics.watchers(watches);
         FormationRunner runner = runner(opened, membership);
@@ -130,7 +134,8 @@ final class ClusterMember implements RenewalBackup {
         service.waiting(
                 () -> membership.isPresent() ? starting(opened.member()) : unformed(opened.member(), runner.status()));
         service.administer(new LocalAdmin(runner, identify, scrubs::request, config, this::isSteady));
-        Claims claims = new Claims(service, address -> identify.ask(address, runner.introduction().asStranger(), DISCOVERY_INTERVAL));
+        Claims claims = new Claims(
+                service, address -> identify.ask(address, runner.introduction().asStranger(), DISCOVERY_INTERVAL));
         endpoint.serveIdentity(asker -> {
             claims.askedBy(asker);
             return runner.introduce(asker);
@@ -163,7 +168,8 @@ final class ClusterMember implements RenewalBackup {
         Formation rules = membership
                 .map(found -> Formation.formed(self, config.formation(), found))
                 .orElseGet(() -> new Formation(self, config.formation(), new ClusterId(nonZero())));
-        return new FormationRunner(rules, identify, genesis -> form(opened, genesis, rules.member()), FORMATION_INTERVAL);
+        return new FormationRunner(
+                rules, identify, genesis -> form(opened, genesis, rules.member()), FORMATION_INTERVAL);
     }
 
     private void form(NodeStorage opened, Genesis genesis, MemberId member) {

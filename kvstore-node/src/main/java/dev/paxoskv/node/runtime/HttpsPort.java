@@ -67,7 +67,8 @@ final class HttpsPort implements HttpServerOptionsCustomizer {
                 .setTrustOptions(TrustOptions.wrap(identity.clientTrustManager()))
                 .setClientAuth(identity.options().verifiesClients() ? ClientAuth.REQUEST : ClientAuth.NONE)
                 .setSslEngineOptions(new ShortSessions())
-                .setEnabledSecureTransportProtocols(Set.copyOf(identity.options().policy().protocols()))
+                .setEnabledSecureTransportProtocols(
+                        Set.copyOf(identity.options().policy().protocols()))
                 .setSslHandshakeTimeout(HANDSHAKE_SECONDS)
                 .setSslHandshakeTimeoutUnit(TimeUnit.SECONDS);
     }

@@ -34,7 +34,8 @@ final class IdentityCheck {
         }
         String name = listed.get().name();
         String own = config.formation().own().peer();
-        boolean isOwnDirectory = latest.members().size() == 1 || ListedPeer.same(own, listed.get().peerAddress());
+        boolean isOwnDirectory = latest.members().size() == 1
+                || ListedPeer.same(own, listed.get().peerAddress());
         boolean renames = isOwnDirectory && !config.clientUrls().isEmpty();
         if (!name.equals(config.name()) && !renames) {
             throw new ConfigException("the data directory " + config.dataDirectory() + " belongs to " + name
@@ -42,7 +43,7 @@ final class IdentityCheck {
                     + ". Start it with --name " + name + ", or with another data directory; nothing was"
                     + " changed");
         }
-        
+
         if (!isSame(own, listed.get().peerAddress())) {
             LOG.warnf(
                     "%s listens for peers at %s, but its cluster has the address %s: other members admit it only if they reach it there",
@@ -52,6 +53,8 @@ final class IdentityCheck {
 
     /** A node that does not know its own host omits it. The lists of the other nodes had it. */
     private static boolean isSame(String own, String known) {
-        return ListedPeer.host(own).isEmpty() ? ListedPeer.port(own).equals(ListedPeer.port(known)) : ListedPeer.same(own, known);
+        return ListedPeer.host(own).isEmpty()
+                ? ListedPeer.port(own).equals(ListedPeer.port(known))
+                : ListedPeer.same(own, known);
     }
 }

@@ -27,7 +27,12 @@ final class LocalAdmin implements NodeAdmin {
     private final NodeConfig config;
     private final Predicate<MemberId> steady;
 
-    LocalAdmin(FormationRunner formation, PeerIdentify peers, Runnable scrub, NodeConfig config, Predicate<MemberId> steady) {
+    LocalAdmin(
+            FormationRunner formation,
+            PeerIdentify peers,
+            Runnable scrub,
+            NodeConfig config,
+            Predicate<MemberId> steady) {
         this.steady = steady;
         this.config = config;
         this.scrub = scrub;
@@ -79,8 +84,6 @@ final class LocalAdmin implements NodeAdmin {
                 Optional.ofNullable(node.membership())
                         .map(membership -> membership.genesis().cluster()));
     }
-
-    
 
     @Override
     public void scrub() {

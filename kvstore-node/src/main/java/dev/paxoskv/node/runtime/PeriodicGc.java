@@ -1,8 +1,8 @@
 package dev.paxoskv.node.runtime;
 
+import com.sun.management.HotSpotDiagnosticMXBean;
 import dev.paxoskv.node.executable.NativeCollector;
 import dev.paxoskv.node.memory.Build;
-import com.sun.management.HotSpotDiagnosticMXBean;
 import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import java.util.concurrent.Executors;

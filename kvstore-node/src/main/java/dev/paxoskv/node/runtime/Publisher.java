@@ -87,7 +87,9 @@ final class Publisher implements AutoCloseable {
         // a node with a session has applied everything that was chosen before its start
         boolean current = cluster.view().node().sessionOpen();
         ClusterView view = cluster.view();
-        Member listed = view.configuration().flatMap(each -> each.member(view.node().member())).orElse(null);
+        Member listed = view.configuration()
+                .flatMap(each -> each.member(view.node().member()))
+                .orElse(null);
         if (!current || listed == null || !listed.isStarted()) {
             return PAUSE;
         }
@@ -95,7 +97,9 @@ final class Publisher implements AutoCloseable {
         if (next.isEmpty()) {
             return null;
         }
-        ChangeOutcome outcome = cluster.change(view.epoch(), next.get()).exceptionally(_ -> new ChangeOutcome.Unknown()).join();
+        ChangeOutcome outcome = cluster.change(view.epoch(), next.get())
+                .exceptionally(_ -> new ChangeOutcome.Unknown())
+                .join();
         if (outcome instanceof ChangeOutcome.Rejected(Reason reason, String text)) {
             if (reason == Reason.ALREADY_MEMBER) {
                 LOG.warnf("cannot publish the name %s: %s", own.name(), text);

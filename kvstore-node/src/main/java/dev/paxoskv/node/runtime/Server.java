@@ -112,10 +112,7 @@ public final class Server {
         watches.notifyBy(ProgressRule.of(config.progressInterval(), config.retention(), config.maxRevisions()));
         etcd = new EtcdServer(services, new RequestMetrics(registry), etcdMetrics, tls, audit, knownHosts);
         peers = new PeerServer(
-                config.binds().peers(),
-                endpoint,
-                config.transport().maxFrameBytes(),
-                channels);
+                config.binds().peers(), endpoint, config.transport().maxFrameBytes(), channels);
     }
 
     /**
@@ -128,15 +125,15 @@ public final class Server {
     public static Server start(NodeConfig config) throws IOException {
         Server started = new Server(config, NodeTls.of(config.tls(), config.peerTls()), auditLog(config));
         Binds binds = config.binds();
-        EtcdServer.Ports ports =
-                new EtcdServer.Ports(binds.clients(), binds.httpClients(), binds.metrics(), binds.http().isEmpty());
+        EtcdServer.Ports ports = new EtcdServer.Ports(
+                binds.clients(),
+                binds.httpClients(),
+                binds.metrics(),
+                binds.http().isEmpty());
         try {
             started.watches.start();
             // meanwhile, the node opens its data, which takes long if there are many keys
-            Thread.ofPlatform()
-                    .name("etcd-prepare")
-                    .daemon(true)
-                    .start(() -> started.etcd.prepare(ports));
+            Thread.ofPlatform().name("etcd-prepare").daemon(true).start(() -> started.etcd.prepare(ports));
             started.node.start(started.services.overview().chronicle());
             started.services.overview().chronicle().start();
             if (!config.engine().equals("memory")) {

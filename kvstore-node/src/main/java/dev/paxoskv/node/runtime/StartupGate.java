@@ -138,7 +138,8 @@ public final class StartupGate implements ReplicatedStore, ClusterAdmin, NodeAdm
                 .get()
                 .filter(_ -> status.state() == State.SERVING)
                 .map(reason -> status.withDetail(reason.text()))
-                .orElseGet(() -> status.isReady() && awaitsPromotion(status) ? status.withDetail(NO_VOTER_YET) : status);
+                .orElseGet(
+                        () -> status.isReady() && awaitsPromotion(status) ? status.withDetail(NO_VOTER_YET) : status);
     }
 
     /** Tools that have added a voter count on its vote as soon as it is ready. */

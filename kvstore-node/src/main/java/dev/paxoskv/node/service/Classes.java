@@ -14,7 +14,6 @@ import dev.paxoskv.node.statemachine.command.Reply.ClassReply;
 import dev.paxoskv.node.statemachine.command.RequestClass;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 
 /** The classes of requests. Only administrators may use it, because classes name the users and prefixes of all tenants. */
 public final class Classes {
@@ -42,8 +41,8 @@ public final class Classes {
     public CompletableFuture<Long> set(RequestContext request, RequestClass rule) {
         SetClass change = new SetClass(rule);
         return access.administerCluster(request, OperationText.of(change))
-                .thenCompose(_ ->
-                        new MemberChanges(cluster, System.nanoTime() + Levels.RETRY_NANOS).requireLevel(Limits.CLASSES_LEVEL))
+                .thenCompose(_ -> new MemberChanges(cluster, System.nanoTime() + Levels.RETRY_NANOS)
+                        .requireLevel(Limits.CLASSES_LEVEL))
                 .exceptionallyCompose(failure -> CompletableFuture.failedFuture(
                         failure.getCause() instanceof MemberChanges.Rejection
                                 ? new DeniedException(ErrorCode.CLASSES_UNAVAILABLE)

@@ -170,8 +170,8 @@ public final class KeyValues {
                         request,
                         txn,
                         consistency,
-                        view -> encoder.apply(
-                                StoreException.unlessFailed(Meter.sent(request, view.read(txn, admitted)), TxnReply.class)))
+                        view -> encoder.apply(StoreException.unlessFailed(
+                                Meter.sent(request, view.read(txn, admitted)), TxnReply.class)))
                 : access.write(request, admit(txn), TxnReply.class).thenApply(encoder);
     }
 

@@ -14,9 +14,9 @@ import dev.paxoskv.node.statemachine.command.KeyValue;
 import dev.paxoskv.node.statemachine.command.Operation.Range;
 import dev.paxoskv.node.statemachine.command.Operation.Txn;
 import dev.paxoskv.node.statemachine.command.Operation.TxnOperation;
+import dev.paxoskv.node.statemachine.command.Reply;
 import dev.paxoskv.node.statemachine.command.Reply.RangeReply;
 import dev.paxoskv.node.statemachine.command.Reply.TxnReply;
-import dev.paxoskv.node.statemachine.command.Reply;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -147,8 +147,7 @@ public final class Reverts {
                     && (failure.code() == ErrorCode.REQUEST_TOO_LARGE || failure.code() == ErrorCode.VALUE_TOO_LARGE)) {
                 throw new Batches.TooLargeException();
             }
-            return StoreException.unlessFailed(reply, TxnReply.class)
-                    .succeeded();
+            return StoreException.unlessFailed(reply, TxnReply.class).succeeded();
         }
 
         @Override

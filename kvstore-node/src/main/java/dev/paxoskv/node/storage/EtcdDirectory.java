@@ -53,12 +53,12 @@ public final class EtcdDirectory {
                 Then stop all members of etcd, start one node on the new directory, and add the others with empty ones.
                 Do not restore member/snap/db: it can lack writes that are only in etcd's write-ahead log.
                 If etcd has no quorum or does not start, see "If etcd cannot run" in the guide "Migrate from etcd".""".formatted(
-                given,
-                quoted(top(given) + "-paxoskv"),
-                quoted(node.name),
-                address(node.peer),
-                address(node.http),
-                address(node.grpc));
+                        given,
+                        quoted(top(given) + "-paxoskv"),
+                        quoted(node.name),
+                        address(node.peer),
+                        address(node.http),
+                        address(node.grpc));
     }
 
     /** Whether this is etcd's data directory, its {@code member} directory, or that of its log or its database. */
@@ -85,7 +85,8 @@ public final class EtcdDirectory {
 
     /** The new directory must not be inside of etcd's. */
     private static Path top(Path given) {
-        Path member = PARTS.stream().anyMatch(given::endsWith) ? given.resolve("..").normalize() : given;
+        Path member =
+                PARTS.stream().anyMatch(given::endsWith) ? given.resolve("..").normalize() : given;
         return member.endsWith(MEMBER) ? member.resolve("..").normalize() : given;
     }
 

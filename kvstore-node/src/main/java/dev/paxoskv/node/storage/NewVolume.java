@@ -14,6 +14,7 @@ public final class NewVolume {
 
     /** Whether file systems and file servers create an entry like this by themselves, such as {@code .snapshot}. */
     public static boolean mayContain(String name) {
-        return NAMES.contains(name) || (name.startsWith(".") && !PARTIAL_COPY.matcher(name).matches());
+        return NAMES.contains(name)
+                || (name.startsWith(".") && !PARTIAL_COPY.matcher(name).matches());
     }
 }

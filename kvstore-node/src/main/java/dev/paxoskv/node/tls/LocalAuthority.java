@@ -182,7 +182,8 @@ public final class LocalAuthority implements AutoCloseable {
     }
 
     private static byte[] keyId(KeyPair pair) throws GeneralSecurityException {
-        return Arrays.copyOf(MessageDigest.getInstance("SHA-256").digest(pair.getPublic().getEncoded()), KEY_ID_BYTES);
+        return Arrays.copyOf(
+                MessageDigest.getInstance("SHA-256").digest(pair.getPublic().getEncoded()), KEY_ID_BYTES);
     }
 
     private static byte[] name(String commonName) {

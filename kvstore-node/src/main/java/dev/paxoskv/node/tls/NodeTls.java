@@ -99,7 +99,9 @@ public final class NodeTls implements AutoCloseable {
         NodeTls tls = new NodeTls(
                 forClients,
                 forPeers,
-                clients.or(() -> peers).filter(side -> side.mode() == TlsOptions.Mode.OPTIONAL).isPresent(),
+                clients.or(() -> peers)
+                        .filter(side -> side.mode() == TlsOptions.Mode.OPTIONAL)
+                        .isPresent(),
                 clients.filter(TlsOptions::protectsAdministration).isPresent());
         tls.identities().forEach(TlsIdentity::follow);
         return tls;
@@ -110,7 +112,8 @@ public final class NodeTls implements AutoCloseable {
     }
 
     private Stream<TlsIdentity> identities() {
-        return Stream.concat(Stream.ofNullable(identity), Stream.ofNullable(peers)).distinct();
+        return Stream.concat(Stream.ofNullable(identity), Stream.ofNullable(peers))
+                .distinct();
     }
 
     /** Whether administration needs the certificate of the user root even while authentication is disabled. */
@@ -148,7 +151,8 @@ public final class NodeTls implements AutoCloseable {
         if (peers == null) {
             return server;
         }
-        SslContext context = forPeers(SslContextBuilder.forServer(peers.keyManager()).clientAuth(ClientAuth.REQUIRE), peers);
+        SslContext context =
+                forPeers(SslContextBuilder.forServer(peers.keyManager()).clientAuth(ClientAuth.REQUIRE), peers);
         if (!isSelfSigned(peers)) {
             server.addTransportFilter(new MemberVerification(peers.trustManager()))
                     .intercept(new CallGuard(MemberVerification::rejectionOf));
@@ -167,8 +171,7 @@ public final class NodeTls implements AutoCloseable {
             List<X509Certificate> chain = Stream.of(member.getPeerCertificates())
                     .map(X509Certificate.class::cast)
                     .toList();
-            return now.isAfter(chain.getFirst().getNotAfter().toInstant())
-                    || (peers != null && peers.isRevoked(chain));
+            return now.isAfter(chain.getFirst().getNotAfter().toInstant()) || (peers != null && peers.isRevoked(chain));
         } catch (SSLPeerUnverifiedException none) {
             return true;
         }
@@ -190,7 +193,9 @@ public final class NodeTls implements AutoCloseable {
 
     /** Returns the certificate of a client, if it is valid now and identifies a user; else null. */
     public @Nullable X509Certificate clientOf(SSLSession session) {
-        Presented client = identity == null || !identity.options().policy().identifiesUsers() ? Presented.NOTHING : Presented.in(session, identity.clientTrustManager());
+        Presented client = identity == null || !identity.options().policy().identifiesUsers()
+                ? Presented.NOTHING
+                : Presented.in(session, identity.clientTrustManager());
         return client.isValid() ? client.chain().getFirst() : null;
     }
 
@@ -234,7 +239,9 @@ public final class NodeTls implements AutoCloseable {
 
     /** Returns when the first of the node's current certificates expires; empty without TLS. */
     public Optional<Instant> certificateExpiry() {
-        return identities().map(current -> current.certificate().getNotAfter().toInstant()).min(Comparator.naturalOrder());
+        return identities()
+                .map(current -> current.certificate().getNotAfter().toInstant())
+                .min(Comparator.naturalOrder());
     }
 
     /** Whether the node has a file with revocation lists. */
@@ -262,7 +269,9 @@ public final class NodeTls implements AutoCloseable {
         } else {
             context.trustManager(peers.trustManager());
         }
-        return build(GrpcSslContexts.configure(context, SslProvider.JDK), peers.options().policy());
+        return build(
+                GrpcSslContexts.configure(context, SslProvider.JDK),
+                peers.options().policy());
     }
 
     private static boolean isSelfSigned(TlsIdentity side) {

@@ -162,7 +162,9 @@ public final class TlsIdentity implements AutoCloseable {
     private void reloadMember() throws TlsException {
         if (options.certificate() instanceof PemFiles files) {
             reloadFiles(files);
-        } else if (Instant.now().plus(RENEWAL).isAfter(certificate().getNotAfter().toInstant())) {
+        } else if (Instant.now()
+                .plus(RENEWAL)
+                .isAfter(certificate().getNotAfter().toInstant())) {
             keys.present(NodeCertificate.read(options));
         }
     }

@@ -59,7 +59,17 @@ public record TlsOptions(
             Mode mode,
             boolean protectsAdministration,
             Duration reloadInterval) {
-        this(new CertificateSource.PemFiles(certificate, key), authorities, mode, protectsAdministration, reloadInterval, "", null, null, false, TlsPolicy.DEFAULT);
+        this(
+                new CertificateSource.PemFiles(certificate, key),
+                authorities,
+                mode,
+                protectsAdministration,
+                reloadInterval,
+                "",
+                null,
+                null,
+                false,
+                TlsPolicy.DEFAULT);
     }
 
     /** Whether there are CA certificates for clients. Without them, a server asks for no certificate. */

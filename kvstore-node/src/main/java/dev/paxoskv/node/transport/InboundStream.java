@@ -93,7 +93,14 @@ final class InboundStream implements StreamObserver<ConnectRequest> {
                 return;
             }
             heard(probe.getMarksList());
-            streams.guests().hasSpace(from, new MemberSpace(probe.getNoSpace(), Math.max(0, probe.getUsedBytes()), probe.getRequestBytes(), probe.getTxnOperations()));
+            streams.guests()
+                    .hasSpace(
+                            from,
+                            new MemberSpace(
+                                    probe.getNoSpace(),
+                                    Math.max(0, probe.getUsedBytes()),
+                                    probe.getRequestBytes(),
+                                    probe.getTxnOperations()));
             streams.guests().tokenUses().heard().accept(probe.getUsedTokensList());
         }
         reply(ConnectReply.newBuilder()

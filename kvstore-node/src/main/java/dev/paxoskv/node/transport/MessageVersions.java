@@ -25,7 +25,8 @@ final class MessageVersions {
             case Message.FetchChosen _, Message.ChosenPage _ -> FIRST;
             case Message.Forward _, Message.ForwardRejected _ -> FIRST;
             case Message.TimeoutNow _, Message.Removed _, Message.StateDigest _ -> MEMBERSHIP;
-            case Message.AskChange ask -> ask.change().needsReservationsLevel() ? Member.RESERVATIONS_LEVEL : MEMBERSHIP;
+            case Message.AskChange ask ->
+                ask.change().needsReservationsLevel() ? Member.RESERVATIONS_LEVEL : MEMBERSHIP;
             case Message.AskTransfer _, Message.Answer _ -> MEMBERSHIP;
         };
     }

@@ -67,16 +67,20 @@ final class OutboundQueue {
 
     private boolean hasCopy(Object content) {
         return content.equals(beingSent)
-                || bulk.stream().anyMatch(each -> each.bytes() > LARGE_BYTES && content.equals(content(each.message())));
+                || bulk.stream()
+                        .anyMatch(each -> each.bytes() > LARGE_BYTES && content.equals(content(each.message())));
     }
 
     /** What stays equal when a message is retransmitted. */
     private static Object content(Message message) {
         return switch (message) {
             case Message.Accept accept -> List.of(accept.ballot(), accept.slot());
-            case Message.ChosenPage page -> page.entries().stream().map(AcceptedEntry::slot).toList();
+            case Message.ChosenPage page ->
+                page.entries().stream().map(AcceptedEntry::slot).toList();
             case Message.Forward forward ->
-                forward.commands().stream().map(each -> List.of(each.session(), each.sequence())).toList();
+                forward.commands().stream()
+                        .map(each -> List.of(each.session(), each.sequence()))
+                        .toList();
             case Message _ -> message;
         };
     }

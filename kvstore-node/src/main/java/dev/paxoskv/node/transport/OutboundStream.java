@@ -222,8 +222,8 @@ final class OutboundStream implements ClientResponseObserver<ConnectRequest, Con
                         .addAllUsedTokens(usedTokens)
                         .addAllMarks(owner.marks())
                         .setNoSpace(space.isFull())
-.setRequestBytes(space.requestBytes())
-.setTxnOperations(space.txnOperations())
+                        .setRequestBytes(space.requestBytes())
+                        .setTxnOperations(space.txnOperations())
                         .setUsedBytes(space.usedBytes()))
                 .build());
     }

@@ -104,8 +104,6 @@ public final class PeerEndpoint extends PeerGrpc.PeerImplBase {
         return inbound.open(replies, Caller.current());
     }
 
-    
-
     @Override
     public void pullSnapshot(SnapshotRequest request, StreamObserver<SnapshotFrame> replies) {
         SnapshotStreams outbound = snapshots;

@@ -1,6 +1,5 @@
 package dev.paxoskv.node.transport;
 
-import dev.paxoskv.node.codec.MessageCodec;
 import dev.paxoskv.node.paxos.message.Message;
 import dev.paxoskv.node.paxos.model.MemberId;
 import dev.paxoskv.node.replica.peers.MemberSpace;
@@ -386,10 +385,14 @@ final class PeerLink implements OutboundStream.Owner {
             to.reportChangeOfSpace();
         }
         while (to != null && to.isReady() && frames.hasNext()) {
-            Frame.Builder frame = frames.next(to.version()).setMark(home.identities().rollbacks().own());
+            Frame.Builder frame = frames.next(to.version())
+                    .setMark(home.identities().rollbacks().own());
             ConnectRequest request = ConnectRequest.newBuilder().setFrame(frame).build();
             to.send(request);
-            listener.sent(peer.member(), frame.getMessagesCount() + (frame.getLastPart() ? 1 : 0), request.getSerializedSize());
+            listener.sent(
+                    peer.member(),
+                    frame.getMessagesCount() + (frame.getLastPart() ? 1 : 0),
+                    request.getSerializedSize());
         }
     }
 

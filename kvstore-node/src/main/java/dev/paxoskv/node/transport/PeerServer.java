@@ -75,7 +75,9 @@ public final class PeerServer {
         NettyServerBuilder builder = NettyServerBuilder.forAddress(listener.address());
         FastRetransmission.forAccepted().forEach(builder::withChildOption);
         builder.withChildOption(ChannelOption.RCVBUF_ALLOCATOR, LargeFrames.reads());
-        return (listener.security() == Listener.Security.PLAIN ? builder : channels.tls().secure(builder))
+        return (listener.security() == Listener.Security.PLAIN
+                        ? builder
+                        : channels.tls().secure(builder))
                 .channelFactory(() -> port(connections))
                 .bossEventLoopGroup(channels.loop())
                 .workerEventLoopGroup(channels.loop())

@@ -1,8 +1,8 @@
 package dev.paxoskv.node.aging;
 
-import dev.paxoskv.node.cluster.NativeExecutable;
 import dev.paxoskv.node.api.limits.UnreadAnswers;
 import dev.paxoskv.node.cluster.Member;
+import dev.paxoskv.node.cluster.NativeExecutable;
 import dev.paxoskv.node.cluster.TestCluster;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -133,7 +133,8 @@ final class Baseline {
     private Map<String, Long> liveHeap() {
         try {
             if (NativeExecutable.isSelected()) {
-                Path dump = cluster.directory().resolve(member.name() + (warmHeap.isEmpty() ? ".warm.hprof" : ".hprof"));
+                Path dump =
+                        cluster.directory().resolve(member.name() + (warmHeap.isEmpty() ? ".warm.hprof" : ".hprof"));
                 return new HashMap<>(Map.of("the heap dump", HeapDump.write(member.process(), dump)));
             }
             Map<String, Long> heap = HISTOGRAM_LINE

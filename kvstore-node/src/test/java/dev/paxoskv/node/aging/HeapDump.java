@@ -29,7 +29,8 @@ final class HeapDump {
 
     /** The node writes to its working directory, which is that of this process. */
     private static boolean moveIfComplete(NodeProcess node, Path file) {
-        try (DirectoryStream<Path> dumps = Files.newDirectoryStream(Path.of("."), "svm-heapdump-" + node.pid() + "-*")) {
+        try (DirectoryStream<Path> dumps =
+                Files.newDirectoryStream(Path.of("."), "svm-heapdump-" + node.pid() + "-*")) {
             for (Path dump : dumps) {
                 if (isComplete(dump)) {
                     Files.move(dump, file, StandardCopyOption.REPLACE_EXISTING);

@@ -186,7 +186,8 @@ public final class LocalClusterAdmin implements ClusterAdmin, NodeAdmin {
         return switch (change) {
             case Change.Promote(MemberId id) -> configuration.member(id).isEmpty();
             case Change.Remove(MemberId id) -> configuration.member(id).isEmpty();
-            case Change.AddLearner _, Change.Reserve _, Change.Claim _, Change.Update _, Change.RaiseFeatures _ -> false;
+            case Change.AddLearner _, Change.Reserve _, Change.Claim _, Change.Update _, Change.RaiseFeatures _ ->
+                false;
         };
     }
 

@@ -51,7 +51,9 @@ class BuildTimeInitializersTest {
 
     @Test
     void findsAClockBehindAnotherClass() {
-        initialize(new ClassFileImporter().importClasses(Seeded.class, Clocked.class).get(Seeded.class));
+        initialize(new ClassFileImporter()
+                .importClasses(Seeded.class, Clocked.class)
+                .get(Seeded.class));
 
         assertThat(impure).singleElement().asString().contains("System.nanoTime");
     }
@@ -75,7 +77,8 @@ class BuildTimeInitializersTest {
             if (access.getTarget().resolveMember().orElse(null) instanceof JavaCodeUnit called) {
                 run(called);
             }
-        } else if (!HARMLESS.contains(owner.getPackageName()) && !(Purity.permits(owner) && Purity.permits(access.getTarget()))) {
+        } else if (!HARMLESS.contains(owner.getPackageName())
+                && !(Purity.permits(owner) && Purity.permits(access.getTarget()))) {
             impure.add(access.getDescription());
         }
     }

@@ -55,6 +55,7 @@ final class PackageTable {
             entry("revert", Set.of("statemachine")),
             entry("input", Set.of()),
             entry("memory", Set.of()),
+            entry("executable", Set.of("memory")),
             entry("tls", Set.of("network")),
             entry("network", Set.of("scope")),
             entry("scope", Set.of()),
@@ -168,6 +169,8 @@ final class PackageTable {
             entry(
                     "config",
                     Set.of(
+                            "network",
+                            "paxos.model",
                             "input",
                             "memory",
                             "paxos",
@@ -182,6 +185,8 @@ final class PackageTable {
             entry(
                     "runtime",
                     Set.of(
+                            "executable",
+                            "network",
                             "fairness",
                             "codec",
                             "insight",
@@ -209,6 +214,8 @@ final class PackageTable {
             entry(
                     "cli",
                     Set.of(
+                            "executable",
+                            "memory",
                             "input",
                             "paxos.model",
                             "statemachine",
@@ -234,8 +241,18 @@ final class PackageTable {
             entry(
                     "dev.paxoskv.client.internal.wire.",
                     Set.of("api.etcd", "api.probes", "api.rest", "insight", "service", "runtime", "cli")),
-            entry("dev.paxoskv.client.internal.input.", Set.of("api.rest", "config", "input", "service.auth", "cli")),
-            entry("dev.paxoskv.client.internal.tls.", Set.of("config", "tls", "transport", "cli")),
+            entry(
+                    "dev.paxoskv.client.internal.input.",
+                    Set.of(
+                            "api.rest",
+                            "api.sites",
+                            "service.members",
+                            "transport",
+                            "config",
+                            "input",
+                            "service.auth",
+                            "cli")),
+            entry("dev.paxoskv.client.internal.tls.", Set.of("service.auth", "config", "tls", "transport", "cli")),
             entry("dev.paxoskv.command.", Set.of("codec")),
             entry("dev.paxoskv.peer.", Set.of("codec", "transport")),
             entry("com.google.protobuf.", Set.of("codec", "transport", "api.etcd", "cli", "snapshot.etcd")),
@@ -243,6 +260,7 @@ final class PackageTable {
             entry("dev.paxoskv.etcd.", Set.of("api.etcd", "cli", "snapshot.etcd")),
             entry("io.quarkus.", Set.of("runtime", "network", "api.limits", "api.rest", "cli", "api.etcd")),
             entry("jakarta.", Set.of("runtime", "network", "service.metrics", "api.rest", "api.etcd")),
+            entry("org.graalvm.", Set.of("executable")),
             entry("org.h2.", Set.of("storage.mvstore")),
             entry("org.jline.", Set.of("cli")),
             entry("picocli.", Set.of("cli")));

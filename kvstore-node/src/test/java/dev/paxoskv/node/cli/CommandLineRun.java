@@ -1,20 +1,20 @@
 package dev.paxoskv.node.cli;
 
-import dev.paxoskv.node.cluster.NativeExecutable;
-import dev.paxoskv.node.cluster.TestCluster;
-import java.io.IOException;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
-import java.util.concurrent.ExecutionException;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.paxoskv.node.cli.common.Console;
+import dev.paxoskv.node.cluster.NativeExecutable;
+import dev.paxoskv.node.cluster.TestCluster;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
+import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.PrintStream;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 
 /** The result of one run of the command line: in this process, or by the native executable if the tests select it. */
 public record CommandLineRun(int exitCode, byte[] output, String errors) {
@@ -40,11 +40,12 @@ public record CommandLineRun(int exitCode, byte[] output, String errors) {
             try {
                 Future<byte[]> output = threads.submit(process.getInputStream()::readAllBytes);
                 Future<byte[]> errors = threads.submit(process.getErrorStream()::readAllBytes);
-                var _ = threads.submit(() -> { // fails if the command does not read all of it
-                    try (OutputStream in = process.getOutputStream()) {
-                        return new ByteArrayInputStream(input).transferTo(in);
-                    }
-                });
+                var _ = threads.submit(
+                        () -> { // fails if the command does not read all of it
+                            try (OutputStream in = process.getOutputStream()) {
+                                return new ByteArrayInputStream(input).transferTo(in);
+                            }
+                        });
                 if (!process.waitFor(TestCluster.PATIENCE)) {
                     throw new IllegalStateException(command.command() + " does not end");
                 }

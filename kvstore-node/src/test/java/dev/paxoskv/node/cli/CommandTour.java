@@ -53,13 +53,17 @@ final class CommandTour {
 
     /** An option that the executable cannot see by reflection is missing in its help. */
     void readAllHelp() {
-        below(top).filter(command -> command.findOption("--help") != null && !command.usageMessage().hidden()).forEach(command -> {
-            String line = name(command) + " --help";
-            CommandLineRun help = CommandLineRun.of(line.split(" ", -1));
-            command.options().stream()
-                    .filter(option -> !option.hidden())
-                    .forEach(option -> check(line, help, 0, option.longestName().replaceFirst("^-+(no-)?", "")));
-        });
+        below(top)
+                .filter(command -> command.findOption("--help") != null
+                        && !command.usageMessage().hidden())
+                .forEach(command -> {
+                    String line = name(command) + " --help";
+                    CommandLineRun help = CommandLineRun.of(line.split(" ", -1));
+                    command.options().stream()
+                            .filter(option -> !option.hidden())
+                            .forEach(option ->
+                                    check(line, help, 0, option.longestName().replaceFirst("^-+(no-)?", "")));
+                });
     }
 
     /** Runs each line in each output format of its command. A text that the output must contain may follow {@code =>}. */
@@ -81,7 +85,9 @@ final class CommandTour {
         String line = (template + " -o FORMAT").replace("FORMAT", format.name().toLowerCase(Locale.ROOT));
         CommandLineRun run = execute(line);
         check(line, run, 0, format == Output.Format.RAW ? "" : expected);
-        if (format == Output.Format.JSON && run.exitCode() == 0 && json(run.text()).isEmpty()) {
+        if (format == Output.Format.JSON
+                && run.exitCode() == 0
+                && json(run.text()).isEmpty()) {
             failures.add(line + ": no JSON with content: " + run.text());
         }
     }
@@ -145,7 +151,8 @@ final class CommandTour {
         if (!words.contains("--token") && !words.contains("--user")) {
             options.addAll(List.of("--cert=" + root.certificate(), "--key=" + root.key()));
         }
-        options.removeIf(option -> command.findOption("--endpoints") == null || words.contains(option.split("=", 2)[0]));
+        options.removeIf(
+                option -> command.findOption("--endpoints") == null || words.contains(option.split("=", 2)[0]));
         words.addAll(name(command).split(" ", -1).length, options);
         return words;
     }
@@ -160,8 +167,11 @@ final class CommandTour {
 
     void check(String line, CommandLineRun run, int exitCode, String expected) {
         String all = run.text() + run.errors();
-        if (run.exitCode() != exitCode || !all.contains(expected) || TlsNode.MISSING_PART.matcher(all).find()) {
-            failures.add("%s: expected %d and \"%s\", got %d: %.600s".formatted(line, exitCode, expected, run.exitCode(), run.errors() + run.text()));
+        if (run.exitCode() != exitCode
+                || !all.contains(expected)
+                || TlsNode.MISSING_PART.matcher(all).find()) {
+            failures.add("%s: expected %d and \"%s\", got %d: %.600s"
+                    .formatted(line, exitCode, expected, run.exitCode(), run.errors() + run.text()));
         }
     }
 

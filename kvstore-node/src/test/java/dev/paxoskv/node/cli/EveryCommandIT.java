@@ -41,7 +41,11 @@ class EveryCommandIT {
     void allCommandsWork() throws IOException {
         CommandTour tour;
         try (TestIssuer issuer = new TestIssuer();
-                TlsNode node = new TlsNode(directory, "n1", "--oidc-issuer-url=" + issuer.url(), "--oidc-client-id=" + TestIssuer.AUDIENCE)) {
+                TlsNode node = new TlsNode(
+                        directory,
+                        "n1",
+                        "--oidc-issuer-url=" + issuer.url(),
+                        "--oidc-client-id=" + TestIssuer.AUDIENCE)) {
             tour = new CommandTour(directory, node.url());
             tour.readAllHelp();
             tour.run("snapshot keygen ~/keys\nsnapshot keygen ~/keys --rotate");
@@ -133,7 +137,8 @@ class EveryCommandIT {
     private static NodeProcess startArchiver(CommandTour tour) {
         String options = " ~/archive --encryption-key-file ~/keys";
         return tour.start(
-                "archive run" + options + " --metrics-addr 127.0.0.1:" + NodePorts.free(1).getFirst().http(),
+                "archive run" + options + " --metrics-addr 127.0.0.1:"
+                        + NodePorts.free(1).getFirst().http(),
                 _ -> tour.execute("archive status" + options).exitCode() == 0);
     }
 
@@ -141,7 +146,9 @@ class EveryCommandIT {
         String archive = "~/archive --encryption-key-file ~/keys";
         Await.until("the archive has the writes", TestCluster.PATIENCE, () -> {
             CommandLineRun log = tour.execute("archive log " + archive);
-            return log.exitCode() != 0 || log.text().contains("leased") || !tour.failures().isEmpty();
+            return log.exitCode() != 0
+                    || log.text().contains("leased")
+                    || !tour.failures().isEmpty();
         });
         tour.run("""
                 archive status %1$s
@@ -208,7 +215,10 @@ class EveryCommandIT {
                     leader transfer n1
                     diagnose => n2
                     member remove %s
-                    """.formatted(second.url(), second.ports().grpc(), CommandTour.json(added).path("member_id").asText()));
+                    """.formatted(
+                            second.url(),
+                            second.ports().grpc(),
+                            CommandTour.json(added).path("member_id").asText()));
             tour.report(second.missingParts());
         }
     }
@@ -255,7 +265,8 @@ class EveryCommandIT {
 
     private void etcd(CommandTour tour) throws IOException {
         NodePorts ports = NodePorts.free(1).getFirst();
-        Files.writeString(directory.resolve("etcd.yaml"), """
+        Files.writeString(
+                directory.resolve("etcd.yaml"), """
                 name: one
                 data-dir: %1$s
                 listen-client-urls: http://127.0.0.1:%2$d
@@ -264,8 +275,10 @@ class EveryCommandIT {
                 initial-advertise-peer-urls: http://127.0.0.1:%3$d
                 initial-cluster: one=http://127.0.0.1:%3$d
                 """.formatted(directory.resolve("one"), ports.grpc(), ports.peer()));
-        String[] put = ("bench --clients 1 --warmup 0 --operations 1 --seconds 1 --endpoints 127.0.0.1:" + ports.grpc()).split(" ", -1);
-        tour.start("etcd --config-file ~/etcd.yaml", _ -> CommandLineRun.of(put).exitCode() == 0).close();
+        String[] put = ("bench --clients 1 --warmup 0 --operations 1 --seconds 1 --endpoints 127.0.0.1:" + ports.grpc())
+                .split(" ", -1);
+        tour.start("etcd --config-file ~/etcd.yaml", _ -> CommandLineRun.of(put).exitCode() == 0)
+                .close();
     }
 
     /** A generator that the build had initialized would give each run the same values. */
@@ -280,10 +293,12 @@ class EveryCommandIT {
                 tour.read("snapshot keygen ~/keys");
                 values.add(Files.readAllLines(home.resolve("keys")).getLast());
                 tour.read("snapshot save ~/saved");
-                var restored = CommandTour.json(tour.read("snapshot restore ~/saved --data-dir ~/r -o json " + NEW_NODE));
+                var restored =
+                        CommandTour.json(tour.read("snapshot restore ~/saved --data-dir ~/r -o json " + NEW_NODE));
                 values.add(restored.path("cluster_id").asText());
                 values.add(restored.path("member_id").asText());
-                var status = CommandTour.json(node.get(node.url() + "/api/v1/admin/status").body());
+                var status = CommandTour.json(
+                        node.get(node.url() + "/api/v1/admin/status").body());
                 values.add(status.path("member_id").asText());
                 assertThat(tour.failures()).isEmpty();
             }
@@ -296,12 +311,15 @@ class EveryCommandIT {
     void shellCompletesInTerminal() throws IOException, InterruptedException {
         assumeTrue(Commands.succeeds("script", "--version"), "skipped: script of util-linux is not installed");
         Path screen = directory.resolve("screen");
-        ProcessBuilder builder = new ProcessBuilder("script", "-qec", "stty cols 80 rows 24; \"$PROGRAM\" shell", "/dev/null");
+        ProcessBuilder builder =
+                new ProcessBuilder("script", "-qec", "stty cols 80 rows 24; \"$PROGRAM\" shell", "/dev/null");
         builder.environment().put("PROGRAM", PackagedProgram.LAUNCHER.toString());
         builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
         builder.environment().put("XDG_CONFIG_HOME", directory.toString());
         builder.environment().put("TERM", "xterm");
-        Process shell = builder.redirectErrorStream(true).redirectOutput(screen.toFile()).start();
+        Process shell = builder.redirectErrorStream(true)
+                .redirectOutput(screen.toFile())
+                .start();
         try (Writer keyboard = shell.outputWriter(UTF_8)) {
             keyboard.write("vers\t\nexit\n");
             keyboard.flush();
@@ -309,7 +327,11 @@ class EveryCommandIT {
         } finally {
             shell.destroyForcibly();
         }
-        assertThat(screen).content(UTF_8).contains("paxoskv> ", CommandLineRun.of("version").text().lines().findFirst().orElseThrow());
+        assertThat(screen)
+                .content(UTF_8)
+                .contains(
+                        "paxoskv> ",
+                        CommandLineRun.of("version").text().lines().findFirst().orElseThrow());
         assertThat(shell.exitValue()).isZero();
     }
 }

@@ -12,7 +12,8 @@ public final class Pipes {
     private Pipes() {}
 
     public static Path create(Path path, byte[] content) throws IOException, InterruptedException {
-        assertThat(new ProcessBuilder("mkfifo", path.toString()).start().waitFor()).isZero();
+        assertThat(new ProcessBuilder("mkfifo", path.toString()).start().waitFor())
+                .isZero();
         Thread.ofPlatform().daemon().start(() -> {
             try {
                 Files.write(path, content);

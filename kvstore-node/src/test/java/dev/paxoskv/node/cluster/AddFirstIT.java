@@ -28,7 +28,8 @@ class AddFirstIT {
     private static final String KEPT_OUT = "has already started with another directory";
 
     private final List<NodePorts> ports = NodePorts.free(3);
-    private final List<GrpcClient> clients = ports.stream().map(each -> new GrpcClient(each, GrpcClient.TIMEOUT)).toList();
+    private final List<GrpcClient> clients =
+            ports.stream().map(each -> new GrpcClient(each, GrpcClient.TIMEOUT)).toList();
     private final List<NodeProcess> processes = new ArrayList<>();
 
     @TempDir
@@ -50,7 +51,11 @@ class AddFirstIT {
         NodeProcess learner = node(1, "second", clientUrl(1)).start();
         assertThat(awaitReady(1)).isEqualTo(second);
         assertThat(listed(0, second).getName()).isEqualTo("m1");
-        until(() -> !listed(0, second).getIsLearner() || cluster(0).memberPromote(MemberPromoteRequest.newBuilder().setID(second).build()).hasHeader());
+        until(() -> !listed(0, second).getIsLearner()
+                || cluster(0)
+                        .memberPromote(
+                                MemberPromoteRequest.newBuilder().setID(second).build())
+                        .hasHeader());
 
         long third = add(2, false);
         NodeProcess voter = node(2, "third", clientUrl(2)).start();
@@ -58,7 +63,8 @@ class AddFirstIT {
 
         learner.kill();
         awaitKeptOut(node(1, "second-wiped", clientUrl(1)));
-        List<String> urls = List.of(clientUrl(1), "http://localhost:" + ports.get(1).grpc());
+        List<String> urls =
+                List.of(clientUrl(1), "http://localhost:" + ports.get(1).grpc());
         node(1, "second", String.join(",", urls)).start();
         assertThat(awaitReady(1)).isEqualTo(second);
         until(() -> listed(1, second).getClientURLsList().equals(urls));
@@ -74,7 +80,9 @@ class AddFirstIT {
 
     /** As with kubeadm, the list of a node ends with the node itself. */
     private NodeProcess node(int index, String data, String advertised) {
-        String list = IntStream.rangeClosed(0, index).mapToObj(each -> "m" + each + "=" + peerUrl(each)).collect(Collectors.joining(","));
+        String list = IntStream.rangeClosed(0, index)
+                .mapToObj(each -> "m" + each + "=" + peerUrl(each))
+                .collect(Collectors.joining(","));
         processes.add(new NodeProcess(
                 List.of(
                         "etcd",
@@ -103,20 +111,30 @@ class AddFirstIT {
     }
 
     private MemberListResponse list(int through) {
-        return GrpcClient.answered(() -> cluster(through).memberList(MemberListRequest.newBuilder().setLinearizable(true).build()));
+        return GrpcClient.answered(() -> cluster(through)
+                .memberList(MemberListRequest.newBuilder().setLinearizable(true).build()));
     }
 
     private dev.paxoskv.etcd.Member listed(int through, long id) {
-        return list(through).getMembersList().stream().filter(each -> each.getID() == id).findFirst().orElseThrow();
+        return list(through).getMembersList().stream()
+                .filter(each -> each.getID() == id)
+                .findFirst()
+                .orElseThrow();
     }
 
     private long add(int index, boolean learner) {
-        MemberAddRequest request = MemberAddRequest.newBuilder().addPeerURLs(peerUrl(index)).setIsLearner(learner).build();
-        return GrpcClient.answered(() -> cluster(0).memberAdd(request)).getMember().getID();
+        MemberAddRequest request = MemberAddRequest.newBuilder()
+                .addPeerURLs(peerUrl(index))
+                .setIsLearner(learner)
+                .build();
+        return GrpcClient.answered(() -> cluster(0).memberAdd(request))
+                .getMember()
+                .getID();
     }
 
     private void remove(long id) {
-        GrpcClient.answered(() -> cluster(1).memberRemove(MemberRemoveRequest.newBuilder().setID(id).build()));
+        GrpcClient.answered(() -> cluster(1)
+                .memberRemove(MemberRemoveRequest.newBuilder().setID(id).build()));
     }
 
     /** Waits for the node that started last, and returns its member id. */

@@ -1,11 +1,11 @@
 package dev.paxoskv.node.cluster;
 
-import org.junit.jupiter.api.condition.DisabledIfEnvironmentVariable;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledIfEnvironmentVariable;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The launcher uses the AOT caches that {@link PackagedProgram} creates with the script of the image build. */

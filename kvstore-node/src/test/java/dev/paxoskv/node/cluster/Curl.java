@@ -15,7 +15,8 @@ public final class Curl {
 
     /** Returns the body, a space, and the status, which is 000 without a response. */
     public static String ask(String... arguments) {
-        List<String> command = new ArrayList<>(List.of("curl", "-s", "--noproxy", "*", "-m", "60", "-w", " %{http_code}"));
+        List<String> command =
+                new ArrayList<>(List.of("curl", "-s", "--noproxy", "*", "-m", "60", "-w", " %{http_code}"));
         command.addAll(List.of("--cacert", TestCertificates.NODE.authority().toString()));
         command.addAll(List.of(arguments));
         try (InputStream output = new ProcessBuilder(command).start().getInputStream()) {

@@ -1,6 +1,5 @@
 package dev.paxoskv.node.cluster;
 
-import org.junit.jupiter.api.condition.DisabledIfEnvironmentVariable;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -23,6 +22,7 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledIfEnvironmentVariable;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs {@code ./mvnw quarkus:dev -pl kvstore-node -Dquick} in a copy of the sources that was never built. */

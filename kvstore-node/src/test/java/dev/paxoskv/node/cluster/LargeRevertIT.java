@@ -1,6 +1,5 @@
 package dev.paxoskv.node.cluster;
 
-import java.util.List;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.paxoskv.node.cli.CommandLineProcess;
@@ -10,6 +9,7 @@ import java.io.Writer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

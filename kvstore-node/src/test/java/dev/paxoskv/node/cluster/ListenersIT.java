@@ -37,7 +37,10 @@ class ListenersIT {
     void eachListenerServesWhatItIsFor() throws IOException {
         assumeTrue(Commands.succeeds("curl", "-V") && Commands.succeeds("ss", "-V"), "skipped: needs curl and ss");
         try (NodeProcess node = node().start()) {
-            Await.until(node::output, TestCluster.PATIENCE, () -> !node.isAlive() || node.output().contains("ready to serve client"));
+            Await.until(
+                    node::output,
+                    TestCluster.PATIENCE,
+                    () -> !node.isAlive() || node.output().contains("ready to serve client"));
             assertThat(openPorts(node)).as(node.output()).hasSize(6);
             assertThat(paxoskv("put", "a", "hello").exitCode()).isZero();
             assertThat(paxoskv("status", "--cluster").exitCode()).isZero();
@@ -49,8 +52,10 @@ class ListenersIT {
             for (String plain : List.of("http" + both, httpOnly)) {
                 assertThat(Curl.ask(plain + "/v3/kv/range", "-d", RANGE)).contains("aGVsbG8=");
             }
-            assertThat(Curl.ask("--unix-socket", file("plain"), "http://localhost/api/v1/kv/a")).isEqualTo("hello 200");
-            assertThat(Curl.ask("--unix-socket", file("tls"), "https://localhost/api/v1/kv/a")).endsWith(" 401");
+            assertThat(Curl.ask("--unix-socket", file("plain"), "http://localhost/api/v1/kv/a"))
+                    .isEqualTo("hello 200");
+            assertThat(Curl.ask("--unix-socket", file("tls"), "https://localhost/api/v1/kv/a"))
+                    .endsWith(" 401");
             assertThat(grpc("http://localhost", "--unix-socket", file("plain"))).contains("hello");
             assertThat(grpc(httpOnly)).contains("grpc-status: 12");
             servesOnlyMetricsAndProbes();
@@ -62,11 +67,21 @@ class ListenersIT {
     }
 
     private NodeProcess node() {
-        List<String> clients = List.of(secure, "http" + both, "https" + both, "unix://" + file("plain"), "unixs://" + file("tls"));
+        List<String> clients =
+                List.of(secure, "http" + both, "https" + both, "unix://" + file("plain"), "unixs://" + file("tls"));
         return new NodeProcess(
-                        List.of("node", "--data", file("data"), "--peer-addr", peers, "--client-cert-auth",
-                                "--grpc-addr=" + URI.create(secure).getAuthority(), "--audit-file=" + file("audit"),
-                                "--tls-cert=" + TestCertificates.NODE.certificate(), "--tls-key=" + TestCertificates.NODE.key(), "--tls-ca=" + CA),
+                        List.of(
+                                "node",
+                                "--data",
+                                file("data"),
+                                "--peer-addr",
+                                peers,
+                                "--client-cert-auth",
+                                "--grpc-addr=" + URI.create(secure).getAuthority(),
+                                "--audit-file=" + file("audit"),
+                                "--tls-cert=" + TestCertificates.NODE.certificate(),
+                                "--tls-key=" + TestCertificates.NODE.key(),
+                                "--tls-ca=" + CA),
                         directory.resolve("log"))
                 .with("PAXOSKV_LISTEN_CLIENT_URLS", String.join(",", clients))
                 .with("PAXOSKV_LISTEN_CLIENT_HTTP_URLS", httpOnly)
@@ -77,8 +92,10 @@ class ListenersIT {
     private static void requiresCertificates(String version, String url) {
         assertThat(Curl.ask(version, url + "/api/v1/kv/a")).endsWith(" 401");
         assertThat(Curl.ask(version, url + "/v3/kv/range", "-d", RANGE)).endsWith(" 401");
-        assertThat(Curl.ask(version, url + "/health", "-H", "Host: other.example.org")).endsWith(" 421");
-        assertThat(Curl.ask(version, url + "/api/v1/kv/a", "--cert", CERT, "--key", KEY)).isEqualTo("hello 200");
+        assertThat(Curl.ask(version, url + "/health", "-H", "Host: other.example.org"))
+                .endsWith(" 421");
+        assertThat(Curl.ask(version, url + "/api/v1/kv/a", "--cert", CERT, "--key", KEY))
+                .isEqualTo("hello 200");
     }
 
     private void servesOnlyMetricsAndProbes() throws IOException {
@@ -92,14 +109,21 @@ class ListenersIT {
 
     private String grpc(String url, String... options) throws IOException {
         Path range = Files.writeString(directory.resolve("range"), "\0\0\0\0\3\n\1a");
-        Stream<String> call = Stream.of("-i", "--http2-prior-knowledge", "-Hcontent-type: application/grpc", "--data-binary",
-                "@" + range, url + "/etcdserverpb.KV/Range");
+        Stream<String> call = Stream.of(
+                "-i",
+                "--http2-prior-knowledge",
+                "-Hcontent-type: application/grpc",
+                "--data-binary",
+                "@" + range,
+                url + "/etcdserverpb.KV/Range");
         return Curl.ask(Stream.concat(call, Stream.of(options)).toArray(String[]::new));
     }
 
     private static List<String> openPorts(NodeProcess node) throws IOException {
         try (BufferedReader sockets = new ProcessBuilder("ss", "-ltnp").start().inputReader()) {
-            return sockets.lines().filter(line -> line.contains("pid=" + node.pid() + ",")).toList();
+            return sockets.lines()
+                    .filter(line -> line.contains("pid=" + node.pid() + ","))
+                    .toList();
         }
     }
 

@@ -15,8 +15,9 @@ import java.util.regex.Pattern;
 /** One node of the packaged program with TLS, and a client with the certificate of root. */
 public final class TlsNode implements AutoCloseable {
     /** What a native executable prints if its build has left something out. Libraries may only log it. */
-    public static final Pattern MISSING_PART = Pattern.compile("Missing\\w+(RegistrationError|Exception)|UnsupportedFeature"
-            + "|ClassNotFound|NoClassDefFound|NoSuch(Method|Field)|UnsatisfiedLink|InvalidDefinition|NullPointer");
+    public static final Pattern MISSING_PART = Pattern.compile(
+            "Missing\\w+(RegistrationError|Exception)|UnsupportedFeature"
+                    + "|ClassNotFound|NoClassDefFound|NoSuch(Method|Field)|UnsatisfiedLink|InvalidDefinition|NullPointer");
 
     private final NodePorts ports = NodePorts.free(1).getFirst();
     private final HttpClient http = newClient();
@@ -57,8 +58,9 @@ public final class TlsNode implements AutoCloseable {
     }
 
     public HttpResponse<String> get(String url) throws IOException {
-        HttpRequest request =
-                HttpRequest.newBuilder(URI.create(url)).timeout(TestCluster.PATIENCE).build();
+        HttpRequest request = HttpRequest.newBuilder(URI.create(url))
+                .timeout(TestCluster.PATIENCE)
+                .build();
         try {
             return http.send(request, BodyHandlers.ofString());
         } catch (InterruptedException interrupted) {
@@ -84,7 +86,11 @@ public final class TlsNode implements AutoCloseable {
 
     /** The lines of the log that match {@link #MISSING_PART}. */
     public List<String> missingParts() {
-        return process.output().lines().filter(MISSING_PART.asPredicate()).distinct().toList();
+        return process.output()
+                .lines()
+                .filter(MISSING_PART.asPredicate())
+                .distinct()
+                .toList();
     }
 
     @Override

@@ -78,7 +78,9 @@ final class RandomMessages {
                 Member.Role.LEARNER,
                 host + ":3000",
                 host + ":4000",
-                host + ":5000", random.nextBoolean() ? List.of() : List.of("https://" + host + ":2379", "http://[::1]:2379"), null);
+                host + ":5000",
+                random.nextBoolean() ? List.of() : List.of("https://" + host + ":2379", "http://[::1]:2379"),
+                null);
     }
 
     private ChangeOutcome outcome() {

@@ -24,12 +24,15 @@ class BindsTest {
     private static NodeConfig config(String setting, String urls) {
         Map<String, String> settings = Map.of("paxoskv.listen-" + setting + "-urls", urls);
         return NodeConfig.read(
-                new SmallRyeConfigBuilder().withSources(new PropertiesConfigSource(settings, "test", 100)), Map.of(), _ -> {});
+                new SmallRyeConfigBuilder().withSources(new PropertiesConfigSource(settings, "test", 100)),
+                Map.of(),
+                _ -> {});
     }
 
     @Test
     void eachSocketHasItsOwnScheme() {
-        List<String> urls = List.of("https://[::1]:1/", "http://a:2", "https://a:2", "http://a:2", "http://:0", "unixs:///run/kv");
+        List<String> urls =
+                List.of("https://[::1]:1/", "http://a:2", "https://a:2", "http://a:2", "http://:0", "unixs:///run/kv");
         assertThat(ListenUrls.parse(urls, "urls", true))
                 .containsExactly(
                         new Listener("[::1]", 1, Security.TLS),
@@ -49,7 +52,9 @@ class BindsTest {
         "peer, unix://peers, TCP port"
     })
     void rejects(String setting, String url, String reason) {
-        assertThatThrownBy(() -> config(setting, url)).isInstanceOf(ConfigException.class).hasMessageContaining(reason);
+        assertThatThrownBy(() -> config(setting, url))
+                .isInstanceOf(ConfigException.class)
+                .hasMessageContaining(reason);
     }
 
     @ParameterizedTest

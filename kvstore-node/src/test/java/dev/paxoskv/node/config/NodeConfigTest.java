@@ -60,7 +60,10 @@ class NodeConfigTest {
         assertThat(config(settings).binds().peers().getFirst().host()).isEqualTo("0.0.0.0");
         settings.put("listen", "127.0.3.1");
         NodeConfig config = config(settings);
-        assertThat(List.of(config.binds().peers().getFirst(), config.binds().http().orElseThrow(), config.binds().clients().getFirst()))
+        assertThat(List.of(
+                        config.binds().peers().getFirst(),
+                        config.binds().http().orElseThrow(),
+                        config.binds().clients().getFirst()))
                 .extracting(Listener::host)
                 .containsOnly("127.0.3.1");
         assertThat(config.peers().getFirst().peer()).isEqualTo("n1.example:3000");
@@ -152,7 +155,9 @@ class NodeConfigTest {
     @Test
     void lowersLimitsForRequestsToWhatFits() {
         assertThat(config(Map.of()).replica().largestRequest()).isEqualTo(RequestSize.DEFAULT);
-        assertThat(config(Map.of("max-request-bytes", "2MiB", "max-txn-ops", "5")).replica().largestRequest())
+        assertThat(config(Map.of("max-request-bytes", "2MiB", "max-txn-ops", "5"))
+                        .replica()
+                        .largestRequest())
                 .isEqualTo(new RequestSize(2 << 20, 5));
         rejects(Map.of("max-txn-ops", "0"), "max-txn-ops");
 
@@ -160,8 +165,10 @@ class NodeConfigTest {
         assertThat(RequestSettings.limit("x", 10, 10, 10, told::add)).isEqualTo(10);
         assertThat(RequestSettings.limit("x", 1L << 40, 20, 10, told::add)).isEqualTo(10);
         assertThat(RequestSettings.limit("x", 10, 5, 10, told::add)).isEqualTo(5);
-        assertThat(told).satisfiesExactly(
-                first -> assertThat(first).contains("to 10", "maximum"), second -> assertThat(second).contains("to 5", "heap"));
+        assertThat(told)
+                .satisfiesExactly(
+                        first -> assertThat(first).contains("to 10", "maximum"),
+                        second -> assertThat(second).contains("to 5", "heap"));
     }
 
     @Test

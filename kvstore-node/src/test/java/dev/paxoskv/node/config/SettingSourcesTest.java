@@ -152,7 +152,9 @@ class SettingSourcesTest {
                 MARK + "[\r\n{\"data\": \"größe\", \"rpc\": \"localhost:3007\"}]\r\n",
                 Charset.forName(encoding));
         assertThat(config("CLUSTER_FILE=" + file, "INDEX=0", "DATA=other")
-                        .binds().peers().getFirst()
+                        .binds()
+                        .peers()
+                        .getFirst()
                         .port())
                 .isEqualTo(3007);
     }

@@ -3,18 +3,7 @@ package dev.paxoskv.node.executable;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
-import dev.paxoskv.client.internal.tls.Pem;
-import dev.paxoskv.node.tls.TestCertificates;
-import java.io.ByteArrayInputStream;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.security.KeyStore;
-import java.util.Map;
-import javax.net.ssl.TrustManagerFactory;
-import javax.net.ssl.X509TrustManager;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -35,16 +24,22 @@ class LaunchOptionsTest {
         "node, 1024, -XX:+UseZGC  -ea -Xlog:gc, 512"
     })
     void sizesTheHeap(String command, long memory, String given, long heap) {
-        assertThat(new LaunchOptions(command, memory * MIB, 2, given).runtime).containsEntry(LaunchOptions.HEAP, heap * MIB);
+        assertThat(new LaunchOptions(command, memory * MIB, 2, given).runtime)
+                .containsEntry(LaunchOptions.HEAP, heap * MIB);
     }
 
     @Test
     void theOptionsOfTheUserWin() {
-        LaunchOptions options =
-                new LaunchOptions("node", 1024 * MIB, 2, "-Xmn64m -XX:+PrintGC -XX:+UseZGC -Dsun.net.inetaddr.ttl=9 -Da=b=c");
+        LaunchOptions options = new LaunchOptions(
+                "node", 1024 * MIB, 2, "-Xmn64m -XX:+PrintGC -XX:+UseZGC -Dsun.net.inetaddr.ttl=9 -Da=b=c");
 
-        assertThat(options.runtime).containsEntry(LaunchOptions.YOUNG, 64 * MIB).containsEntry("PrintGC", true).doesNotContainKey("UseZGC");
-        assertThat(options.properties).containsEntry("sun.net.inetaddr.ttl", "9").containsEntry("a", "b=c");
+        assertThat(options.runtime)
+                .containsEntry(LaunchOptions.YOUNG, 64 * MIB)
+                .containsEntry("PrintGC", true)
+                .doesNotContainKey("UseZGC");
+        assertThat(options.properties)
+                .containsEntry("sun.net.inetaddr.ttl", "9")
+                .containsEntry("a", "b=c");
     }
 
     @ParameterizedTest

@@ -1,7 +1,6 @@
 package dev.paxoskv.node.executable;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import dev.paxoskv.client.internal.tls.Pem;
 import dev.paxoskv.node.tls.TestCertificates;
@@ -15,9 +14,6 @@ import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509TrustManager;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 class SystemAuthoritiesTest {
     @Test
@@ -32,7 +28,9 @@ class SystemAuthoritiesTest {
         factory.init(store);
 
         assertThat(((X509TrustManager) factory.getTrustManagers()[0]).getAcceptedIssuers())
-                .containsExactlyInAnyOrder(Pem.certificates(first).getFirst(), Pem.certificates(second).getFirst());
+                .containsExactlyInAnyOrder(
+                        Pem.certificates(first).getFirst(),
+                        Pem.certificates(second).getFirst());
     }
 
     @Test

@@ -43,7 +43,8 @@ public final class FaultCampaign {
     private final LockLog locks = new LockLog();
     private final Map<String, List<Round.Result>> results = new TreeMap<>();
 
-    private FaultCampaign(Path directory, boolean networkFails, boolean disksFail, boolean mixed, long seed, List<FaultKind> kinds) {
+    private FaultCampaign(
+            Path directory, boolean networkFails, boolean disksFail, boolean mixed, long seed, List<FaultKind> kinds) {
         this.directory = directory;
         NodeNetwork network =
                 networkFails ? NodeNetwork.namespaces(FaultCluster.NODES) : NodeNetwork.loopback(FaultCluster.NODES);

@@ -1,15 +1,15 @@
 package dev.paxoskv.node.faults;
 
-import dev.paxoskv.node.cluster.NativeExecutable;
-import org.junit.jupiter.api.condition.EnabledIfEnvironmentVariable;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.paxoskv.node.cluster.NativeExecutable;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfEnvironmentVariable;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs {@code src/bench/fault-check} until every kind of fault has occurred once. */

@@ -1,10 +1,10 @@
 package dev.paxoskv.node.faults;
 
-import dev.paxoskv.node.cluster.NativeExecutable;
 import dev.paxoskv.node.cluster.Await;
 import dev.paxoskv.node.cluster.GrpcClient;
 import dev.paxoskv.node.cluster.HttpNode;
 import dev.paxoskv.node.cluster.Member;
+import dev.paxoskv.node.cluster.NativeExecutable;
 import dev.paxoskv.node.cluster.NodePorts;
 import dev.paxoskv.node.cluster.NodeProcess;
 import dev.paxoskv.node.cluster.Program;

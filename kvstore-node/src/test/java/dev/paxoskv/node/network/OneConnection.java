@@ -16,8 +16,10 @@ public final class OneConnection implements AutoCloseable {
 
     public OneConnection(int port, HttpVersion version) {
         this.port = port;
-        client = vertx.createHttpClient(
-                new HttpClientOptions().setProtocolVersion(version).setHttp2ClearTextUpgrade(false).setMaxPoolSize(1));
+        client = vertx.createHttpClient(new HttpClientOptions()
+                .setProtocolVersion(version)
+                .setHttp2ClearTextUpgrade(false)
+                .setMaxPoolSize(1));
     }
 
     /** Returns the status, a space and the body. Each header has the form {@code name: value}. */
@@ -26,7 +28,8 @@ public final class OneConnection implements AutoCloseable {
     }
 
     /** Completes when the response begins, with what {@link #ask} returns at its end. */
-    public CompletableFuture<CompletableFuture<String>> begin(String method, String target, String body, String... headers) {
+    public CompletableFuture<CompletableFuture<String>> begin(
+            String method, String target, String body, String... headers) {
         return client.request(HttpMethod.valueOf(method), port, "127.0.0.1", target)
                 .compose(request -> {
                     for (String header : headers) {
@@ -40,7 +43,10 @@ public final class OneConnection implements AutoCloseable {
     }
 
     private static CompletableFuture<String> text(HttpClientResponse response) {
-        return response.body().map(body -> response.statusCode() + " " + body).toCompletionStage().toCompletableFuture();
+        return response.body()
+                .map(body -> response.statusCode() + " " + body)
+                .toCompletionStage()
+                .toCompletableFuture();
     }
 
     @Override

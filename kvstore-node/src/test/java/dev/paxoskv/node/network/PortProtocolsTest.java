@@ -55,7 +55,9 @@ class PortProtocolsTest {
 
     private final TlsIdentity identity = TestCertificates.identity(TestCertificates.NODE.options());
     private final PortProtocols both = PortProtocols.grpcOrHttp(
-            _ -> {}, (attributes, _) -> attributes.toBuilder().set(ADDED, "added").build(), PortProtocolsTest::echo);
+            _ -> {},
+            (attributes, _) -> attributes.toBuilder().set(ADDED, "added").build(),
+            PortProtocolsTest::echo);
     private final List<Server> servers = new ArrayList<>();
 
     @AfterEach

@@ -58,7 +58,8 @@ class EtcdRestoreTest {
             assertThat(node.write(permitted).revision()).isEqualTo(14);
             assertThat(node.failures()).isEmpty();
         }
-        assertThat(Restore.earlier(Cluster.ENGINE, to, NEW)).contains(new AlreadyCreated(founded.genesis(), founded.member(), false));
+        assertThat(Restore.earlier(Cluster.ENGINE, to, NEW))
+                .contains(new AlreadyCreated(founded.genesis(), founded.member(), false));
     }
 
     private static void assertContent(Path directory) {

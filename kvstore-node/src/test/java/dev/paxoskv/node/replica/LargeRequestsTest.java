@@ -7,9 +7,9 @@ import dev.paxoskv.node.paxos.model.Change;
 import dev.paxoskv.node.replica.ReplicatedStore.Consistency;
 import dev.paxoskv.node.statemachine.command.ErrorCode;
 import dev.paxoskv.node.statemachine.command.Limits;
+import dev.paxoskv.node.statemachine.command.Operation;
 import dev.paxoskv.node.statemachine.command.Operation.DeleteRange;
 import dev.paxoskv.node.statemachine.command.Operation.Put;
-import dev.paxoskv.node.statemachine.command.Operation;
 import dev.paxoskv.node.statemachine.command.Reply;
 import dev.paxoskv.node.statemachine.command.RequestSize;
 import java.nio.file.Path;
@@ -42,7 +42,8 @@ class LargeRequestsTest {
             assertRejected(first, large, ErrorCode.LARGE_REQUESTS_UNAVAILABLE);
 
             Replica last = cluster.start(2, options(RequestSize.DEFAULT));
-            while (first.write(large).join() instanceof Reply.Failure failure && failure.code() == ErrorCode.LARGE_REQUESTS_UNAVAILABLE) {
+            while (first.write(large).join() instanceof Reply.Failure failure
+                    && failure.code() == ErrorCode.LARGE_REQUESTS_UNAVAILABLE) {
                 Await.nextCheck();
             }
             assertRejected(first, large, ErrorCode.VALUE_TOO_LARGE);
@@ -51,7 +52,8 @@ class LargeRequestsTest {
             cluster.stop(last);
             last = cluster.start(2);
             while (first.write(large).join() instanceof Reply.Failure) {
- first.change(first.view().epoch(), new Change.RaiseFeatures(Limits.LARGE_REQUESTS_LEVEL)).join();
+                first.change(first.view().epoch(), new Change.RaiseFeatures(Limits.LARGE_REQUESTS_LEVEL))
+                        .join();
                 Await.nextCheck();
             }
             assertThat(first.view().featureLevel()).isEqualTo(Limits.LARGE_REQUESTS_LEVEL);
@@ -60,14 +62,18 @@ class LargeRequestsTest {
             value[0]++;
             assertThat(first.write(large).join()).isInstanceOf(Reply.PutReply.class);
             long missed = cluster.storage(2).log().lastSlot() + 1;
-            while (cluster.storage(0).log().firstSlot() <= missed || cluster.storage(1).log().firstSlot() <= missed) {
+            while (cluster.storage(0).log().firstSlot() <= missed
+                    || cluster.storage(1).log().firstSlot() <= missed) {
                 first.write(Put.of(new byte[] {2}, new byte[10_000])).join();
             }
             last = cluster.start(2, options(RequestSize.DEFAULT));
-            while (last.status().revision() < first.status().revision() || !last.status().isReady()) {
+            while (last.status().revision() < first.status().revision()
+                    || !last.status().isReady()) {
                 Await.nextCheck();
             }
-            byte[] read = Objects.requireNonNull(last.read(Consistency.STALE).join().get(KEY)).value();
+            byte[] read = Objects.requireNonNull(
+                            last.read(Consistency.STALE).join().get(KEY))
+                    .value();
             assertThat(Arrays.mismatch(read, value)).isEqualTo(-1);
             assertRejected(last, large, ErrorCode.VALUE_TOO_LARGE);
             assertThat(cluster.failures).isEmpty();
@@ -76,13 +82,23 @@ class LargeRequestsTest {
 
     private static void assertRejected(Replica node, Operation write, ErrorCode code) {
         assertThat(node.write(write).join())
-                .isInstanceOfSatisfying(Reply.Failure.class, failure -> assertThat(failure.code()).isEqualTo(code));
+                .isInstanceOfSatisfying(
+                        Reply.Failure.class,
+                        failure -> assertThat(failure.code()).isEqualTo(code));
     }
 
     private static ReplicaOptions options(RequestSize largest) {
         ReplicaOptions defaults = ReplicaOptions.defaults();
         Duration patient = Duration.ofSeconds(60);
-        return new ReplicaOptions(defaults.tuning(), defaults.tick(), defaults.limits(), patient, 1 << 15, patient,
-                new ReplicaOptions.Tail(10, 1 << 10), defaults.applyQueueBytes(), largest);
+        return new ReplicaOptions(
+                defaults.tuning(),
+                defaults.tick(),
+                defaults.limits(),
+                patient,
+                1 << 15,
+                patient,
+                new ReplicaOptions.Tail(10, 1 << 10),
+                defaults.applyQueueBytes(),
+                largest);
     }
 }

@@ -109,7 +109,8 @@ final class LocalReplicas implements AutoCloseable {
     /** The same with settings of its own. */
     Replica start(int index, ReplicaOptions own) {
         NodeStorage storage = storages.get(index);
-        Replica replica = new Replica(own,
+        Replica replica = new Replica(
+                own,
                 storage,
                 genesis,
                 "n" + index,

@@ -36,7 +36,10 @@ class ClaimsTest {
         claims.askedBy(node(4));
         claims.askedBy(node(4));
         assertThat(cluster.requests()).containsExactly("1 Reserve", "2 Claim");
-        Member claimed = cluster.view().configuration().flatMap(each -> each.ofDirectory(new MemberId(4))).orElseThrow();
+        Member claimed = cluster.view()
+                .configuration()
+                .flatMap(each -> each.ofDirectory(new MemberId(4)))
+                .orElseThrow();
         assertThat(claimed.id()).isEqualTo(PLACE.id());
         assertThat(Publication.of(claimed)).isEqualTo(new Publication("n4", "h4:4000", "h4:5000", List.of()));
     }

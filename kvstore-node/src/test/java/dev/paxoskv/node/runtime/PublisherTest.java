@@ -29,7 +29,8 @@ class PublisherTest {
         listedAfterStart(HERE, false);
         listedAfterStart(HERE, false);
         assertThat(cluster.requests()).isEmpty();
-        assertThat(listedAfterStart(MOVED, false)).isEqualTo(new Publication("node-1", "there:4000", "127.0.0.1:5001", List.of()));
+        assertThat(listedAfterStart(MOVED, false))
+                .isEqualTo(new Publication("node-1", "there:4000", "127.0.0.1:5001", List.of()));
         assertThat(cluster.requests()).containsExactly("1 Update");
         assertThat(listedAfterStart(HERE, false)).isEqualTo(HERE);
     }

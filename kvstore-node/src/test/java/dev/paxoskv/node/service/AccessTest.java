@@ -78,7 +78,11 @@ class AccessTest {
     }
 
     private Access access(boolean protectsAdministration) {
-        return new Access(node, new Turns(node, ReplicaOptions.defaults()), new Levels(CompletableFuture::completedFuture), protectsAdministration);
+        return new Access(
+                node,
+                new Turns(node, ReplicaOptions.defaults()),
+                new Levels(CompletableFuture::completedFuture),
+                protectsAdministration);
     }
 
     private static RequestContext from(Principal caller) {

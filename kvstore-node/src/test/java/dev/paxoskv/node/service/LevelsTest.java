@@ -42,8 +42,9 @@ class LevelsTest {
 
     @Test
     void fewLargeWritesWaitAndTheyKeepTheirErrorIfAMemberIsDown() {
-        List<CompletableFuture<Reply>> waiting =
-                Stream.generate(() -> write(TOO_EARLY, TOO_EARLY)).limit(Levels.MOST_LARGE_WRITES).toList();
+        List<CompletableFuture<Reply>> waiting = Stream.generate(() -> write(TOO_EARLY, TOO_EARLY))
+                .limit(Levels.MOST_LARGE_WRITES)
+                .toList();
         assertThat(write(TOO_EARLY)).isCompletedWithValue(TOO_EARLY);
 
         raised.completeExceptionally(new IllegalStateException());

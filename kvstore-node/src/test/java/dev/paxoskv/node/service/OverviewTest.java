@@ -39,7 +39,13 @@ class OverviewTest {
     private final LocalKeyValueService peerStore = new LocalKeyValueService();
     private final LocalClusterAdmin cluster = new LocalClusterAdmin(ownStore);
     private final Overview overview = new Overview(
-            new Access(ownStore, new Turns(ownStore, ReplicaOptions.defaults()), false), cluster, ownStore.watches());
+            new Access(
+                    ownStore,
+                    new Turns(ownStore, ReplicaOptions.defaults()),
+                    new Levels(CompletableFuture::completedFuture),
+                    false),
+            cluster,
+            ownStore.watches());
     private final Services peer = LocalServices.of(peerStore);
 
     @BeforeEach

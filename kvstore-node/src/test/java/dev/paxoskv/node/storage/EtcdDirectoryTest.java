@@ -44,7 +44,8 @@ class EtcdDirectoryTest {
         List<String> before = listing();
         String advice = "paxoskv snapshot restore etcd.db --data-dir " + directory.resolve("etcd-paxoskv") + " ";
 
-        assertThatThrownBy(() -> ENGINE.openUnloaded(data, StorageOptions.defaults())).hasMessageContaining(advice);
+        assertThatThrownBy(() -> ENGINE.openUnloaded(data, StorageOptions.defaults()))
+                .hasMessageContaining(advice);
         for (String command : List.of(
                 "log dump ",
                 "recover --data-dir ",
@@ -60,7 +61,10 @@ class EtcdDirectoryTest {
 
     private List<String> listing() throws IOException {
         try (Stream<Path> all = Files.walk(directory)) {
-            return all.map(path -> path + " " + path.toFile().length() + " " + path.toFile().lastModified()).sorted().toList();
+            return all.map(path -> path + " " + path.toFile().length() + " "
+                            + path.toFile().lastModified())
+                    .sorted()
+                    .toList();
         }
     }
 
@@ -71,13 +75,15 @@ class EtcdDirectoryTest {
         ENGINE.open(data, StorageOptions.defaults()).close();
         Files.createDirectories(data.resolve("member/wal"));
 
-        assertThatCode(() -> ENGINE.open(data, StorageOptions.defaults()).close()).doesNotThrowAnyException();
+        assertThatCode(() -> ENGINE.open(data, StorageOptions.defaults()).close())
+                .doesNotThrowAnyException();
     }
 
     @Test
     void aHiddenPartialCopyOfAMemberIsNoNewVolume() throws IOException {
         Files.createFile(directory.resolve(".paxoskv.mv.Ab3dE9"));
 
-        assertThatThrownBy(() -> ENGINE.open(directory, StorageOptions.defaults())).hasMessageContaining("is not empty");
+        assertThatThrownBy(() -> ENGINE.open(directory, StorageOptions.defaults()))
+                .hasMessageContaining("is not empty");
     }
 }

@@ -27,19 +27,22 @@ class LocalAuthorityTest {
             authority.issue(new Subject("zoë,O=admins", List.of(), 0, 1), files.resolve("user"), files.resolve("key"));
         }
         List<X509Certificate> trusted = Pem.certificates(files.resolve("ca"));
-        X509Certificate user = Credentials.read(files.resolve("user"), files.resolve("key")).certificate();
+        X509Certificate user =
+                Credentials.read(files.resolve("user"), files.resolve("key")).certificate();
 
         TlsContexts.trusting(trusted).checkClientTrusted(new X509Certificate[] {user}, "EC");
         assertThat(trusted.getFirst().getBasicConstraints()).isPositive();
         assertThat(user.getBasicConstraints()).isNegative();
         assertThat(user.getExtendedKeyUsage()).containsExactly(CLIENT);
         assertThat(user.getSubjectX500Principal().getName()).isEqualTo("CN=zoë\\,O\\=admins");
-        assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(files.resolve("key")))).isEqualTo("rw-------");
+        assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(files.resolve("key"))))
+                .isEqualTo("rw-------");
     }
 
     @Test
     void signsTheNamesOfANodeForACentury() throws Exception {
-        Credentials node = LocalAuthority.selfSigned(new Subject("n1", List.of("kv.example", "10.0.0.1", "::1"), -1, 36_500));
+        Credentials node =
+                LocalAuthority.selfSigned(new Subject("n1", List.of("kv.example", "10.0.0.1", "::1"), -1, 36_500));
         X509Certificate own = node.certificate();
 
         own.verify(own.getPublicKey());
@@ -48,6 +51,8 @@ class LocalAuthorityTest {
         assertThat(own.getExtendedKeyUsage()).containsExactly(SERVER, CLIENT);
         assertThat(own.getSubjectAlternativeNames())
                 .containsExactly(List.of(2, "kv.example"), List.of(7, "10.0.0.1"), List.of(7, "0:0:0:0:0:0:0:1"));
-        assertThat(Duration.between(own.getNotBefore().toInstant(), own.getNotAfter().toInstant())).hasDays(36_500);
+        assertThat(Duration.between(
+                        own.getNotBefore().toInstant(), own.getNotAfter().toInstant()))
+                .hasDays(36_500);
     }
 }

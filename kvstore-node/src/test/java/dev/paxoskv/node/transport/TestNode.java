@@ -84,8 +84,12 @@ final class TestNode implements AutoCloseable {
 
     private void listen(int port) {
         try {
-            server =
-                    new PeerServer(List.of(new Listener("127.0.0.1", port, Listener.Security.TLS)), endpoint, options.maxFrameBytes(), channels, FIRST_MESSAGE_BYTES);
+            server = new PeerServer(
+                    List.of(new Listener("127.0.0.1", port, Listener.Security.TLS)),
+                    endpoint,
+                    options.maxFrameBytes(),
+                    channels,
+                    FIRST_MESSAGE_BYTES);
             server.start();
         } catch (IOException e) {
             throw new IllegalStateException(e);

@@ -62,7 +62,8 @@ final class MembershipRules {
                             + " was removed, and its id cannot be used again: start the node with an empty data"
                             + " directory to get a new id");
         }
-        if (latest.member(member.id()).isPresent() || latest.ofDirectory(member.id()).isPresent()) {
+        if (latest.member(member.id()).isPresent()
+                || latest.ofDirectory(member.id()).isPresent()) {
             return new Rejected(Reason.ALREADY_MEMBER, "member " + member.id() + " is already in the cluster");
         }
         if (latest.named(member.name()).isPresent()) {
@@ -92,7 +93,8 @@ final class MembershipRules {
             return new Rejected(Reason.ALREADY_MEMBER, "data directory " + directory + " belongs to another member");
         }
         if (!reserved.peerAddress().equals(member.peerAddress())) {
-            return new Rejected(Reason.EPOCH_MOVED, "member " + member.id() + " has moved to " + reserved.peerAddress());
+            return new Rejected(
+                    Reason.EPOCH_MOVED, "member " + member.id() + " has moved to " + reserved.peerAddress());
         }
         return cannotUpdate(latest, member);
     }

@@ -9,7 +9,8 @@ public final class ClaimSeed implements LongFunction<String> {
 
     @Override
     public String apply(long seed) {
-        Violation violation = Simulation.runWithClaims(seed, Trace.COUNT).result().violation();
+        Violation violation =
+                Simulation.runWithClaims(seed, Trace.COUNT).result().violation();
         return violation == null ? "" : violation.oracle();
     }
 }

@@ -163,7 +163,8 @@ public final class Describe {
         return switch (change) {
             case Change.AddLearner(Member member) -> "add " + cast.name(member.id());
             case Change.Reserve reserve -> "reserve " + cast.name(reserve.id());
-            case Change.Claim(Member member, MemberId directory) -> "claim " + cast.name(member.id()) + " for " + directory;
+            case Change.Claim(Member member, MemberId directory) ->
+                "claim " + cast.name(member.id()) + " for " + directory;
             case Change.Promote(MemberId id) -> "promote " + cast.name(id);
             case Change.Remove(MemberId id) -> "remove " + cast.name(id);
             case Change.Update(Member member) -> "update " + cast.name(member.id());

@@ -56,14 +56,16 @@ class SimulationTest {
     @Test
     void oneDirectoryClaimsAReservedMember() {
         Map<Newcomers.Event, Integer> events = new TreeMap<>();
-        long[] seeds = Seeds.of("simulation.claims", Tier.size(CLAIM_SEEDS, 40), 40).toArray();
+        long[] seeds =
+                Seeds.of("simulation.claims", Tier.size(CLAIM_SEEDS, 40), 40).toArray();
         for (long seed : seeds) {
             int keptLines = TRACE ? Integer.MAX_VALUE : replays(seed) ? 0 : Trace.COUNT;
             Simulation.WithClaims run = Simulation.runWithClaims(seed, keptLines);
             run.result().lines().forEach(System.out::println);
             assertThat(run.result().violation()).as("seed %d with claims", seed).isNull();
             if (replays(seed)) {
-                assertThat(Simulation.runWithClaims(seed, 0).result().hash()).isEqualTo(run.result().hash());
+                assertThat(Simulation.runWithClaims(seed, 0).result().hash())
+                        .isEqualTo(run.result().hash());
             }
             run.events().forEach((event, count) -> events.merge(event, count, Integer::sum));
         }

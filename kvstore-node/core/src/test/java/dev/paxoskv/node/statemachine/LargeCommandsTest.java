@@ -45,7 +45,9 @@ class LargeCommandsTest {
 
         PutReply reply = machine.apply(new Put(KEY, new byte[0], 0, true, true, false), PutReply.class);
 
-        assertThat(reply.previous()).extracting(previous -> previous.value().length).isEqualTo(RequestSize.MOST.bytes() - 1);
+        assertThat(reply.previous())
+                .extracting(previous -> previous.value().length)
+                .isEqualTo(RequestSize.MOST.bytes() - 1);
     }
 
     @Test
@@ -55,7 +57,8 @@ class LargeCommandsTest {
         for (int round = 0; round < 5000; round++) {
             Txn txn = new Txn(List.of(), branch(random, 7), List.of());
             boolean duplicate = hasDuplicate(txn.success());
-            assertThat(OperationValidator.check(txn, Limits.DEFAULT)).isEqualTo(duplicate ? ErrorCode.DUPLICATE_KEY : null);
+            assertThat(OperationValidator.check(txn, Limits.DEFAULT))
+                    .isEqualTo(duplicate ? ErrorCode.DUPLICATE_KEY : null);
             valid += duplicate ? 0 : 1;
         }
         assertThat(valid).isBetween(500, 4500);
@@ -65,19 +68,22 @@ class LargeCommandsTest {
         List<TxnOperation> branch = new ArrayList<>();
         while (branch.size() < size) {
             byte[] key = {(byte) random.nextInt(2, 40)};
-            branch.add(switch (random.nextInt(6)) {
-                case 0 -> new Txn(List.of(), branch(random, size / 3), branch(random, size / 3));
-                case 1, 2 -> Put.of(key, KEY);
-                default -> new DeleteRange(key, new byte[] {(byte) (key[0] + random.nextInt(-2, 12))}, false);
-            });
+            branch.add(
+                    switch (random.nextInt(6)) {
+                        case 0 -> new Txn(List.of(), branch(random, size / 3), branch(random, size / 3));
+                        case 1, 2 -> Put.of(key, KEY);
+                        default -> new DeleteRange(key, new byte[] {(byte) (key[0] + random.nextInt(-2, 12))}, false);
+                    });
         }
         return branch;
     }
 
     private static boolean hasDuplicate(List<TxnOperation> branch) {
-        return IntStream.range(0, branch.size()).anyMatch(i ->
-                (branch.get(i) instanceof Txn txn && (hasDuplicate(txn.success()) || hasDuplicate(txn.failure())))
-                        || IntStream.range(0, branch.size()).anyMatch(j -> i != j && changesPut(branch.get(i), branch.get(j))));
+        return IntStream.range(0, branch.size())
+                .anyMatch(i -> (branch.get(i) instanceof Txn txn
+                                && (hasDuplicate(txn.success()) || hasDuplicate(txn.failure())))
+                        || IntStream.range(0, branch.size())
+                                .anyMatch(j -> i != j && changesPut(branch.get(i), branch.get(j))));
     }
 
     private static boolean changesPut(TxnOperation first, TxnOperation second) {
@@ -101,7 +107,9 @@ class LargeCommandsTest {
     }
 
     private static Txn puts(int count) {
-        List<TxnOperation> puts = IntStream.range(0, count).<TxnOperation>mapToObj(i -> Put.of(Machine.bytes("k" + i), KEY)).toList();
+        List<TxnOperation> puts = IntStream.range(0, count)
+                .<TxnOperation>mapToObj(i -> Put.of(Machine.bytes("k" + i), KEY))
+                .toList();
         return new Txn(List.of(), puts, puts);
     }
 }

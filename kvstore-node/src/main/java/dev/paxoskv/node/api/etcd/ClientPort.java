@@ -40,7 +40,8 @@ record ClientPort(Listener listener, Server server) {
                 .directExecutor()
                 .maxInboundMetadataSize(HttpPort.MAX_HEADER_BYTES)
                 .maxConcurrentCallsPerConnection(http.limits().streams())
-                .maxRstFramesPerWindow(limits.resets(), (int) limits.resetWindow().toSeconds())
+                .maxRstFramesPerWindow(
+                        limits.resets(), (int) limits.resetWindow().toSeconds())
                 .permitKeepAliveTime(KEEPALIVE_SECONDS, TimeUnit.SECONDS)
                 .permitKeepAliveWithoutCalls(true);
     }
@@ -54,8 +55,8 @@ record ClientPort(Listener listener, Server server) {
     void open(String kind) throws IOException {
         String failure = "cannot listen for " + kind + " on " + listener + ": ";
         if (listener.address() instanceof InetSocketAddress address && address.isUnresolved()) {
-            throw new IOException(
-                    failure + "there is no such host; configure an address of this machine, or 0.0.0.0 for all of them");
+            throw new IOException(failure
+                    + "there is no such host; configure an address of this machine, or 0.0.0.0 for all of them");
         }
         try {
             server.start();
@@ -66,7 +67,8 @@ record ClientPort(Listener listener, Server server) {
                     e);
         }
         if (listener.port() == 0) {
-            Logger.getLogger(ClientPort.class).infof("the %s port on %s is %d", kind, listener.host(), server.getPort());
+            Logger.getLogger(ClientPort.class)
+                    .infof("the %s port on %s is %d", kind, listener.host(), server.getPort());
         }
     }
 }

@@ -69,7 +69,8 @@ public final class EtcdServer {
      * @param metrics only for metrics and probes
      * @param serveRest whether the sockets for clients serve REST too
      */
-    public record Ports(List<Listener> clients, List<Listener> httpClients, List<Listener> metrics, boolean serveRest) {}
+    public record Ports(
+            List<Listener> clients, List<Listener> httpClients, List<Listener> metrics, boolean serveRest) {}
 
     private final Services services;
     private final RequestMetrics metrics;
@@ -274,7 +275,10 @@ public final class EtcdServer {
                             .toList(),
                     ports.serveRest() ? new RestRelay(its.tls, limits.memory().requests()) : null,
                     probes,
-                    new HttpLimits(budgets, limits.callsOfConnection(), its.services.largestRequest().jsonBytes()));
+                    new HttpLimits(
+                            budgets,
+                            limits.callsOfConnection(),
+                            its.services.largestRequest().jsonBytes()));
             served = new Served(
                     services.stream()
                             .map(service -> CountedCalls.of(MalformedMessages.rejectedBy(service), calls))
@@ -303,7 +307,8 @@ public final class EtcdServer {
                     MemoryLimits.ARRIVAL,
                     new UnreadAnswers(METRICS_BYTES, System::nanoTime),
                     0);
-            return new HttpLimits(new PortBudgets(METRICS_CONNECTIONS, METRICS_CONNECTIONS, 0, memory), METRICS_STREAMS, 0);
+            return new HttpLimits(
+                    new PortBudgets(METRICS_CONNECTIONS, METRICS_CONNECTIONS, 0, memory), METRICS_STREAMS, 0);
         }
 
         void drain() {

@@ -1,7 +1,6 @@
 package dev.paxoskv.node.api.etcd;
 
 import dev.paxoskv.node.paxos.model.Member;
-import java.net.URI;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -16,7 +15,9 @@ final class MemberUrls {
 
     /** Returns what a member advertises, or else the URL of its gRPC address; none if it has not started. */
     static List<String> forClients(String scheme, Member member) {
-        return member.isStarted() && member.clientUrls().isEmpty() ? List.of(of(scheme, member.grpcAddress())) : member.clientUrls();
+        return member.isStarted() && member.clientUrls().isEmpty()
+                ? List.of(of(scheme, member.grpcAddress()))
+                : member.clientUrls();
     }
 
     static String of(String scheme, String address) {

@@ -47,8 +47,7 @@ public record KnownHosts(Set<String> names, Predicate<String> certified) {
     }
 
     private static boolean isSafe(String name) {
-        return !name.contains(".")
-                || PRIVATE_DOMAINS.stream().anyMatch(name::endsWith);
+        return !name.contains(".") || PRIVATE_DOMAINS.stream().anyMatch(name::endsWith);
     }
 
     private boolean isInKnownDomain(String name) {

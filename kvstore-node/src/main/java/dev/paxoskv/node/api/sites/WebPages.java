@@ -56,6 +56,8 @@ public final class WebPages {
     private static boolean isFromThisPort(HttpRequest request) {
         String origin = request.headers().get(HttpHeaderNames.ORIGIN, "");
         String host = request.headers().get(HttpHeaderNames.HOST, "");
-        return host.matches(".+:\\d+") && origin.matches("https?://.+") && Hosts.sameAddress(origin.substring(origin.indexOf("://") + 3), host);
+        return host.matches(".+:\\d+")
+                && origin.matches("https?://.+")
+                && Hosts.sameAddress(origin.substring(origin.indexOf("://") + 3), host);
     }
 }

@@ -247,7 +247,7 @@ final class RestSource implements ArchiveSource, AutoCloseable {
                 if (LogPage.decode(status).cluster() == cluster && info.configEpoch() > newestEpoch) {
                     newest = info.members().stream()
                             .filter(member -> !member.httpAddress().isEmpty())
-.map(member -> options.member(member.httpAddress()))
+                            .map(member -> options.member(member.httpAddress()))
                             .toList();
                     newestEpoch = info.configEpoch();
                 }

@@ -18,7 +18,8 @@ import java.util.Set;
 /** Sends the transactions of a long job, and tells the user while it waits for the cluster. */
 public final class BulkWrites {
     private static final Duration PATIENCE = Duration.ofMinutes(2);
-    private static final Set<String> TOO_LARGE = Set.of("too_large", "value_too_large", "request_too_large", "too_many_operations");
+    private static final Set<String> TOO_LARGE =
+            Set.of("too_large", "value_too_large", "request_too_large", "too_many_operations");
 
     private BulkWrites() {}
 
@@ -32,7 +33,8 @@ public final class BulkWrites {
         return send(client, console, transaction, TOO_LARGE);
     }
 
-    private static Optional<TxnResult> send(RestClient client, Console console, TxnBody transaction, Set<String> expected) {
+    private static Optional<TxnResult> send(
+            RestClient client, Console console, TxnBody transaction, Set<String> expected) {
         Call call = Call.write("POST", RestPaths.TXN).json(transaction).repeatable();
         Waiting waiting = new Waiting(console, PATIENCE);
         while (true) {
@@ -48,8 +50,8 @@ public final class BulkWrites {
             }
             Problem problem = Problem.of(answer);
             if (expected.contains(problem.code())) {
- return Optional.empty();
- }
+                return Optional.empty();
+            }
             pauseOrFail(waiting, problem.isPassing(), problem.asException(true));
         }
     }

@@ -36,8 +36,7 @@ public final class DefaultScheme {
         List<URI> open =
                 plain.stream().filter(each -> !endpoints.contains(each)).toList();
         if (tls.isOnlyFromVariables(settings)
-                && open.stream()
-                        .allMatch(each -> Hosts.isLoopback(Endpoints.host(each)))
+                && open.stream().allMatch(each -> Hosts.isLoopback(Endpoints.host(each)))
                 && open.stream().anyMatch(DefaultScheme::lacksTls)) {
             settings.warn(list
                     + " has no TLS, so PAXOSKV_CACERT and PAXOSKV_CERT are ignored; write http:// before the address");

@@ -30,7 +30,9 @@ final class ClusterFlags {
 
         Map<String, List<String>> members = members(flags);
         List<String> listed = members.getOrDefault(name, List.of());
-        List<String> advertised = flags.list(ADVERTISED).stream().map(url -> address(url, ADVERTISED)).toList();
+        List<String> advertised = flags.list(ADVERTISED).stream()
+                .map(url -> address(url, ADVERTISED))
+                .toList();
         // the other members know only the list, so its order decides
         Optional<String> first = listed.stream()
                 .filter(address -> advertised.isEmpty() || advertised.contains(address))

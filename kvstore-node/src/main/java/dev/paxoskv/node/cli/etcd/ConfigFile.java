@@ -72,7 +72,9 @@ final class ConfigFile {
 
     /** Go's parser accepts tabs in JSON and after the indentation of YAML, but this one does not. */
     private static String withoutTabs(String text) {
-        return text.stripLeading().startsWith("{") ? text.replace('\t', ' ') : text.replaceAll("(?<=\\S) *\\t[ \\t]*", " ");
+        return text.stripLeading().startsWith("{")
+                ? text.replace('\t', ' ')
+                : text.replaceAll("(?<=\\S) *\\t[ \\t]*", " ");
     }
 
     private void readSection(String section, Node node) {

@@ -74,10 +74,13 @@ public final class EtcdCommand implements Callable<Integer> {
     }
 
     private int run(FlagValues flags, boolean onlyPrints) {
-        SmallRyeConfig ordinary = ConfigUtils.configBuilder().addDefaultSources().build();
-        Map<String, String> settings = Translation.of(flags, name -> ordinary.getOptionalValue(name, String.class), this::warn);
+        SmallRyeConfig ordinary =
+                ConfigUtils.configBuilder().addDefaultSources().build();
+        Map<String, String> settings =
+                Translation.of(flags, name -> ordinary.getOptionalValue(name, String.class), this::warn);
         if (onlyPrints) {
-            settings.forEach((name, value) -> console.out().println(name + "=" + value.replace("\\", "\\\\").replace("\n", "\\n")));
+            settings.forEach((name, value) -> console.out()
+                    .println(name + "=" + value.replace("\\", "\\\\").replace("\n", "\\n")));
             return ExitCode.OK;
         }
         settings.forEach(System::setProperty);

@@ -8,7 +8,6 @@ import static dev.paxoskv.node.cli.etcd.Flag.Treatment.REJECTED;
 import dev.paxoskv.client.internal.input.Spelling;
 import dev.paxoskv.node.cli.etcd.Flag.Row;
 import dev.paxoskv.node.cli.etcd.Flag.Treatment;
-import dev.paxoskv.node.cli.etcd.Flag.Type;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -36,7 +35,10 @@ final class FlagTable {
             row(MAPPED, "initial-cluster-state", "`existing` sets `cluster.mode` to `join`"),
             row(MAPPED, "strict-reconfig-check=true", "sets `cluster.strict-reconfig-check`; default `true`"),
             row(MAPPED, "heartbeat-interval=100 election-timeout=1000", "set `protocol.*`, in steps of 20 ms"),
-            row(MAPPED, "auto-compaction-mode auto-compaction-retention", "set `compaction.*`; by default, only clients compact"),
+            row(
+                    MAPPED,
+                    "auto-compaction-mode auto-compaction-retention",
+                    "set `compaction.*`; by default, only clients compact"),
             row(MAPPED, "quota-backend-bytes=0", "sets `storage.data-quota`; by default, the volume is the limit"),
             row(COPIED, "max-txn-ops=0", "max-txn-ops"),
             row(COPIED, "max-request-bytes=0", "max-request-bytes"),
@@ -44,42 +46,71 @@ final class FlagTable {
             row(COPIED, "watch-progress-notify-interval=0s", "watch.progress-interval"),
             row(MAPPED, "log-level", "sets the log level"),
             row(REJECTED, "force-new-cluster=false", "use `paxoskv recover` on the stopped node"),
-            row(REJECTED, "discovery discovery-endpoints discovery-srv discovery-srv-name discovery-token", "list the members in `--initial-cluster`"),
+            row(
+                    REJECTED,
+                    "discovery discovery-endpoints discovery-srv discovery-srv-name discovery-token",
+                    "list the members in `--initial-cluster`"),
             row(REJECTED, "proxy=off", "PaxosKV has no proxy mode"),
             row(IGNORED, "initial-cluster-token", "each new cluster gets a random id"),
             row(IGNORED, "wal-dir", "the write-ahead log is in the data directory"),
             row(IGNORED, "unsafe-no-fsync=false", "each write is synced"),
             row(IGNORED, "snapshot-count max-snapshots max-wals", "checkpoints follow `storage.checkpoint-bytes`"),
-            row(IGNORED, "backend-batch-interval backend-batch-limit backend-bbolt-freelist-type memory-mlock=false"
-                    + " bootstrap-defrag-threshold-megabytes compaction-batch-limit compaction-sleep-interval",
+            row(
+                    IGNORED,
+                    "backend-batch-interval backend-batch-limit backend-bbolt-freelist-type memory-mlock=false"
+                            + " bootstrap-defrag-threshold-megabytes compaction-batch-limit compaction-sleep-interval",
                     "PaxosKV has another storage engine"),
-            row(IGNORED, "pre-vote=true initial-election-tick-advance=true raft-read-timeout raft-write-timeout"
-                    + " max-learners downgrade-check-time", "PaxosKV has another protocol between members"),
-            row(IGNORED, "corrupt-check-time compact-hash-check-time experimental-compact-hash-check-enabled=false"
-                    + " experimental-initial-corrupt-check=false", "the checks for corruption are always on"),
-            row(IGNORED, "feature-gates experimental-enable-lease-checkpoint=false"
-                    + " experimental-enable-lease-checkpoint-persist=false"
-                    + " experimental-stop-grpc-service-on-defrag=false"
-                    + " experimental-txn-mode-write-with-shared-buffer=true", "PaxosKV has no feature gates"),
-            row(IGNORED, "grpc-keepalive-min-time grpc-keepalive-interval grpc-keepalive-timeout"
-                    + " max-concurrent-streams socket-reuse-address=false socket-reuse-port=false",
+            row(
+                    IGNORED,
+                    "pre-vote=true initial-election-tick-advance=true raft-read-timeout raft-write-timeout"
+                            + " max-learners downgrade-check-time",
+                    "PaxosKV has another protocol between members"),
+            row(
+                    IGNORED,
+                    "corrupt-check-time compact-hash-check-time experimental-compact-hash-check-enabled=false"
+                            + " experimental-initial-corrupt-check=false",
+                    "the checks for corruption are always on"),
+            row(
+                    IGNORED,
+                    "feature-gates experimental-enable-lease-checkpoint=false"
+                            + " experimental-enable-lease-checkpoint-persist=false"
+                            + " experimental-stop-grpc-service-on-defrag=false"
+                            + " experimental-txn-mode-write-with-shared-buffer=true",
+                    "PaxosKV has no feature gates"),
+            row(
+                    IGNORED,
+                    "grpc-keepalive-min-time grpc-keepalive-interval grpc-keepalive-timeout"
+                            + " max-concurrent-streams socket-reuse-address=false socket-reuse-port=false",
                     "connections have fixed options"),
             row(IGNORED, "enable-grpc-gateway=true", "the gateway is always on, with the permissions of gRPC"),
-            row(IGNORED, "logger log-format log-outputs enable-log-rotation=false log-rotation-config-json"
-                    + " warning-apply-duration warning-unary-request-duration",
+            row(
+                    IGNORED,
+                    "logger log-format log-outputs enable-log-rotation=false log-rotation-config-json"
+                            + " warning-apply-duration warning-unary-request-duration",
                     "the log is text on standard output; configure it with `QUARKUS_LOG_*`"),
             row(IGNORED, "metrics=basic", "there is one set of metrics"),
-            row(IGNORED, "enable-pprof=false enable-distributed-tracing=false distributed-tracing-address"
-                    + " distributed-tracing-instance-id distributed-tracing-sampling-rate"
-                    + " distributed-tracing-service-name", "PaxosKV has neither pprof nor tracing"),
-            row(IGNORED, "discovery-dial-timeout discovery-request-timeout discovery-keepalive-time"
-                    + " discovery-keepalive-timeout discovery-fallback discovery-proxy", "PaxosKV has no discovery"),
-            row(IGNORED, "enable-v2=false experimental-enable-v2v3 v2-deprecation proxy-dial-timeout"
-                    + " proxy-failure-wait proxy-read-timeout proxy-refresh-interval proxy-write-timeout",
+            row(
+                    IGNORED,
+                    "enable-pprof=false enable-distributed-tracing=false distributed-tracing-address"
+                            + " distributed-tracing-instance-id distributed-tracing-sampling-rate"
+                            + " distributed-tracing-service-name",
+                    "PaxosKV has neither pprof nor tracing"),
+            row(
+                    IGNORED,
+                    "discovery-dial-timeout discovery-request-timeout discovery-keepalive-time"
+                            + " discovery-keepalive-timeout discovery-fallback discovery-proxy",
+                    "PaxosKV has no discovery"),
+            row(
+                    IGNORED,
+                    "enable-v2=false experimental-enable-v2v3 v2-deprecation proxy-dial-timeout"
+                            + " proxy-failure-wait proxy-read-timeout proxy-refresh-interval proxy-write-timeout",
                     "PaxosKV serves only version 3 of the API"),
-            row(IGNORED, "cluster-active-size=? cluster-remove-delay=? cluster-sync-interval=? config=? force=?"
-+ " max-result-buffer=? max-retry-attempts=? peer-heartbeat-interval=?"
-+ " peer-election-timeout=? retry-interval=? snapshot=? v=? vv=?", "obsolete in etcd too"));
+            row(
+                    IGNORED,
+                    "cluster-active-size=? cluster-remove-delay=? cluster-sync-interval=? config=? force=?"
+                            + " max-result-buffer=? max-retry-attempts=? peer-heartbeat-interval=?"
+                            + " peer-election-timeout=? retry-interval=? snapshot=? v=? vv=?",
+                    "obsolete in etcd too"));
 
     /** None of these is ever ignored. */
     static final List<Row> SECURITY = List.of(
@@ -99,7 +130,9 @@ final class FlagTable {
             row(COPIED, "peer-cert-allowed-cn", "peer-tls.allowed-names"),
             row(COPIED, "peer-cert-allowed-hostname", "peer-tls.allowed-hosts"),
             row(MAPPED, "peer-auto-tls=false", "sets `peer-tls.self-signed`, unless there is a certificate"),
-            row(MAPPED, "peer-skip-client-san-verification=false",
+            row(
+                    MAPPED,
+                    "peer-skip-client-san-verification=false",
                     "with either value, a certificate must name the member's advertised host, not its source address"),
             row(MAPPED, "self-signed-cert-validity=1", "sets `tls.self-signed-validity`"),
             row(COPIED, "cipher-suites", "tls.cipher-suites"),
@@ -111,9 +144,14 @@ final class FlagTable {
             row(REJECTED, "bcrypt-cost=10", "passwords are hashed with PBKDF2 at a fixed cost"),
             row(REJECTED, "cors=*", "a node accepts no requests from web pages of other origins"),
             row(REJECTED, "client-cert-file client-key-file", "a node is never a client of its own ports"),
-            row(REJECTED, "peer-client-cert-file peer-client-key-file", "use one peer certificate with the usages serverAuth and clientAuth"),
-            row(REJECTED, "discovery-cacert discovery-cert discovery-key discovery-user discovery-password"
-                    + " discovery-insecure-transport=true discovery-insecure-skip-tls-verify=false",
+            row(
+                    REJECTED,
+                    "peer-client-cert-file peer-client-key-file",
+                    "use one peer certificate with the usages serverAuth and clientAuth"),
+            row(
+                    REJECTED,
+                    "discovery-cacert discovery-cert discovery-key discovery-user discovery-password"
+                            + " discovery-insecure-transport=true discovery-insecure-skip-tls-verify=false",
                     "PaxosKV has no discovery"));
 
     private static final Map<String, Flag> BY_NAME = Stream.concat(GENERAL.stream(), SECURITY.stream())
@@ -146,12 +184,12 @@ final class FlagTable {
                 .toList());
     }
 
-    private static Type typeOf(String neutral) {
+    private static Flag.Type typeOf(String neutral) {
         return switch (neutral) {
-            case "true", "false" -> Type.BOOLEAN;
-            case "?" -> Type.OPTIONAL_TEXT;
-            case "0s" -> Type.DURATION;
-            default -> neutral.matches("\\d+") ? Type.NUMBER : Type.TEXT;
+            case "true", "false" -> Flag.Type.BOOLEAN;
+            case "?" -> Flag.Type.OPTIONAL_TEXT;
+            case "0s" -> Flag.Type.DURATION;
+            default -> neutral.matches("\\d+") ? Flag.Type.NUMBER : Flag.Type.TEXT;
         };
     }
 }

@@ -52,7 +52,8 @@ final class FlagValues {
                     ? new BigDecimal(value).longValueExact()
                     : Long.decode(value.replace("_", ""));
         } catch (NumberFormatException | ArithmeticException invalid) {
-            throw new IllegalArgumentException("expected a whole number without a unit, got \"" + value + "\"", invalid);
+            throw new IllegalArgumentException(
+                    "expected a whole number without a unit, got \"" + value + "\"", invalid);
         }
     }
 
@@ -80,7 +81,10 @@ final class FlagValues {
 
     /** Returns the elements of a list with commas. */
     List<String> list(String name) {
-        return Stream.of(text(name).split(",")).map(String::strip).filter(each -> !each.isEmpty()).toList();
+        return Stream.of(text(name).split(","))
+                .map(String::strip)
+                .filter(each -> !each.isEmpty())
+                .toList();
     }
 
     private static Flag flag(String name) {

@@ -65,7 +65,8 @@ final class Invocation {
 
     /** Returns the flags together with the variables, or the content of the file that replaces both. Call it once. */
     FlagValues values(Map<String, String> environment, Consumer<String> warnings) {
-        String file = flags.given(FILE).orElse(environment.getOrDefault(PREFIX + "CONFIG_FILE", "").strip());
+        String file = flags.given(FILE)
+                .orElse(environment.getOrDefault(PREFIX + "CONFIG_FILE", "").strip());
         new TreeMap<>(environment).forEach((variable, value) -> {
             if (variable.startsWith(PREFIX) && !value.isBlank()) {
                 addVariable(variable, value, !file.isEmpty(), warnings);
@@ -76,13 +77,15 @@ final class Invocation {
         }
         FlagValues inFile = ConfigFile.read(Path.of(file), warnings);
         flags.active().stream()
-                .filter(flag -> !flag.name().equals(FILE) && !flags.text(flag.name()).equals(inFile.text(flag.name())))
+                .filter(flag ->
+                        !flag.name().equals(FILE) && !flags.text(flag.name()).equals(inFile.text(flag.name())))
                 .forEach(flag -> reportReplaced(flag, file, warnings));
         return inFile;
     }
 
     private void addVariable(String variable, String value, boolean hasFile, Consumer<String> warnings) {
-        String name = variable.substring(PREFIX.length()).toLowerCase(Locale.ROOT).replace('_', '-');
+        String name =
+                variable.substring(PREFIX.length()).toLowerCase(Locale.ROOT).replace('_', '-');
         Optional<Flag> flag = FlagTable.find(name);
         if (flag.isEmpty()) {
             warnings.accept(variable + " names no flag, and is ignored" + FlagTable.suggestion(name));

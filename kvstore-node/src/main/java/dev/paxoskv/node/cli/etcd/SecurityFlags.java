@@ -32,7 +32,13 @@ final class SecurityFlags {
     private static void clients(FlagValues flags, Settings settings) {
         require(flags, "key-file", "cert-file");
         require(flags, "cert-file", "key-file");
-        require(flags, "trusted-ca-file", "client-cert-auth", "client-crl-file", "client-cert-allowed-cn", "client-cert-allowed-hostname");
+        require(
+                flags,
+                "trusted-ca-file",
+                "client-cert-auth",
+                "client-crl-file",
+                "client-cert-allowed-cn",
+                "client-cert-allowed-hostname");
         if (!flags.isActive("auto-tls")) {
             require(flags, "cert-file", "trusted-ca-file");
         } else if (!flags.isActive("cert-file")) {
@@ -56,13 +62,21 @@ final class SecurityFlags {
     private static void peers(FlagValues flags, Settings settings) {
         require(flags, "peer-key-file", "peer-cert-file");
         require(flags, "peer-cert-file", "peer-key-file", "peer-trusted-ca-file");
-        require(flags, "peer-trusted-ca-file", "peer-cert-file", "peer-client-cert-auth", "peer-crl-file", "peer-cert-allowed-cn", "peer-cert-allowed-hostname");
+        require(
+                flags,
+                "peer-trusted-ca-file",
+                "peer-cert-file",
+                "peer-client-cert-auth",
+                "peer-crl-file",
+                "peer-cert-allowed-cn",
+                "peer-cert-allowed-hostname");
         if (!flags.isActive("peer-cert-file") && !flags.isActive("peer-auto-tls")) {
             if (hasTls(flags, "listen-peer-urls", "initial-advertise-peer-urls", "initial-cluster")) {
                 throw new ConfigException("peer URLs with https need --peer-cert-file or --peer-auto-tls");
             }
             settings.set("peer-tls.enabled", false);
-        } else if (!hasTls(flags, "listen-peer-urls") || flags.text("listen-peer-urls").contains("http://")) {
+        } else if (!hasTls(flags, "listen-peer-urls")
+                || flags.text("listen-peer-urls").contains("http://")) {
             throw new ConfigException("--peer-cert-file and --peer-auto-tls need https in all --listen-peer-urls");
         } else if (!flags.isActive("peer-cert-file")) {
             settings.set("peer-tls.self-signed", true);
@@ -99,7 +113,9 @@ final class SecurityFlags {
     }
 
     private static boolean hasTls(FlagValues flags, String... lists) {
-        return Stream.of(lists).map(flags::text).anyMatch(urls -> urls.contains("https://") || urls.contains("unixs://"));
+        return Stream.of(lists)
+                .map(flags::text)
+                .anyMatch(urls -> urls.contains("https://") || urls.contains("unixs://"));
     }
 
     private static void require(FlagValues flags, String needed, String... dependents) {

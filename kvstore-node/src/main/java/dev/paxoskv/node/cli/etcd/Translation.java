@@ -53,7 +53,8 @@ final class Translation {
         }
         long ticks = Math.max(1, heartbeat / TICK_MILLIS);
         long rounds = Math.max(FEWEST_ROUNDS, Math.ceilDiv(election, ticks * TICK_MILLIS));
-        if (flags.given("heartbeat-interval").isEmpty() && flags.given("election-timeout").isEmpty()) {
+        if (flags.given("heartbeat-interval").isEmpty()
+                && flags.given("election-timeout").isEmpty()) {
             settings.setDefault("protocol.missed-rounds", rounds);
         } else {
             settings.set("protocol.tick", TICK_MILLIS + "ms");

@@ -108,7 +108,9 @@ final class ImportBatches implements AutoCloseable {
     private Optional<TxnResult> send(List<ImportEntry> entries) {
         sent = true;
         try {
-            return entries.size() == 1 ? Optional.of(BulkWrites.commit(client, console, transaction(entries))) : BulkWrites.commitIfAdmitted(client, console, transaction(entries));
+            return entries.size() == 1
+                    ? Optional.of(BulkWrites.commit(client, console, transaction(entries)))
+                    : BulkWrites.commitIfAdmitted(client, console, transaction(entries));
         } catch (CommandFailure failure) {
             throw resumable(failure);
         }

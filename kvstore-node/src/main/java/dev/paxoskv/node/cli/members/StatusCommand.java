@@ -112,8 +112,8 @@ public final class StatusCommand extends ClientCommand {
         for (EndpointStatus answer : answers) {
             for (MemberInfo member : answer.info().members()) {
                 if (!member.httpAddress().isEmpty()) { // it has started
-addresses.add(endpoints.member(member.httpAddress()));
-}
+                    addresses.add(endpoints.member(member.httpAddress()));
+                }
             }
         }
         if (addresses.isEmpty()) {

@@ -60,7 +60,8 @@ final class LocalHints {
 
     /** Returns the command that stops the cluster in this directory. */
     static String stopCommand(Path data) {
-        return (NodeJvm.isWithoutScripts() ? program() + " local --stop" : "deploy/local/down") + " --data " + quoted(data);
+        return (NodeJvm.isWithoutScripts() ? program() + " local --stop" : "deploy/local/down") + " --data "
+                + quoted(data);
     }
 
     private static String program() {

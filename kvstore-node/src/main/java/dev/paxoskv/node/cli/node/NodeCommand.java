@@ -204,7 +204,10 @@ public final class NodeCommand implements Callable<Integer> {
             EtcdDirectory.reject(
                     directory,
                     new EtcdDirectory.Successor(
-                            config.name(), own.peer().toString(), own.http().toString(), own.grpc().toString()));
+                            config.name(),
+                            own.peer().toString(),
+                            own.http().toString(),
+                            own.grpc().toString()));
         } catch (StorageException ofEtcd) {
             throw new CommandFailure(ExitCode.ERROR, "cannot start the node: " + ofEtcd.getMessage());
         }
@@ -275,7 +278,9 @@ public final class NodeCommand implements Callable<Integer> {
         Optional<Listener> http = config.binds().http();
         System.setProperty(LocalPort.PROPERTY, Boolean.toString(http.isEmpty()));
         System.setProperty("quarkus.http.host", http.map(Listener::host).orElse("127.0.0.1"));
-        System.setProperty("quarkus.http.port", Integer.toString(config.topology().self().http().port()));
+        System.setProperty(
+                "quarkus.http.port",
+                Integer.toString(config.topology().self().http().port()));
         RequestSize largest = config.replica().largestRequest();
         System.setProperty("quarkus.grpc.server.max-inbound-message-size", Integer.toString(largest.messageBytes()));
         if (largest.jsonBytes() > QUARKUS_BODY_BYTES) {

@@ -1,8 +1,8 @@
 package dev.paxoskv.node.cli.node;
 
-import dev.paxoskv.node.memory.Build;
 import dev.paxoskv.node.cli.common.CommandFailure;
 import dev.paxoskv.node.cli.common.ExitCode;
+import dev.paxoskv.node.memory.Build;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;

@@ -52,7 +52,10 @@ final class TlsFlags {
     @Option(names = "--peer-tls-key", paramLabel = "FILE", description = "The private key of that certificate (PEM).")
     private @Nullable String peerKey;
 
-    @Option(names = "--peer-tls-ca", paramLabel = "FILE", description = "The CA certificates that verify such certificates (PEM).")
+    @Option(
+            names = "--peer-tls-ca",
+            paramLabel = "FILE",
+            description = "The CA certificates that verify such certificates (PEM).")
     private @Nullable String peerCa;
 
     /** The settings by name; null for those that were not given. */

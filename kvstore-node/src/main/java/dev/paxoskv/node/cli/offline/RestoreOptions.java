@@ -90,7 +90,9 @@ public final class RestoreOptions {
 
             @Override
             public void readEtcd(EtcdSnapshot snapshot) throws IOException {
-                report(console, Restore.fromEtcd(snapshot, founding.engine(), directory, only, cluster, founding.bumpOfEtcd()));
+                report(
+                        console,
+                        Restore.fromEtcd(snapshot, founding.engine(), directory, only, cluster, founding.bumpOfEtcd()));
             }
         };
         try {
@@ -104,7 +106,8 @@ public final class RestoreOptions {
 
     private boolean isUnusedAndWritable() {
         try (Stream<Path> files = Files.list(directory)) {
-            return Files.isWritable(directory) && files.allMatch(file -> NewVolume.mayContain(String.valueOf(file.getFileName())));
+            return Files.isWritable(directory)
+                    && files.allMatch(file -> NewVolume.mayContain(String.valueOf(file.getFileName())));
         } catch (NoSuchFileException _) {
             Path above = directory.toAbsolutePath();
             while (above != null && !Files.exists(above)) {

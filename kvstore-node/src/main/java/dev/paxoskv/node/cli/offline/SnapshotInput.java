@@ -102,16 +102,19 @@ final class SnapshotInput {
     EtcdSnapshot etcd(WorkDirectory work, Console console) throws IOException {
         Optional<Path> direct = file.path().filter(path -> plain && Files.isRegularFile(path));
         try {
-            EtcdSnapshot etcd = direct.isPresent() ? EtcdSnapshot.open(direct.get()) : EtcdSnapshot.copyOf(content, work.path());
+            EtcdSnapshot etcd =
+                    direct.isPresent() ? EtcdSnapshot.open(direct.get()) : EtcdSnapshot.copyOf(content, work.path());
             if (etcd.lacksChecksum()) {
-                console.err().println("warning: " + file + " is the database of a member of etcd, which can lack writes"
-                        + " that are only in its write-ahead log; prefer 'etcdctl snapshot save'");
+                console.err()
+                        .println("warning: " + file + " is the database of a member of etcd, which can lack writes"
+                                + " that are only in its write-ahead log; prefer 'etcdctl snapshot save'");
             }
             return etcd;
         } catch (UncheckedIOException e) {
             throw new CommandFailure(
                     ExitCode.ERROR,
-                    "cannot copy " + file + " to " + work.path() + ": " + Causes.of(Objects.requireNonNull(e.getCause()))
+                    "cannot copy " + file + " to " + work.path() + ": "
+                            + Causes.of(Objects.requireNonNull(e.getCause()))
                             + "; choose another directory with --work-dir");
         }
     }

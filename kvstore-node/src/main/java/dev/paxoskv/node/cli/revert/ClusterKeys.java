@@ -160,7 +160,8 @@ final class ClusterKeys implements Batches.Store, AutoCloseable {
                             ? new TxnBody.Step(null, /* delete= */ only(key), null)
                             : new TxnBody.Step(new TxnBody.Put(key, Bytes.of(value), null), null, null));
         }
-        return BulkWrites.commitIfAdmitted(client, console, new TxnBody(conditions, operations, List.of())).orElseThrow(Batches.TooLargeException::new)
+        return BulkWrites.commitIfAdmitted(client, console, new TxnBody(conditions, operations, List.of()))
+                .orElseThrow(Batches.TooLargeException::new)
                 .succeeded();
     }
 

@@ -78,6 +78,9 @@ public final class DataQuota {
                 volume.usedBytes(),
                 volume.usedBytes() + room,
                 volume.reserveBytes(),
-                raised ? Stream.concat(volume.fullMembers().stream(), Stream.of(self)).toList() : volume.fullMembers());
+                raised
+                        ? Stream.concat(volume.fullMembers().stream(), Stream.of(self))
+                                .toList()
+                        : volume.fullMembers());
     }
 }

@@ -23,7 +23,8 @@ public record SpaceLimits(long quotaBytes, long reserveBytes, long memoryBytes, 
      */
     public SpaceLimits {
         if (quotaBytes < 1 || dataBytes < 1) {
-            throw new IllegalArgumentException("invalid quota of " + Math.min(quotaBytes, dataBytes) + " bytes: must be at least 1");
+            throw new IllegalArgumentException(
+                    "invalid quota of " + Math.min(quotaBytes, dataBytes) + " bytes: must be at least 1");
         }
         if (reserveBytes < 0) {
             throw new IllegalArgumentException("invalid reserve of " + reserveBytes + " bytes: must not be negative");

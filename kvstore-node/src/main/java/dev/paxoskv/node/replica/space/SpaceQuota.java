@@ -131,7 +131,8 @@ public final class SpaceQuota implements SpaceExchange {
     @Override
     public MemberSpace own() {
         SpaceStatus now = status;
-        return new MemberSpace(now.state() != State.OK, now.usedBytes(), largestRequest.bytes(), largestRequest.operations());
+        return new MemberSpace(
+                now.state() != State.OK, now.usedBytes(), largestRequest.bytes(), largestRequest.operations());
     }
 
     /** Tells the other members the largest request that this one allows. */

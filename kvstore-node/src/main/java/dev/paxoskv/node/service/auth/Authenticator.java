@@ -82,7 +82,11 @@ public final class Authenticator implements AutoCloseable {
     }
 
     Authenticator(
-            ReplicatedStore node, int iterations, LongSupplier millis, List<IssuerOptions> issuers, TokenOptions options) {
+            ReplicatedStore node,
+            int iterations,
+            LongSupplier millis,
+            List<IssuerOptions> issuers,
+            TokenOptions options) {
         this.node = node;
         this.millis = millis;
         passwords = new Passwords(iterations);

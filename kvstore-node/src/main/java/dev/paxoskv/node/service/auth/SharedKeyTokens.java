@@ -48,8 +48,9 @@ final class SharedKeyTokens {
     /** Throws an {@link IllegalArgumentException} unless the keys fit each other and their algorithm. */
     static void check(Keys keys) {
         if (!keys.algorithm().matches("[RPE]S(256|384|512)|EdDSA")) {
-            throw new IllegalArgumentException("the algorithm for tokens must be one for key pairs, such as RS256, PS256,"
-                    + " ES256 or EdDSA, got \"" + keys.algorithm() + "\"");
+            throw new IllegalArgumentException(
+                    "the algorithm for tokens must be one for key pairs, such as RS256, PS256,"
+                            + " ES256 or EdDSA, got \"" + keys.algorithm() + "\"");
         }
         try {
             signature(keys).getAlgorithm().validateVerificationKey(keys.verifying());
@@ -88,7 +89,10 @@ final class SharedKeyTokens {
     /** Returns the principal of a token, or {@link Principal#INVALID}. A password that is newer than the token ends it. */
     Principal verify(String token, AuthState auth) {
         Map<String, Object> claims = claims(token);
-        if (claims == null || !isCurrent(claims) || !(claims.get("username") instanceof String name) || name.isEmpty()) {
+        if (claims == null
+                || !isCurrent(claims)
+                || !(claims.get("username") instanceof String name)
+                || name.isEmpty()) {
             return Principal.INVALID;
         }
         if (claims.get(CREDENTIAL) instanceof Long credential) {

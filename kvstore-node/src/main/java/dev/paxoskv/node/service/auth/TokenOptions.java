@@ -34,7 +34,8 @@ public record TokenOptions(Duration life, @Nullable Keys keys) {
      * @param algorithm its name in RFC 7518, such as {@code RS256}
      * @param signing null if only another program issues tokens
      */
-    public record Keys(String algorithm, PublicKey verifying, @Nullable PrivateKey signing) {
+    public record Keys(
+            String algorithm, PublicKey verifying, @Nullable PrivateKey signing) {
 
         /**
          * Reads PEM files.
@@ -48,7 +49,8 @@ public record TokenOptions(Duration life, @Nullable Keys keys) {
                 SharedKeyTokens.check(keys);
                 return keys;
             } catch (TlsException unusable) {
-                throw new IllegalArgumentException("cannot use the keys for tokens: " + unusable.getMessage(), unusable);
+                throw new IllegalArgumentException(
+                        "cannot use the keys for tokens: " + unusable.getMessage(), unusable);
             }
         }
 

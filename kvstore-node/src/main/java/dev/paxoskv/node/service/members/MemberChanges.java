@@ -72,13 +72,16 @@ public final class MemberChanges {
             }
             // a host that is down may not answer at all, and the changes need time too
             long patience = Math.max(LEAST_PATIENCE_NANOS, (endNanos - System.nanoTime()) / 3);
-            return membership.runningAt(address, patience).thenCompose(found -> found.filter(node -> !known.isRemoved(node.member()))
-                    .map(node -> addRunning(node, asLearner, requireFree))
-                    .orElseGet(() -> reserve(new Change.Reserve(newId(), address, !asLearner), requireFree)));
+            return membership
+                    .runningAt(address, patience)
+                    .thenCompose(found -> found.filter(node -> !known.isRemoved(node.member()))
+                            .map(node -> addRunning(node, asLearner, requireFree))
+                            .orElseGet(() -> reserve(new Change.Reserve(newId(), address, !asLearner), requireFree)));
         });
     }
 
-    private CompletableFuture<ClusterView> addRunning(MemberDetails node, boolean asLearner, Consumer<ClusterView> requireFree) {
+    private CompletableFuture<ClusterView> addRunning(
+            MemberDetails node, boolean asLearner, Consumer<ClusterView> requireFree) {
         CompletableFuture<ClusterView> learner = make(new Wanted(
                 view -> {
                     requireFree.accept(view);
@@ -130,11 +133,12 @@ public final class MemberChanges {
 
     private CompletableFuture<ClusterView> promote(MemberId member, boolean awaitsCatchUp) {
         return make(new Wanted(
-                view -> membership.promote(view.epoch(), member),
-                view -> view.configuration()
-                        .filter(each -> each.isVoter(member))
-                        .isPresent(),
-                awaitsCatchUp)).thenCompose(this::settled);
+                        view -> membership.promote(view.epoch(), member),
+                        view -> view.configuration()
+                                .filter(each -> each.isVoter(member))
+                                .isPresent(),
+                        awaitsCatchUp))
+                .thenCompose(this::settled);
     }
 
     /** Raises the feature level, unless the cluster has reached it. */
@@ -149,11 +153,13 @@ public final class MemberChanges {
 
     /** Removes a member. */
     public CompletableFuture<ClusterView> remove(MemberId member) {
-        List<MemberId> voters = new ArrayList<>(membership.view().configuration().map(Configuration::voters).orElse(List.of()));
+        List<MemberId> voters = new ArrayList<>(
+                membership.view().configuration().map(Configuration::voters).orElse(List.of()));
         if (voters.remove(member) && !voters.isEmpty()) {
             requireSteadyQuorum(voters, voters.size());
         }
-        return make(new Wanted(view -> membership.remove(view.epoch(), member), view -> !has(view, member), false)).thenCompose(this::settled);
+        return make(new Wanted(view -> membership.remove(view.epoch(), member), view -> !has(view, member), false))
+                .thenCompose(this::settled);
     }
 
     /**
@@ -162,7 +168,9 @@ public final class MemberChanges {
      */
     private CompletableFuture<ClusterView> settled(ClusterView changed) {
         ClusterView now = membership.view();
-        boolean isSettled = now.configCommitted() || now.epoch() > changed.epoch() || now.node().state() == NodeStatus.State.REMOVED;
+        boolean isSettled = now.configCommitted()
+                || now.epoch() > changed.epoch()
+                || now.node().state() == NodeStatus.State.REMOVED;
         return isSettled || isOver()
                 ? CompletableFuture.completedFuture(changed)
                 : CompletableFuture.runAsync(() -> {}, LATER).thenCompose(_ -> settled(changed));

@@ -18,7 +18,6 @@ import java.util.regex.Pattern;
  */
 public record MemberDetails(MemberId member, String name, String peerAddress, String httpAddress, String grpcAddress) {
 
-    
     private static final Pattern ADDRESS = Pattern.compile("(\\[[0-9A-Fa-f:.%]+]|[^\\s:/\\[\\]]{1,253}):[0-9]{1,5}");
     private static final int MAX_PORT = 65_535;
 
@@ -30,9 +29,7 @@ public record MemberDetails(MemberId member, String name, String peerAddress, St
     public MemberDetails {
         if (!name.isEmpty() && !Member.isName(name)) {
             throw new AdminException(
-                    Kind.INVALID,
-                    "'" + name
-                            + "' is not a valid member name: use " + Member.NAME_RULE);
+                    Kind.INVALID, "'" + name + "' is not a valid member name: use " + Member.NAME_RULE);
         }
         check("peer", peerAddress);
         check("http", httpAddress);

@@ -79,13 +79,15 @@ public final class Membership {
     /** Returns the node that answers at an address in time. Fails if it belongs to another cluster. */
     CompletableFuture<Optional<MemberDetails>> runningAt(String address, long patienceNanos) {
         MemberDetails candidate = new MemberDetails(MemberId.NONE, "", address, "", "");
-        return node.identify(address).orTimeout(patienceNanos, TimeUnit.NANOSECONDS).handle((found, failure) -> {
-            if (failure != null) {
-                return Optional.empty();
-            }
-            checkSame(candidate, found);
-            return Optional.of(candidate.orElse(found));
-        });
+        return node.identify(address)
+                .orTimeout(patienceNanos, TimeUnit.NANOSECONDS)
+                .handle((found, failure) -> {
+                    if (failure != null) {
+                        return Optional.empty();
+                    }
+                    checkSame(candidate, found);
+                    return Optional.of(candidate.orElse(found));
+                });
     }
 
     /** Adds a member whose node starts later. */

@@ -189,7 +189,8 @@ public final class EtcdSnapshot implements AutoCloseable {
         BoltCursor all = file.bucket("key");
         while (all.next()) {
             byte[] stored = all.value();
-            if (stored.length > usual && EtcdRecords.change(all.key(), stored).version().value().length > usual) {
+            if (stored.length > usual
+                    && EtcdRecords.change(all.key(), stored).version().value().length > usual) {
                 return true;
             }
         }

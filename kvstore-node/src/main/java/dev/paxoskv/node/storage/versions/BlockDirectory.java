@@ -154,7 +154,9 @@ final class BlockDirectory {
         BlockDirectory changed = new BlockDirectory(newParts, newStarts, size + moreBlocks);
         changed.contentBytes = contentBytes
                 + replacement.stream().mapToLong(Block::bytes).sum()
-                - IntStream.range(from, to).mapToLong(index -> get(index).bytes()).sum();
+                - IntStream.range(from, to)
+                        .mapToLong(index -> get(index).bytes())
+                        .sum();
         return changed;
     }
 }

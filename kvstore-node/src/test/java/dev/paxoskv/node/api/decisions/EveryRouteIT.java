@@ -53,7 +53,10 @@ class EveryRouteIT {
     void allRoutesAnswer() throws Exception {
         List<Row> rows = Row.all();
         List<Row> life = LIFE_OF_A_MEMBER.stream()
-                .map(name -> rows.stream().filter(row -> row.name().equals(name)).findAny().orElseThrow())
+                .map(name -> rows.stream()
+                        .filter(row -> row.name().equals(name))
+                        .findAny()
+                        .orElseThrow())
                 .toList();
         List<Row> others = rows.stream()
                 .filter(row -> !row.name().equals(NEEDS_LAGGING_NODE))
@@ -93,7 +96,8 @@ class EveryRouteIT {
     }
 
     private void sendThrough(List<Door> doors, Row row, RemoteScene scene) throws Exception {
-        boolean changes = !row.rest().method().equals("GET") && Caller.ROOT.expected(row).equals(Door.OK);
+        boolean changes =
+                !row.rest().method().equals("GET") && Caller.ROOT.expected(row).equals(Door.OK);
         for (Door door : doors) {
             failures.addAll(send(door, row, scene::withRevisions));
             if (changes && door.serves(row)) {
@@ -106,7 +110,8 @@ class EveryRouteIT {
     private void changeMembers(Door door, List<Row> life, RemoteScene scene, TlsNode first) throws Exception {
         try (TlsNode second = new TlsNode(directory, name(door), "--join", "--seeds=" + first.peer())) {
             String status = second.get(second.url() + "/api/v1/admin/status").body();
-            String id = new ObjectMapper().readTree(status).required("member_id").asText();
+            String id =
+                    new ObjectMapper().readTree(status).required("member_id").asText();
             for (Row row : life) {
                 long end = System.nanoTime() + CHANGE_LIMIT.toNanos();
                 List<String> failure;
@@ -136,8 +141,12 @@ class EveryRouteIT {
         if (!door.serves(row)) {
             return List.of();
         }
-        Row.Etcd etcd = new Row.Etcd(row.etcd().method(), row.etcd().path(), adapt.apply(row.etcd().json()));
-        Row.Rest rest = new Row.Rest(row.rest().method(), adapt.apply(row.rest().target()), adapt.apply(row.rest().body()));
+        Row.Etcd etcd = new Row.Etcd(
+                row.etcd().method(), row.etcd().path(), adapt.apply(row.etcd().json()));
+        Row.Rest rest = new Row.Rest(
+                row.rest().method(),
+                adapt.apply(row.rest().target()),
+                adapt.apply(row.rest().body()));
         String expected = Caller.ROOT.expected(row);
         String failure = name(door) + ", " + row.name() + ": expected " + expected + ", got ";
         try {
@@ -145,7 +154,9 @@ class EveryRouteIT {
             String body = answer.body().toString();
             // Jackson writes {} for a class whose members it cannot see
             boolean complete = body.contains(row.shown()) && !(door instanceof RestDoor && body.equals("{}"));
-            boolean decided = expected.equals(Row.NONE) ? !answer.decision().equals(Door.OK) : answer.decision().equals(expected);
+            boolean decided = expected.equals(Row.NONE)
+                    ? !answer.decision().equals(Door.OK)
+                    : answer.decision().equals(expected);
             return decided && complete ? List.of() : List.of(failure + answer);
         } catch (IOException | RuntimeException broken) {
             return List.of(failure + broken);
@@ -168,7 +179,8 @@ class EveryRouteIT {
         read(node, node.etcdUrl() + "/health", "true");
         read(node, node.etcdUrl() + "/version", "etcdserver");
         try (Stream<Path> files = Files.walk(CONSOLE)) {
-            for (Path file : files.filter(each -> each.toString().matches(".*\\.(html|js|css|svg)")).toList()) {
+            for (Path file : files.filter(each -> each.toString().matches(".*\\.(html|js|css|svg)"))
+                    .toList()) {
                 read(node, node.url() + "/ui/" + CONSOLE.relativize(file), Files.readString(file));
             }
         }
@@ -177,7 +189,8 @@ class EveryRouteIT {
     private void read(TlsNode node, String url, String part) throws IOException {
         HttpResponse<String> response = node.get(url);
         if (response.statusCode() != 200 || !response.body().contains(part)) {
-            failures.add("%s: expected %.40s, got %d %.200s".formatted(url, part, response.statusCode(), response.body()));
+            failures.add(
+                    "%s: expected %.40s, got %d %.200s".formatted(url, part, response.statusCode(), response.body()));
         }
     }
 
@@ -191,6 +204,8 @@ class EveryRouteIT {
                 .trustManager(root.authority().toFile())
                 .keyManager(root.certificate().toFile(), root.key().toFile())
                 .build();
-        return new GrpcDoor(Grpc.newChannelBuilderForAddress(node.ports().host(), node.ports().grpc(), credentials).build());
+        return new GrpcDoor(Grpc.newChannelBuilderForAddress(
+                        node.ports().host(), node.ports().grpc(), credentials)
+                .build());
     }
 }

@@ -25,7 +25,8 @@ final class RemoteScene {
 
     /** Undoes what the request of a row may have changed. */
     void restoreAfter(Row row) throws Exception {
-        if (row.rest().target().startsWith("/api/v1/auth") || row.etcd().method().startsWith("Auth/")) {
+        if (row.rest().target().startsWith("/api/v1/auth")
+                || row.etcd().method().startsWith("Auth/")) {
             restoreUsers();
         } else {
             restoreKeys();

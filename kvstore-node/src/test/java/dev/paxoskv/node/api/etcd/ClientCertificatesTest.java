@@ -182,7 +182,8 @@ class ClientCertificatesTest {
     @Test
     void aClientNeedsAnAllowedHost() throws IOException {
         String flags = " --client-cert-allowed-hostname=127.0.0.1 --trusted-ca-file=" + cluster.certificate();
-        try (NodeTls tls = Translated.of(Translated.clientTls(cluster.node()) + flags).tls();
+        try (NodeTls tls = Translated.of(Translated.clientTls(cluster.node()) + flags)
+                        .tls();
                 LocalEtcd etcd = new LocalEtcd(0, tls)) {
             assertThat(put(etcd, cluster.node().client(cluster))).isEqualTo(Status.Code.OK);
             assertThat(put(etcd, cluster.user("alice").client(cluster))).isNotEqualTo(Status.Code.OK);
@@ -199,7 +200,8 @@ class ClientCertificatesTest {
     })
     void restrictsVersionsAndCipherSuites(String flag, String accepted, String rejected) throws IOException {
         ClientTls client = cluster.user("alice").client(cluster);
-        try (NodeTls tls = Translated.of(flag + Translated.clientTls(cluster.node())).tls();
+        try (NodeTls tls = Translated.of(flag + Translated.clientTls(cluster.node()))
+                        .tls();
                 LocalEtcd etcd = new LocalEtcd(0, tls)) {
             assertThat(http(etcd, sockets(client), rejected, PUT)).isEmpty();
             assertThat(http(etcd, sockets(client), accepted, PUT)).startsWith("HTTP/1.1 200 ");

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnknownFieldSet;
 import dev.paxoskv.node.api.LocalKeyValueService;
+import dev.paxoskv.node.network.Listener;
 import dev.paxoskv.node.paxos.model.MemberId;
 import dev.paxoskv.node.replica.ReplicatedStore.Consistency;
 import dev.paxoskv.node.replica.request.RequestException.Kind;
@@ -32,6 +33,7 @@ import io.etcd.jetcd.options.GetOption;
 import io.etcd.jetcd.options.PutOption;
 import io.grpc.Status;
 import java.io.IOException;
+import java.net.ServerSocket;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -98,8 +100,13 @@ class EtcdServerTest {
     @Test
     void preparedServerServesClients() throws IOException {
         EtcdServer prepared = etcd.server();
-        prepared.prepare("127.0.0.1", 0);
-        int port = prepared.start("127.0.0.1", 0);
+        int port;
+        try (ServerSocket free = new ServerSocket(0)) {
+            port = free.getLocalPort();
+        }
+        prepared.prepare(new EtcdServer.Ports(
+                List.of(new Listener("127.0.0.1", port, Listener.Security.PLAIN)), List.of(), List.of(), false));
+        prepared.startIfPrepared();
         try (EtcdConnection client = new EtcdConnection(port)) {
             assertThat(client.kv().put(put("a", "1")).getHeader().getRevision()).isEqualTo(2);
         } finally {

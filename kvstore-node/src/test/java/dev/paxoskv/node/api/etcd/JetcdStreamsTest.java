@@ -26,9 +26,10 @@ class JetcdStreamsTest {
     @Test
     void closedWatchersFreeTheirStreams() throws Exception {
         ClientLimits usual = ClientLimits.ofNode();
-        ClientLimits few = new ClientLimits(
-                10, usual.calls(), 100, 100, 100, usual.resets(), usual.resetWindow(), usual.memory());
-        try (LocalEtcd etcd = new LocalEtcd(few); Client client = connect(etcd)) {
+        ClientLimits few =
+                new ClientLimits(10, usual.calls(), 100, 100, 100, usual.resets(), usual.resetWindow(), usual.memory());
+        try (LocalEtcd etcd = new LocalEtcd(few);
+                Client client = connect(etcd)) {
             for (int i = 0; i < 3 * few.lastingCallsOfConnection(); i++) {
                 watch(client).close();
             }
@@ -38,7 +39,8 @@ class JetcdStreamsTest {
 
     @Test
     void thousandsOfWatchersLeaveRoomForLeasesAndLocks() throws Exception {
-        try (LocalEtcd etcd = new LocalEtcd(0); Client client = connect(etcd)) {
+        try (LocalEtcd etcd = new LocalEtcd(0);
+                Client client = connect(etcd)) {
             for (int i = 0; i < OPEN; i++) {
                 var _ = watch(client);
             }
@@ -55,12 +57,13 @@ class JetcdStreamsTest {
     }
 
     private Watch.Watcher watch(Client client) throws InterruptedException {
-        Watch.Watcher watcher = client.getWatchClient().watch(
-                KEY,
-                WatchOption.builder().withCreateNotify(true).build(),
-                Watch.listener(
-                        response -> heard.add(response.getEvents().size() + " events"),
-                        failure -> heard.add(failure.toString())));
+        Watch.Watcher watcher = client.getWatchClient()
+                .watch(
+                        KEY,
+                        WatchOption.builder().withCreateNotify(true).build(),
+                        Watch.listener(
+                                response -> heard.add(response.getEvents().size() + " events"),
+                                failure -> heard.add(failure.toString())));
         assertThat(heard.take()).isEqualTo("0 events");
         return watcher;
     }
@@ -68,6 +71,7 @@ class JetcdStreamsTest {
     private static void assertLeasesAndLocksWork(Client client) throws Exception {
         long lease = client.getLeaseClient().grant(600).get().getID();
         assertThat(client.getLeaseClient().keepAliveOnce(lease).get().getTTL()).isEqualTo(600);
-        assertThat(client.getLockClient().lock(KEY, lease).get().getKey().toString(UTF_8)).startsWith("a/");
+        assertThat(client.getLockClient().lock(KEY, lease).get().getKey().toString(UTF_8))
+                .startsWith("a/");
     }
 }

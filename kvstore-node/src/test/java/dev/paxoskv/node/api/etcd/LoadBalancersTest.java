@@ -59,8 +59,10 @@ class LoadBalancersTest {
     void haproxy(String mode, String check, String options) throws Exception {
         try (NodeTls tls = options.contains("ssl") ? TestCertificates.NODE.node() : NodeTls.OFF;
                 LocalEtcd etcd = new LocalEtcd(0, tls)) {
-            String trusting = options.replace("CA", TestCertificates.NODE.authority().toString());
-            start("""
+            String trusting =
+                    options.replace("CA", TestCertificates.NODE.authority().toString());
+            start(
+                    """
                     global
                       maxconn 100
                     defaults
@@ -79,7 +81,10 @@ class LoadBalancersTest {
                       monitor-uri /
                       monitor fail if { nbsrv(kv) eq 0 }
                     """.formatted(front.grpc(), mode, check, etcd.port, trusting, front.http()),
-                    "haproxy", "-db", "-f", "proxy.conf");
+                    "haproxy",
+                    "-db",
+                    "-f",
+                    "proxy.conf");
             // a server counts as healthy before its first check
             etcd.store.lead(false);
             awaitStatus("/", 503);
@@ -92,7 +97,8 @@ class LoadBalancersTest {
     @Test
     void nginx() throws Exception {
         try (LocalEtcd etcd = new LocalEtcd(0)) {
-            start("""
+            start(
+                    """
                     daemon off; master_process off; pid nginx.pid;
                     events {}
                     http {
@@ -104,20 +110,34 @@ class LoadBalancersTest {
                       server { listen 127.0.0.1:%d; location / { proxy_pass http://kv; } }
                     }
                     """.formatted(etcd.port, front.grpc(), front.http()),
-                    "nginx", "-p", directory.toString(), "-c", "proxy.conf", "-e", "stderr");
+                    "nginx",
+                    "-p",
+                    directory.toString(),
+                    "-c",
+                    "proxy.conf",
+                    "-e",
+                    "stderr");
             awaitStatus("/health", 200);
             servesAllClients(front.http());
         }
     }
 
     private void start(String configuration, String... command) throws IOException {
-        assumeTrue(Commands.succeeds(command[0], "-v") && Commands.succeeds("curl", "-V"), "skipped: needs curl and " + command[0]);
+        assumeTrue(
+                Commands.succeeds(command[0], "-v") && Commands.succeeds("curl", "-V"),
+                "skipped: needs curl and " + command[0]);
         Files.writeString(directory.resolve("proxy.conf"), configuration);
-        proxy = new ProcessBuilder(command).directory(directory.toFile()).redirectError(ProcessBuilder.Redirect.INHERIT).start();
+        proxy = new ProcessBuilder(command)
+                .directory(directory.toFile())
+                .redirectError(ProcessBuilder.Redirect.INHERIT)
+                .start();
     }
 
     private void awaitStatus(String path, int status) {
-        Await.until("the proxy answers " + status, PATIENCE, () -> Curl.ask(url(front.http(), path)).endsWith(" " + status));
+        Await.until(
+                "the proxy answers " + status,
+                PATIENCE,
+                () -> Curl.ask(url(front.http(), path)).endsWith(" " + status));
     }
 
     private static String url(int port, String path) {
@@ -129,15 +149,21 @@ class LoadBalancersTest {
         HttpRequest watch = HttpRequest.newBuilder(URI.create(url(httpPort, "/v3/watch")))
                 .POST(HttpRequest.BodyPublishers.ofString("{\"create_request\":{\"key\":\"YQ==\"}}"))
                 .build();
-        HttpClient client = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+        HttpClient client =
+                HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
         try (EtcdConnection grpc = new EtcdConnection(front.grpc());
-                Stream<String> answers = client.send(watch, BodyHandlers.ofLines()).body()) {
+                Stream<String> answers =
+                        client.send(watch, BodyHandlers.ofLines()).body()) {
             Iterator<String> lines = answers.iterator();
             assertThat(lines.next()).contains("\"created\":true");
-            assertThat(grpc.answer(PutRequest.newBuilder().setKey(ByteString.copyFromUtf8("a")).build())).contains("revision: 2");
+            assertThat(grpc.answer(PutRequest.newBuilder()
+                            .setKey(ByteString.copyFromUtf8("a"))
+                            .build()))
+                    .contains("revision: 2");
             assertThat(lines.next()).contains("\"mod_revision\":\"2\"");
             assertThat(Curl.ask(url(httpPort, "/health"))).endsWith(" 200");
-            assertThat(Curl.ask("--http2-prior-knowledge", url(front.grpc(), "/v3/kv/range"), "-d", "{\"key\":\"YQ==\"}"))
+            assertThat(Curl.ask(
+                            "--http2-prior-knowledge", url(front.grpc(), "/v3/kv/range"), "-d", "{\"key\":\"YQ==\"}"))
                     .contains("\"count\":\"1\"");
         } finally {
             client.shutdownNow();

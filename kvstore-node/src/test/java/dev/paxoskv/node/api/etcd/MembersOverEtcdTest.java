@@ -170,13 +170,26 @@ class MembersOverEtcdTest {
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void aMemberIsAddedBeforeItStarts(boolean learner) {
-        MemberAddRequest request = MemberAddRequest.newBuilder().addPeerURLs("http://etcd_4:2380").setIsLearner(learner).build();
+        MemberAddRequest request = MemberAddRequest.newBuilder()
+                .addPeerURLs("http://etcd_4:2380")
+                .setIsLearner(learner)
+                .build();
         MemberAddResponse added = cluster().memberAdd(request);
         long id = added.getMember().getID();
         assertThat(id).isNotZero();
-        assertThat(added.getMember()).isEqualTo(Member.newBuilder().setID(id).addPeerURLs("http://etcd_4:2380").setIsLearner(learner).build()).isIn(added.getMembersList());
+        assertThat(added.getMember())
+                .isEqualTo(Member.newBuilder()
+                        .setID(id)
+                        .addPeerURLs("http://etcd_4:2380")
+                        .setIsLearner(learner)
+                        .build())
+                .isIn(added.getMembersList());
         assertThat(etcd.cluster.requests()).containsExactly("1 RaiseFeatures", "2 Reserve");
-        assertThat(failure(() -> cluster().memberAdd(request.toBuilder().setPeerURLs(0, "http://ETCD_4.:2380").build()))).endsWith("Peer URLs already exists");
+        assertThat(failure(() -> cluster()
+                        .memberAdd(request.toBuilder()
+                                .setPeerURLs(0, "http://ETCD_4.:2380")
+                                .build())))
+                .endsWith("Peer URLs already exists");
         assertThat(remove(id).getMembersCount()).isEqualTo(1);
     }
 
@@ -193,7 +206,8 @@ class MembersOverEtcdTest {
     void theStrictCheckWaitsForSteadyVoters() {
         etcd.cluster.steady(false);
         add(false);
-        MemberAddRequest third = MemberAddRequest.newBuilder().addPeerURLs("http://h:1").build();
+        MemberAddRequest third =
+                MemberAddRequest.newBuilder().addPeerURLs("http://h:1").build();
         assertThat(failure(() -> cluster().memberAdd(third))).isEqualTo("UNAVAILABLE: etcdserver: unhealthy cluster");
         assertThat(failure(() -> remove(FIRST))).isEqualTo("UNAVAILABLE: etcdserver: unhealthy cluster");
         etcd.cluster.steady(true);
@@ -296,7 +310,7 @@ class MembersOverEtcdTest {
                                 .addPeerURLs("http://h:2")
                                 .build())))
                 .isEqualTo("INVALID_ARGUMENT: etcdserver: given member URLs are invalid");
-        
+
         etcd.cluster.running(
                 "127.0.0.1:3008",
                 new NodeIdentity(new MemberId(8), "x", "127.0.0.1:3008", "h:1", "h:2", Optional.of(new ClusterId(9))));

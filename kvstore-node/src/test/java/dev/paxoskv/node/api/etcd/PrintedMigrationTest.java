@@ -35,18 +35,25 @@ class PrintedMigrationTest {
         try (EtcdProcess etcd = new EtcdProcess(program, directory, "--backend-batch-interval=1h")) {
             run("etcdctl --endpoints=127.0.0.1:2379 put last write", program, etcd);
         }
-        assertThat(EtcdSnapshots.check(directory.resolve("etcd/member/snap/db")).revision()).isOne();
+        assertThat(EtcdSnapshots.check(directory.resolve("etcd/member/snap/db")).revision())
+                .isOne();
 
-        String advice = CommandLineRun.of("log", "dump", directory.resolve("etcd").toString()).errors();
+        String advice = CommandLineRun.of(
+                        "log", "dump", directory.resolve("etcd").toString())
+                .errors();
         try (EtcdProcess etcd = new EtcdProcess(program, directory)) {
-            for (String line : advice.lines().filter(each -> each.startsWith("  ")).toList()) {
+            for (String line :
+                    advice.lines().filter(each -> each.startsWith("  ")).toList()) {
                 run(line.strip(), program, etcd);
             }
         }
 
         try (NodeStorage migrated = StorageEngines.named(StorageEngines.DEFAULT)
                 .open(directory.resolve("etcd-paxoskv"), StorageOptions.defaults())) {
-            assertThat(Objects.requireNonNull(migrated.state().get("last".getBytes(UTF_8))).value()).asString(UTF_8).isEqualTo("write");
+            assertThat(Objects.requireNonNull(migrated.state().get("last".getBytes(UTF_8)))
+                            .value())
+                    .asString(UTF_8)
+                    .isEqualTo("write");
         }
     }
 

@@ -23,8 +23,8 @@ class ProgressNotificationTest {
     void aQuietWatcherLearnsTheRevisionBeforeItsHistoryEnds(Duration retention, long maxRevisions) throws Exception {
         try (LocalEtcd etcd = new LocalEtcd(0)) {
             etcd.store.watches().notifyBy(ProgressRule.of(Duration.ZERO, retention, maxRevisions));
-            try (EtcdServer server = etcd.server();
-                    EtcdConnection connection = new EtcdConnection(server.start("127.0.0.1", 0))) {
+            EtcdServer server = etcd.server();
+            try (EtcdConnection connection = new EtcdConnection(server.start("127.0.0.1", 0))) {
                 var watch = ClientCalls.blockingBidiStreamingCall(
                         connection.channel(), WatchGrpc.getWatchMethod(), CallOptions.DEFAULT);
                 watch.write(WatchRequest.newBuilder()
@@ -39,6 +39,8 @@ class ProgressNotificationTest {
                     assertThat(progress.getEventsList()).isEmpty();
                 } while (progress.getHeader().getRevision() < 2);
                 watch.cancel("done", null);
+            } finally {
+                server.stop(Duration.ofSeconds(5));
             }
         }
     }

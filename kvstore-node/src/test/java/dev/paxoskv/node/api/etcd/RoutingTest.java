@@ -69,14 +69,16 @@ class RoutingTest {
     @Test
     void grpcAndOtherRequestsShareAConnection() {
         OneConnection client = connect(HttpVersion.HTTP_2);
-        CompletableFuture<String> watch = client.begin("POST", "/v3/watch", WATCH).join();
+        CompletableFuture<String> watch =
+                client.begin("POST", "/v3/watch", WATCH).join();
         assertThat(client.ask("POST", "/v3/kv/put", put("aGVsbG8="))).startsWith("200 ");
         assertThat(client.ask("POST", RANGE, RANGE_OF_A, GRPC, "te: trailers")).contains("hello");
         assertThat(client.ask("GET", "/v3/watch", "", "upgrade: websocket")).startsWith("501 ");
         assertThat(client.ask("GET", "/livez", "")).isEqualTo("200 ok\n");
         etcd.store.watches().close();
         assertThat(watch.join()).contains("\"created\":true", "\"code\":14");
-        assertThat(connect(HttpVersion.HTTP_1_1).ask("POST", RANGE, RANGE_OF_A, GRPC)).startsWith("505 gRPC needs HTTP/2");
+        assertThat(connect(HttpVersion.HTTP_1_1).ask("POST", RANGE, RANGE_OF_A, GRPC))
+                .startsWith("505 gRPC needs HTTP/2");
     }
 
     @ParameterizedTest
@@ -97,8 +99,10 @@ class RoutingTest {
     @EnumSource(names = {"HTTP_1_1", "HTTP_2"})
     void guardsAndSizesApply(HttpVersion version) {
         OneConnection client = connect(version);
-        assertThat(client.ask("POST", "/v3/kv/put", KEY, "origin: https://page.example")).startsWith("403 ");
-        assertThat(client.ask("OPTIONS", RANGE, "", "origin: https://page.example")).startsWith("403 ");
+        assertThat(client.ask("POST", "/v3/kv/put", KEY, "origin: https://page.example"))
+                .startsWith("403 ");
+        assertThat(client.ask("OPTIONS", RANGE, "", "origin: https://page.example"))
+                .startsWith("403 ");
         assertThat(client.ask("GET", "/api/v1/kv/a", "")).startsWith("404 ");
         assertThat(client.ask("POST", "/v3/kv/put", "x".repeat((4 << 20) + 1))).startsWith("413 ");
         String large = "AAAA".repeat(400_000);
@@ -113,15 +117,20 @@ class RoutingTest {
         client.ask("POST", "/v3/lease/grant", "{\"ID\":7,\"TTL\":600}");
         client.ask("POST", "/v3/election/campaign", "{\"name\":\"YQ==\",\"lease\":7}");
         List<CompletableFuture<String>> streams = new ArrayList<>();
-        streams.add(client.begin("POST", "/v3/election/observe", "{\"name\":\"YQ==\"}", NEEDS_LEADER).join());
+        streams.add(client.begin("POST", "/v3/election/observe", "{\"name\":\"YQ==\"}", NEEDS_LEADER)
+                .join());
         for (HttpVersion version : HttpVersion.values()) {
-            streams.add(connect(version).begin("POST", "/v3/watch", WATCH, NEEDS_LEADER).join());
+            streams.add(connect(version)
+                    .begin("POST", "/v3/watch", WATCH, NEEDS_LEADER)
+                    .join());
         }
         etcd.store.lead(false);
         streams.forEach(stream -> assertThat(stream.join()).startsWith("200 {").contains("etcdserver: no leader"));
         assertThat(client.ask("POST", "/v3/maintenance/status", "{}")).startsWith("200 ");
         for (String path : List.of("maintenance/status", "kv/range", "lease/keepalive", "lock/lock", "watch")) {
-            assertThat(client.ask("POST", "/v3/" + path, "{}", NEEDS_LEADER)).startsWith("503 ").contains("etcdserver: no leader");
+            assertThat(client.ask("POST", "/v3/" + path, "{}", NEEDS_LEADER))
+                    .startsWith("503 ")
+                    .contains("etcdserver: no leader");
         }
         etcd.store.lead(true);
         assertThat(client.ask("POST", "/v3/kv/range", KEY, NEEDS_LEADER)).startsWith("200 ");
@@ -137,8 +146,10 @@ class RoutingTest {
         client.ask("POST", "/v3/auth/user/grant", "{\"user\":\"root\",\"role\":\"root\"}");
         client.ask("POST", "/v3/auth/enable", "{}");
         String token = client.ask("POST", "/v3/auth/authenticate", root).replaceAll(".*\"token\":\"|\"}", "");
-        assertThat(client.ask("POST", "/v3/kv/put", KEY, "Grpc-Metadata-a-bin: AA", "Grpc-Metadata-!: x")).contains("user name is empty");
-        assertThat(client.ask("POST", "/v3/kv/put", KEY, "Grpc-Metadata-Token: " + token, "Grpc-Timeout: 1H")).startsWith("200 ");
+        assertThat(client.ask("POST", "/v3/kv/put", KEY, "Grpc-Metadata-a-bin: AA", "Grpc-Metadata-!: x"))
+                .contains("user name is empty");
+        assertThat(client.ask("POST", "/v3/kv/put", KEY, "Grpc-Metadata-Token: " + token, "Grpc-Timeout: 1H"))
+                .startsWith("200 ");
     }
 
     @Test
@@ -147,7 +158,10 @@ class RoutingTest {
         client.ask("POST", "/v3/kv/txn", "{\"success\":[{\"requestPut\":" + put("aGVs\\r\\nbG8=\\n") + "}]}");
         assertThat(client.ask("POST", "/v3/kv/range", "{\"key\":\"YQ==\\n\"}")).contains("\"aGVsbG8=\"");
         assertThat(client.ask("POST", "/v3/kv/put", put("a b"))).contains("the field value is not valid base64");
-        assertThat(client.ask("POST", "/v3/kv/put", "{\"key\":\"YQ==\\n\",\"x\":" + "[".repeat(50_000) + "]".repeat(50_000) + "}"))
+        assertThat(client.ask(
+                        "POST",
+                        "/v3/kv/put",
+                        "{\"key\":\"YQ==\\n\",\"x\":" + "[".repeat(50_000) + "]".repeat(50_000) + "}"))
                 .startsWith("400 ");
     }
 
@@ -159,7 +173,8 @@ class RoutingTest {
             }
             client.awaitReset();
             assertThat(arriving.used()).isPositive();
-            assertThat(connect(HttpVersion.HTTP_2).ask("POST", "/v3/kv/put", KEY)).startsWith("200 ");
+            assertThat(connect(HttpVersion.HTTP_2).ask("POST", "/v3/kv/put", KEY))
+                    .startsWith("200 ");
         }
         stop();
         clients.clear();

@@ -66,7 +66,8 @@ class WatchServiceTest {
                 .bossEventLoopGroup(loops)
                 .workerEventLoopGroup(loops)
                 .directExecutor()
-                .addService(ServerInterceptors.intercept(service.definition(), leader, new CallLimits(budgets, NodeTls.OFF)))
+                .addService(ServerInterceptors.intercept(
+                        service.definition(), leader, new CallLimits(budgets, NodeTls.OFF)))
                 .build()
                 .start();
         connection = new EtcdConnection(server.getPort());

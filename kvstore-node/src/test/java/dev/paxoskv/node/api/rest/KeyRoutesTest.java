@@ -38,7 +38,11 @@ class KeyRoutesTest extends HttpTestBase {
     @Test
     void base64MayHaveLineEnds() {
         request().body("one").put(KV + "abcd");
-        assertThat(request().urlEncodingEnabled(false).get("/api/v1/kv?key_base64=YWJj%0D%0AZA%0A").asString()).isEqualTo("one");
+        assertThat(request()
+                        .urlEncodingEnabled(false)
+                        .get("/api/v1/kv?key_base64=YWJj%0D%0AZA%0A")
+                        .asString())
+                .isEqualTo("one");
     }
 
     @Test
@@ -65,8 +69,13 @@ class KeyRoutesTest extends HttpTestBase {
         assertStored("utf-8", hello, hello, true);
         byte[] tooLarge = gzip(new byte[2 << 20]);
         assertStored("gzip", tooLarge, tooLarge, true);
-        request().header("Content-Encoding", "gzip").contentType("application/json")
-                .body(gzip("{\"ttl\": 30}".getBytes(ISO_8859_1))).post("/api/v1/leases").then().statusCode(201);
+        request()
+                .header("Content-Encoding", "gzip")
+                .contentType("application/json")
+                .body(gzip("{\"ttl\": 30}".getBytes(ISO_8859_1)))
+                .post("/api/v1/leases")
+                .then()
+                .statusCode(201);
     }
 
     private void assertStored(String coding, byte[] sent, byte[] value, boolean warns) {

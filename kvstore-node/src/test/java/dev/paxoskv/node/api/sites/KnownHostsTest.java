@@ -14,7 +14,8 @@ import org.junit.jupiter.api.Test;
 class KnownHostsTest {
     @Test
     void oneFinalDotMakesNoDifference() throws TlsException {
-        X509Certificate certificate = Pem.certificates(TestCertificates.OTHER_HOST.certificate()).getFirst();
+        X509Certificate certificate =
+                Pem.certificates(TestCertificates.OTHER_HOST.certificate()).getFirst();
         KnownHosts hosts = new KnownHosts(
                 Set.of("KV.example.org.", "*.shop.example."), name -> CertificateHosts.include(certificate, name));
         for (String end : List.of("", ".", ":4000", ".:4000")) {

@@ -31,13 +31,16 @@ class ContextsTest {
 
     @Test
     void warnsOfIgnoredLinesOfAllContexts(@TempDir Path other) throws IOException {
-        Path file = Files.writeString(other.resolve("contexts"), "context.a.user=x\ncontext.b.endpoint=x\ncontext.timeout=1\n");
+        Path file = Files.writeString(
+                other.resolve("contexts"), "context.a.user=x\ncontext.b.endpoint=x\ncontext.timeout=1\n");
         ByteArrayOutputStream errors = new ByteArrayOutputStream();
         PrintStream stream = new PrintStream(errors, true, UTF_8);
 
         new Contexts(file).check(new Console(InputStream.nullInputStream(), stream, stream));
 
-        assertThat(errors.toString(UTF_8)).contains("context.b.endpoint;", "context.timeout;").hasLineCount(2);
+        assertThat(errors.toString(UTF_8))
+                .contains("context.b.endpoint;", "context.timeout;")
+                .hasLineCount(2);
     }
 
     @Test

@@ -79,6 +79,8 @@ class ConfigFileTest {
         """)
     void rejects(String content, String message) throws IOException {
         String file = file(content);
-        assertThatExceptionOfType(ConfigException.class).isThrownBy(() -> Translated.of(file)).withMessageContaining(message);
+        assertThatExceptionOfType(ConfigException.class)
+                .isThrownBy(() -> Translated.of(file))
+                .withMessageContaining(message);
     }
 }

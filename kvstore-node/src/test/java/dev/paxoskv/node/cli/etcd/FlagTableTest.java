@@ -16,8 +16,8 @@ import org.junit.jupiter.api.Test;
 
 class FlagTableTest {
     private static final Path REFERENCE = Path.of("../src-docs/reference");
-    private static final List<Flag.Row> ROWS =
-            Stream.concat(FlagTable.GENERAL.stream(), FlagTable.SECURITY.stream()).toList();
+    private static final List<Flag.Row> ROWS = Stream.concat(FlagTable.GENERAL.stream(), FlagTable.SECURITY.stream())
+            .toList();
 
     @Test
     void theReferenceHasTheSameRows() throws IOException {
@@ -31,7 +31,9 @@ class FlagTableTest {
     @Test
     void copiedFlagsNameDocumentedSettings() throws IOException {
         assertThat(Files.readString(REFERENCE.resolve("configuration.md")))
-                .contains(with(Flag.Treatment.COPIED).map(flag -> "`" + flag.effect() + "`").toList());
+                .contains(with(Flag.Treatment.COPIED)
+                        .map(flag -> "`" + flag.effect() + "`")
+                        .toList());
     }
 
     @Test
@@ -46,19 +48,29 @@ class FlagTableTest {
         for (String help : List.of("-h", "-help", "--help")) {
             assertThat(CommandLineRun.of("etcd", help).text()).contains("Usage:", "\n  --peer-cert-file\n");
         }
-        assertThat(CommandLineRun.of("etcd", "--version").text()).startsWith("etcd Version: 3.7.").contains("PaxosKV");
-        assertThat(CommandLineRun.of("etcd", "-heartbeat-interval", "40", "--print-settings").text())
+        assertThat(CommandLineRun.of("etcd", "--version").text())
+                .startsWith("etcd Version: 3.7.")
+                .contains("PaxosKV");
+        assertThat(CommandLineRun.of("etcd", "-heartbeat-interval", "40", "--print-settings")
+                        .text())
                 .contains("paxoskv.protocol.heartbeat-ticks=2\n");
-        assertThat(CommandLineRun.of("etcd", "--print-settings", "--force-new-cluster").exitCode()).isEqualTo(2);
+        assertThat(CommandLineRun.of("etcd", "--print-settings", "--force-new-cluster")
+                        .exitCode())
+                .isEqualTo(2);
     }
 
     @Test
     @Tag("full")
     void hasEveryFlagInTheHelpOfEtcd() throws IOException, InterruptedException {
-        Process etcd = new ProcessBuilder("sh", "-c", "etcd --help").redirectErrorStream(true).start();
+        Process etcd = new ProcessBuilder("sh", "-c", "etcd --help")
+                .redirectErrorStream(true)
+                .start();
         String help = new String(etcd.getInputStream().readAllBytes(), UTF_8);
         assumeTrue(etcd.waitFor() == 0, "skipped: etcd is not on the PATH");
-        assertThat(Pattern.compile("(?m)^ +--([a-z0-9-]+)").matcher(help).results().map(flag -> flag.group(1)))
+        assertThat(Pattern.compile("(?m)^ +--([a-z0-9-]+)")
+                        .matcher(help)
+                        .results()
+                        .map(flag -> flag.group(1)))
                 .hasSizeGreaterThan(80)
                 .filteredOn(name -> FlagTable.find(name).isEmpty())
                 .isEmpty();

@@ -22,7 +22,8 @@ public record Translated(Map<String, String> settings, List<String> warnings) {
     /** The surroundings are variables of etcd, and ordinary settings by their full names. */
     static Translated of(String line, Map<String, String> surroundings) {
         List<String> warnings = new ArrayList<>();
-        List<String> words = Stream.of(line.split("\\s+")).filter(word -> !word.isEmpty()).toList();
+        List<String> words =
+                Stream.of(line.split("\\s+")).filter(word -> !word.isEmpty()).toList();
         FlagValues flags = new Invocation(words).values(surroundings, warnings::add);
         return new Translated(
                 Translation.of(flags, name -> Optional.ofNullable(surroundings.get(name)), warnings::add), warnings);
@@ -30,7 +31,8 @@ public record Translated(Map<String, String> settings, List<String> warnings) {
 
     /** Returns the flags for clients with TLS, without a CA. */
     public static String clientTls(TestAuthority.Issued node) {
-        return " --listen-client-urls=https://127.0.0.1:2379 --cert-file=" + node.certificate() + " --key-file=" + node.key();
+        return " --listen-client-urls=https://127.0.0.1:2379 --cert-file=" + node.certificate() + " --key-file="
+                + node.key();
     }
 
     public static String peerTls(TestAuthority.Issued node, TestAuthority trusted) {

@@ -113,7 +113,9 @@ class TranslationTest {
 
     @Test
     void numbersMembersByName() {
-        assertThat(Translated.of("--name=b --initial-cluster=c=http://c:1,b=http://b:1,a=http://a:1").config().peers())
+        assertThat(Translated.of("--name=b --initial-cluster=c=http://c:1,b=http://b:1,a=http://a:1")
+                        .config()
+                        .peers())
                 .containsExactly(
                         new ListedPeer(1, "a:1", "", ""),
                         new ListedPeer(2, "b:1", "localhost:2379", "localhost:2379"),
@@ -122,7 +124,9 @@ class TranslationTest {
 
     @Test
     void anOutdatedListOnlyPreventsANewCluster() {
-        NodeConfig config = Translated.of("--name=a --initial-cluster=a=http://old:1 --initial-advertise-peer-urls=http://new:1").config();
+        NodeConfig config = Translated.of(
+                        "--name=a --initial-cluster=a=http://old:1 --initial-advertise-peer-urls=http://new:1")
+                .config();
         assertThat(config.formation().own().peer()).isEqualTo("new:1");
         assertThatExceptionOfType(ConfigException.class).isThrownBy(config.flaws()::requireNoneToFound);
     }

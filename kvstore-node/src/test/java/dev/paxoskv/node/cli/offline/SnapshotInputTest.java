@@ -53,7 +53,8 @@ class SnapshotInputTest {
                     };
                 }
                 bucket.objects.put("/backups/daily/one", stored);
-                for (Object place : List.of(file(stored), Pipes.create(directory.resolve(checksum), stored), BucketCommands.URL)) {
+                for (Object place :
+                        List.of(file(stored), Pipes.create(directory.resolve(checksum), stored), BucketCommands.URL)) {
                     CommandLineRun status = run("status -o json " + place + options);
                     assertThat(status.text()).as(status.errors()).contains(checksum);
                 }
@@ -67,17 +68,21 @@ class SnapshotInputTest {
         for (byte[] snapshot : List.of(OWN, EtcdSnapshots.bytes())) {
             Path data = directory.resolve("data" + snapshot.length);
             Files.createDirectories(data.resolve(".snapshot"));
-            String options = " --data-dir " + data + " --cluster-id 00000000000000aa --name n1 --peer a:1 --http a:2 --grpc a:2";
+            String options =
+                    " --data-dir " + data + " --cluster-id 00000000000000aa --name n1 --peer a:1 --http a:2 --grpc a:2";
             CommandLineRun restored = run("restore " + file(zip(snapshot, "one")) + options);
             assertThat(restored.exitCode()).as(restored.errors()).isZero();
-            assertThat(run("restore " + directory.resolve("missing") + options).exitCode()).isZero();
+            assertThat(run("restore " + directory.resolve("missing") + options).exitCode())
+                    .isZero();
         }
     }
 
     @Test
     void exportsAndDeletesACompressedSnapshot() throws IOException {
         Path file = file(gzip(OWN));
-        assertThat(run("export " + file + " --format etcd --to " + directory.resolve("out")).exitCode()).isZero();
+        assertThat(run("export " + file + " --format etcd --to " + directory.resolve("out"))
+                        .exitCode())
+                .isZero();
         assertThat(run("delete " + file).text()).contains("a snapshot of cluster");
         assertThat(file).doesNotExist();
         assertRejected("delete", EtcdSnapshots.bytes(), "data of etcd");
@@ -103,7 +108,9 @@ class SnapshotInputTest {
     void warnsOfTheDatabaseOfAMember() throws IOException {
         byte[] saved = EtcdSnapshots.bytes();
         assertThat(run("status " + file(saved)).errors()).isEmpty();
-        assertThat(run("status " + file(Arrays.copyOf(saved, saved.length - 32))).errors()).contains("write-ahead log");
+        assertThat(run("status " + file(Arrays.copyOf(saved, saved.length - 32)))
+                        .errors())
+                .contains("write-ahead log");
     }
 
     private void assertRejected(String command, byte[] content, String reason) throws IOException {

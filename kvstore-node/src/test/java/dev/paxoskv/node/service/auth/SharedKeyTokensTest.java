@@ -3,8 +3,8 @@ package dev.paxoskv.node.service.auth;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.paxoskv.node.cli.etcd.Translated;
 import dev.paxoskv.node.api.LocalKeyValueService;
+import dev.paxoskv.node.cli.etcd.Translated;
 import dev.paxoskv.node.service.auth.TokenOptions.Keys;
 import dev.paxoskv.node.statemachine.DeniedException;
 import dev.paxoskv.node.statemachine.command.Operation;
@@ -40,7 +40,8 @@ class SharedKeyTokensTest {
     }
 
     private Authenticator node(String flags) {
-        Authenticator node = new Authenticator(store, 10, millis::get, List.of(), Translated.of(flags).config().tokens());
+        Authenticator node = new Authenticator(
+                store, 10, millis::get, List.of(), Translated.of(flags).config().tokens());
         write(new Operation.AddUser("root", node.hash("secret").join()));
         write(new Operation.GrantRole("root", "root"));
         write(new Operation.SwitchAuth(true));
@@ -48,12 +49,15 @@ class SharedKeyTokensTest {
     }
 
     private void write(Operation operation) {
-        assertThat(store.write(new Operation.OnBehalf(Principal.NODE, operation)).join()).isNotInstanceOf(Reply.Failure.class);
+        assertThat(store.write(new Operation.OnBehalf(Principal.NODE, operation))
+                        .join())
+                .isNotInstanceOf(Reply.Failure.class);
     }
 
     @Test
     void aUseDoesNotExtendAToken() {
-        try (Authenticator node = node("--auth-token=jwt,sign-method=ES256,ttl=3s,pub-key=" + pair.certificate() + ",priv-key=" + pair.key())) {
+        try (Authenticator node = node("--auth-token=jwt,sign-method=ES256,ttl=3s,pub-key=" + pair.certificate()
+                + ",priv-key=" + pair.key())) {
             String token = node.login("root", "secret").join();
             millis.addAndGet(2999);
             assertThat(node.ofToken(token).user()).isEqualTo("root");
@@ -78,7 +82,8 @@ class SharedKeyTokensTest {
         byte[] key = Keys.read("ES256", pair.certificate(), null).verifying().getEncoded();
         Path file = Files.writeString(
                 pair.key().resolveSibling("public.pem"),
-                "-----BEGIN PUBLIC KEY-----\n" + Base64.getEncoder().encodeToString(key) + "\n-----END PUBLIC KEY-----");
+                "-----BEGIN PUBLIC KEY-----\n" + Base64.getEncoder().encodeToString(key)
+                        + "\n-----END PUBLIC KEY-----");
         try (Authenticator node = node("--auth-token=jwt,sign-method=ES256,pub-key=" + file)) {
             long revision = store.auth().revision();
             Map<String, Object> claims = Map.of("username", "root", "revision", revision, "exp", 2000);
@@ -100,7 +105,8 @@ class SharedKeyTokensTest {
 
     @Test
     void rejectsUnfitKeys() {
-        assertThatThrownBy(() -> Keys.read("ES256", pair.certificate(), other.key())).hasMessageContaining("not match");
+        assertThatThrownBy(() -> Keys.read("ES256", pair.certificate(), other.key()))
+                .hasMessageContaining("not match");
         assertThatThrownBy(() -> Keys.read("RS256", pair.certificate(), null)).hasMessageContaining("not fit");
         assertThatThrownBy(() -> Keys.read("HS256", pair.certificate(), null)).hasMessageContaining("key pairs");
     }

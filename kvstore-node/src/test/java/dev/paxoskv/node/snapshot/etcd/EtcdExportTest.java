@@ -12,6 +12,7 @@ import dev.paxoskv.node.statemachine.AuthState;
 import dev.paxoskv.node.statemachine.ReadView;
 import dev.paxoskv.node.statemachine.StateMachine;
 import dev.paxoskv.node.statemachine.User;
+import dev.paxoskv.node.statemachine.command.Limits;
 import dev.paxoskv.node.statemachine.command.Operation;
 import dev.paxoskv.node.statemachine.store.VersionCursor;
 import java.io.IOException;
@@ -110,7 +111,10 @@ class EtcdExportTest {
         try (EtcdSnapshot snapshot = EtcdSnapshot.open(file())) {
             assertThat(snapshot.hasLargeValues()).isEqualTo(isLarge);
         }
-        assertThat(Objects.requireNonNull(Exports.imported(file()).view().get(key(1))).value().length).isEqualTo(bytes);
+        assertThat(Objects.requireNonNull(Exports.imported(file()).view().get(key(1)))
+                        .value()
+                        .length)
+                .isEqualTo(bytes);
     }
 
     @Test

@@ -59,7 +59,6 @@ public final class Formation {
     /** The peer address of a member of an existing cluster that has called this node. */
     private @Nullable String caller;
 
-
     private MemberId pledgedTo = MemberId.NONE;
 
     /** Responses to questions below this number are ignored. */
@@ -292,10 +291,13 @@ public final class Formation {
                     "storing the genesis of cluster " + storing.genesis().cluster());
         }
         return joining.status()
-                .or(() -> Optional.ofNullable(caller)
-                        .map(address -> new FormationStatus(
-                                Phase.WAITING,
-                                "the member at " + address + " expects this node in an existing cluster, so this node founds none; waiting for its response")))
+                .or(
+                        () -> Optional.ofNullable(caller)
+                                .map(
+                                        address -> new FormationStatus(
+                                                Phase.WAITING,
+                                                "the member at " + address
+                                                        + " expects this node in an existing cluster, so this node founds none; waiting for its response")))
                 .or(() -> contradiction().map(text -> new FormationStatus(Phase.MISMATCH, text)))
                 .orElseGet(() -> new FormationStatus(Phase.WAITING, new WaitingText(self, plan).of(answers)));
     }

@@ -80,6 +80,4 @@ final class GenesisMaker {
                 withHost(own.http(), host),
                 withHost(own.grpc(), host));
     }
-
-    
 }

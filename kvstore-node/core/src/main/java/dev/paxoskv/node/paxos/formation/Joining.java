@@ -98,7 +98,8 @@ final class Joining {
         boolean forgetful = listed.get().role() == Member.Role.VOTER
                 && genesis.configuration().member(self).isEmpty();
         return forgetful
-                ? new FormationStatus(Phase.REJECTED, rejected(cluster, listed.get().id()))
+                ? new FormationStatus(
+                        Phase.REJECTED, rejected(cluster, listed.get().id()))
                 : new FormationStatus(Phase.FORMED, "member of cluster " + cluster);
     }
 
@@ -130,7 +131,8 @@ final class Joining {
     }
 
     private String stranger(ClusterId cluster) {
-        return plan.name() + " has a new data directory and is not a member of cluster " + cluster + ". It does not vote";
+        return plan.name() + " has a new data directory and is not a member of cluster " + cluster
+                + ". It does not vote";
     }
 
     private String addCommand() {

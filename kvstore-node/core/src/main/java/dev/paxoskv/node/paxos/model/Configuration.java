@@ -66,7 +66,8 @@ public record Configuration(long epoch, List<Member> members, List<MemberId> rem
             case Change.AddLearner(Member added) -> next.add(added.as(Member.Role.LEARNER));
             case Change.Reserve reserve -> next.add(reserve.member());
             case Change.Claim(Member node, MemberId directory) ->
-                next.replaceAll(member -> member.id().equals(node.id()) ? member.describedAs(node).claimedBy(directory) : member);
+                next.replaceAll(member ->
+                        member.id().equals(node.id()) ? member.describedAs(node).claimedBy(directory) : member);
             case Change.Promote(MemberId id) ->
                 next.replaceAll(member -> member.id().equals(id) ? member.as(Member.Role.VOTER) : member);
             case Change.Remove(MemberId id) -> {
@@ -98,7 +99,9 @@ public record Configuration(long epoch, List<Member> members, List<MemberId> rem
 
     /** Returns the member that this data directory may act as, if there is one. */
     public Optional<Member> ofDirectory(MemberId directory) {
-        return members.stream().filter(member -> member.directory().equals(directory)).findFirst();
+        return members.stream()
+                .filter(member -> member.directory().equals(directory))
+                .findFirst();
     }
 
     /** Returns the member with this name, if there is one. */

@@ -30,7 +30,8 @@ final class ConfigurationEncoding {
         }
         byte[] reservations = reservations(configuration.members());
         size += reservations.length;
-        boolean extended = reservations.length > 0 || configuration.featureLevel() != Configuration.BASE_LEVEL
+        boolean extended = reservations.length > 0
+                || configuration.featureLevel() != Configuration.BASE_LEVEL
                 || !configuration.removed().isEmpty();
         if (extended) {
             size += 2 * Integer.BYTES + Long.BYTES * configuration.removed().size();
@@ -55,17 +56,23 @@ final class ConfigurationEncoding {
 
     /** The reservation and the client URLs of each member; nothing if no member has either. */
     private static byte[] reservations(List<Member> members) {
-        if (members.stream().allMatch(member -> member.reservation() == null && member.clientUrls().isEmpty())) {
+        if (members.stream()
+                .allMatch(member ->
+                        member.reservation() == null && member.clientUrls().isEmpty())) {
             return new byte[0];
         }
-        List<byte[]> parts = members.stream().map(ConfigurationEncoding::reservation).toList();
-        ByteBuffer out = ByteBuffer.allocate(parts.stream().mapToInt(part -> part.length).sum());
+        List<byte[]> parts =
+                members.stream().map(ConfigurationEncoding::reservation).toList();
+        ByteBuffer out =
+                ByteBuffer.allocate(parts.stream().mapToInt(part -> part.length).sum());
         parts.forEach(out::put);
         return out.array();
     }
 
     private static byte[] reservation(Member member) {
-        List<byte[]> urls = member.clientUrls().stream().map(url -> url.getBytes(StandardCharsets.UTF_8)).toList();
+        List<byte[]> urls = member.clientUrls().stream()
+                .map(url -> url.getBytes(StandardCharsets.UTF_8))
+                .toList();
         int urlBytes = urls.stream().mapToInt(url -> Integer.BYTES + url.length).sum();
         Member.Reservation reserved = member.reservation();
         int kind = reserved == null ? NOT_RESERVED : reserved.asVoter() ? RESERVED_VOTER : RESERVED_LEARNER;
@@ -86,7 +93,8 @@ final class ConfigurationEncoding {
         for (int i = 0; i < count; i++) {
             urls.add(text(in));
         }
-        return member.with(urls, kind == NOT_RESERVED ? null : new Member.Reservation(directory, kind == RESERVED_VOTER));
+        return member.with(
+                urls, kind == NOT_RESERVED ? null : new Member.Reservation(directory, kind == RESERVED_VOTER));
     }
 
     static Configuration decode(ByteBuffer in) {

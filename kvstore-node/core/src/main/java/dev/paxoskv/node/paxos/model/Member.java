@@ -81,7 +81,15 @@ public record Member(
 
     /** Returns this member with the name, addresses and URLs of another one. */
     Member describedAs(Member other) {
-        return new Member(id, other.name, role, other.peerAddress, other.httpAddress, other.grpcAddress, other.clientUrls, reservation);
+        return new Member(
+                id,
+                other.name,
+                role,
+                other.peerAddress,
+                other.httpAddress,
+                other.grpcAddress,
+                other.clientUrls,
+                reservation);
     }
 
     Member claimedBy(MemberId directory) {

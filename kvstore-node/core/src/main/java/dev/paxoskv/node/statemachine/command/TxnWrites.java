@@ -7,7 +7,6 @@ import dev.paxoskv.node.statemachine.command.Operation.Txn;
 import dev.paxoskv.node.statemachine.command.Operation.TxnOperation;
 import dev.paxoskv.node.statemachine.store.KeyRange;
 import dev.paxoskv.node.statemachine.store.Keys;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -23,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 final class TxnWrites {
 
     private final TreeSet<byte[]> puts = new TreeSet<>(Keys.ORDER);
-    
+
     /** By their start. Ranges that touch are merged, so that a put is compared with only one. */
     private final TreeMap<byte[], KeyRange> deletes = new TreeMap<>(Keys.ORDER);
 
@@ -83,7 +82,9 @@ final class TxnWrites {
             return;
         }
         Map.Entry<byte[], KeyRange> before = deletes.floorEntry(range.from());
-        KeyRange merged = before != null && before.getValue().touches(range) ? before.getValue().union(range) : range;
+        KeyRange merged = before != null && before.getValue().touches(range)
+                ? before.getValue().union(range)
+                : range;
         Map.Entry<byte[], KeyRange> next = deletes.higherEntry(merged.from());
         while (next != null && merged.touches(next.getValue())) {
             merged = merged.union(next.getValue());

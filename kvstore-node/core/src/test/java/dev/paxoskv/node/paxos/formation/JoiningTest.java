@@ -128,12 +128,14 @@ class JoiningTest {
     void aSecondDirectoryStaysOutAndSaysWhy() {
         assertThat(learnsOf(claimedBy(new MemberId(5)))).isEmpty();
         assertThat(node.status().phase()).isEqualTo(Phase.TAKEN);
-        assertThat(node.status().text()).contains("has already started with another directory", "member remove " + PLACE.id());
+        assertThat(node.status().text())
+                .contains("has already started with another directory", "member remove " + PLACE.id());
     }
 
     @Test
     void aCopyFromBeforeTheClaimDoesNotReturnAsVoter() {
-        assertThat(learnsOf(claimedBy(SELF).after(new Change.Promote(PLACE.id())))).isEmpty();
+        assertThat(learnsOf(claimedBy(SELF).after(new Change.Promote(PLACE.id()))))
+                .isEmpty();
         assertThat(node.status().text()).contains("has lost the promises", "member remove " + PLACE.id());
     }
 

@@ -100,10 +100,13 @@ public final class Newcomers {
         }
         if (latest(through).featureLevel() < Member.RESERVATIONS_LEVEL && dice.chance(0.5)) {
             request(through, new Change.RaiseFeatures(Member.RESERVATIONS_LEVEL));
-        } else if (!reserved.isEmpty() && !world.oracles().membership().wasMember(reserved.getLast().id())) {
+        } else if (!reserved.isEmpty()
+                && !world.oracles().membership().wasMember(reserved.getLast().id())) {
             Node place = reserved.getLast();
             request(through, new Change.Reserve(place.id(), line(place).peer(), dice.chance(0.6)));
-        } else if (reserved.size() < MAX_RESERVED && world.cast().size() < Members.MAX_NODES && (reserved.isEmpty() || dice.chance(0.05))) {
+        } else if (reserved.size() < MAX_RESERVED
+                && world.cast().size() < Members.MAX_NODES
+                && (reserved.isEmpty() || dice.chance(0.05))) {
             Node place = world.join();
             place.vacant(true);
             reserved.add(place);
@@ -126,7 +129,8 @@ public final class Newcomers {
             world.trace().event(through.name(), () -> world.describe().change(change) + ": " + outcome);
             world.oracles().changed(change, known.epoch(), outcome);
             boolean done = outcome instanceof ChangeOutcome.Done;
-            boolean taken = outcome instanceof ChangeOutcome.Rejected(Reason reason, String _) && reason == Reason.ALREADY_MEMBER;
+            boolean taken = outcome instanceof ChangeOutcome.Rejected(Reason reason, String _)
+                    && reason == Reason.ALREADY_MEMBER;
             count(Event.CLAIM_REJECTED, taken && change instanceof Change.Claim);
             count(Event.PROMOTED_ITSELF, done && change instanceof Change.Promote);
             count(Event.PUBLISHED, done && change instanceof Change.Update);
@@ -149,7 +153,8 @@ public final class Newcomers {
 
         Machine(Node place, Mode mode, List<ListedPeer> list) {
             this.place = place;
-            plan = new FormationPlan(mode, place.name(), place.index() + 1, new PeerList(list), List.of("seed:3000"), 1);
+            plan = new FormationPlan(
+                    mode, place.name(), place.index() + 1, new PeerList(list), List.of("seed:3000"), 1);
             process = new Formation(directory, plan, new ClusterId(2));
             joined = mode == Mode.STATIC;
         }
@@ -157,14 +162,17 @@ public final class Newcomers {
         void act() {
             if (!joined) {
                 ask(dice.oneOf(world.nodes()));
-            } else if (place.isLost() || (dice.chance(plan.mode() == Mode.JOIN ? 0.02 : 0.001) && losses.mayLose(place))) {
+            } else if (place.isLost()
+                    || (dice.chance(plan.mode() == Mode.JOIN ? 0.02 : 0.001) && losses.mayLose(place))) {
                 count(Event.WIPED_AFTER_JOINING, plan.mode() == Mode.JOIN);
                 place.lose();
                 restart(true);
             } else if (plan.mode() == Mode.JOIN && place.serves()) {
                 Configuration known = latest(place);
                 Publication own = new Publication(place.name(), ":4000", ":5000", List.of("https://" + place.name()));
-                known.member(place.id()).flatMap(listed -> own.next(listed, known.featureLevel())).ifPresent(change -> request(place, change));
+                known.member(place.id())
+                        .flatMap(listed -> own.next(listed, known.featureLevel()))
+                        .ifPresent(change -> request(place, change));
             }
         }
 
@@ -180,17 +188,26 @@ public final class Newcomers {
                 restart(dice.chance(0.2));
             }
             Formation asking = process;
-            asking.ask().stream().findFirst().ifPresent(question -> send(place, member, () -> {
-                if (member.isRunning()) {
-                    Membership known = new Membership(world.cast().genesis(), latest(member));
-                    world.oracles().knows(member, member.requireProcess().status().latestSlot(), known.latest());
-Introduction answer = new Introduction(member.id(), member.name(), question.label(), plan.list(), known, MemberId.NONE);
-                    send(member, place, () -> answered(asking, question, answer));
-                    known.latest().member(place.id()).filter(listed -> !listed.isStarted())
-                            .flatMap(asking.introduction()::claim)
-                            .ifPresent(claim -> submitLater(member, claim));
-                }
-            }));
+            asking.ask().stream()
+                    .findFirst()
+                    .ifPresent(question -> send(place, member, () -> {
+                        if (member.isRunning()) {
+                            Membership known = new Membership(world.cast().genesis(), latest(member));
+                            world.oracles()
+                                    .knows(
+                                            member,
+                                            member.requireProcess().status().latestSlot(),
+                                            known.latest());
+                            Introduction answer = new Introduction(
+                                    member.id(), member.name(), question.label(), plan.list(), known, MemberId.NONE);
+                            send(member, place, () -> answered(asking, question, answer));
+                            known.latest()
+                                    .member(place.id())
+                                    .filter(listed -> !listed.isStarted())
+                                    .flatMap(asking.introduction()::claim)
+                                    .ifPresent(claim -> submitLater(member, claim));
+                        }
+                    }));
         }
 
         /** The member's call to the reserved address can take so long that another claim is chosen meanwhile. */
@@ -207,8 +224,11 @@ Introduction answer = new Introduction(member.id(), member.name(), question.labe
                 return;
             }
             if (process.answered(question, answer).isEmpty()) {
-                Violation.require(process.conclude().isEmpty(), "one cluster", () -> place.name() + " founds another one");
-                count(plan.mode() == Mode.JOIN ? Event.KEPT_OUT : Event.FOUNDER_KEPT_OUT, process.status().phase() == Phase.TAKEN);
+                Violation.require(
+                        process.conclude().isEmpty(), "one cluster", () -> place.name() + " founds another one");
+                count(
+                        plan.mode() == Mode.JOIN ? Event.KEPT_OUT : Event.FOUNDER_KEPT_OUT,
+                        process.status().phase() == Phase.TAKEN);
             } else if (dice.chance(0.4)) {
                 boolean wiped = dice.chance(0.3);
                 count(wiped ? Event.WIPED_BEFORE_STORING : Event.CRASHED_BEFORE_STORING, true);

@@ -113,10 +113,23 @@ public final class MembershipDefects {
     /** Defects that let two directories act as one member. */
     static List<Defect> ofClaims() {
         return List.of(
-                new Defect("a second claim replaces the first", "rule 11", List.of(new Patch("paxos/MembershipRules.java", "if (reserved.isStarted()) {", "if (false) {"))),
-                new Defect("a directory takes the member with its name", "rule 11", List.of(
-                        new Patch("paxos/formation/Joining.java", "latest.ofDirectory(self)", "latest.named(plan.name())"),
-                        new Patch("paxos/formation/Formation.java", ".ofDirectory(self)", ".named(plan.name())"))));
+                new Defect(
+                        "a second claim replaces the first",
+                        "rule 11",
+                        List.of(new Patch(
+                                "paxos/MembershipRules.java", "if (reserved.isStarted()) {", "if (false) {"))),
+                new Defect(
+                        "a directory takes the member with its name",
+                        "rule 11",
+                        List.of(
+                                new Patch(
+                                        "paxos/formation/Joining.java",
+                                        "latest.ofDirectory(self)",
+                                        "latest.named(plan.name())"),
+                                new Patch(
+                                        "paxos/formation/Formation.java",
+                                        ".ofDirectory(self)",
+                                        ".named(plan.name())"))));
     }
 
     static List<Defect> all() {

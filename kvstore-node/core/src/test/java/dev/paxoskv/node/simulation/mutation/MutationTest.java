@@ -162,7 +162,12 @@ class MutationTest {
     @ParameterizedTest
     @MethodSource("claimDefects")
     void findsDoubleClaim(MembershipDefects.Defect defect) {
-        search(defect.name(), defect.rule(), defect.firstSeed(), new ClaimSeed(), new PatchedCore(defect.patches()).create(ClaimSeed.class, LongFunction.class)::apply);
+        search(
+                defect.name(),
+                defect.rule(),
+                defect.firstSeed(),
+                new ClaimSeed(),
+                new PatchedCore(defect.patches()).create(ClaimSeed.class, LongFunction.class)::apply);
     }
 
     static void search(String name, String source, long first, LongFunction<String> intact, LongFunction<?> run) {

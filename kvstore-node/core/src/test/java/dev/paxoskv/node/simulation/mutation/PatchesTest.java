@@ -11,7 +11,9 @@ class PatchesTest {
 
     @Test
     void eachDefectFitsTheSource() {
-        Stream<Defect> defects = Stream.of(MutationTest.sourceDefects(), MutationTest.peaceDefects(), MutationTest.claimDefects()).flatMap(some -> some);
+        Stream<Defect> defects = Stream.of(
+                        MutationTest.sourceDefects(), MutationTest.peaceDefects(), MutationTest.claimDefects())
+                .flatMap(some -> some);
 
         assertThat(defects)
                 .allSatisfy(defect ->

@@ -101,7 +101,9 @@ public final class MembershipOracle {
             }
             require(member.isStarted() || member.role() == Member.Role.LEARNER, "claim before vote", () -> what);
             require(
-                    before.featureLevel() >= Member.RESERVATIONS_LEVEL || (member.reservation() == null && member.clientUrls().isEmpty()),
+                    before.featureLevel() >= Member.RESERVATIONS_LEVEL
+                            || (member.reservation() == null
+                                    && member.clientUrls().isEmpty()),
                     "older versions can read the log",
                     () -> what);
             boolean known = before.member(member.id()).isPresent();
@@ -187,7 +189,10 @@ public final class MembershipOracle {
         return switch (change) {
             case Change.AddLearner(Member member) -> made.member(member.id()).isPresent() && !made.isVoter(member.id());
             case Change.Reserve reserve -> made.members().contains(reserve.member());
-            case Change.Claim(Member member, MemberId directory) -> made.ofDirectory(directory).filter(owned -> owned.id().equals(member.id())).isPresent();
+            case Change.Claim(Member member, MemberId directory) ->
+                made.ofDirectory(directory)
+                        .filter(owned -> owned.id().equals(member.id()))
+                        .isPresent();
             case Change.Promote(MemberId member) -> made.isVoter(member);
             case Change.Remove(MemberId member) -> made.isRemoved(member);
             case Change.Update(Member member) -> made.named(member.name()).isPresent();

@@ -19,7 +19,8 @@ public final class CallDeadline {
     private CallDeadline() {}
 
     /** Returns a context that is canceled after the time in the header, if that is valid. Cancel it at the end of the call. */
-    public static Context.CancellableContext of(Context parent, @Nullable String header, ScheduledExecutorService timer) {
+    public static Context.CancellableContext of(
+            Context parent, @Nullable String header, ScheduledExecutorService timer) {
         Matcher timeout = TIMEOUT.matcher(String.valueOf(header));
         return timeout.matches()
                 ? parent.withDeadlineAfter(

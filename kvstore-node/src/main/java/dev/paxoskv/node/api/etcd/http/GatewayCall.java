@@ -77,8 +77,8 @@ final class GatewayCall extends ServerCall<Object, Object> {
     }
 
     private Context expiringAfter(String timeout) {
-        Context.CancellableContext context =
-                CallDeadline.of(Context.ROOT, timeout, CallAttributes.connectionOf(this).loop());
+        Context.CancellableContext context = CallDeadline.of(
+                Context.ROOT, timeout, CallAttributes.connectionOf(this).loop());
         deadline = context;
         Status expired = Status.DEADLINE_EXCEEDED.withDescription("context deadline exceeded");
         context.addListener(_ -> end(expired, Listener::onCancel), answer::execute);

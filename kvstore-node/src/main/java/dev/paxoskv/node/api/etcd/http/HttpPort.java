@@ -60,7 +60,9 @@ public final class HttpPort {
             Probes probes,
             HttpLimits limits) {
         this.limits = limits;
-        Gateway gateway = services.isEmpty() ? null : new Gateway(services, limits.memory().json());
+        Gateway gateway = services.isEmpty()
+                ? null
+                : new Gateway(services, limits.memory().json());
         requests = new HttpRequests(guard, gateway, rest, probes, limits);
     }
 
@@ -87,8 +89,9 @@ public final class HttpPort {
         int lineBytes = requests.rest() == null ? MAX_LINE_BYTES : RestRelay.MAX_LINE_BYTES;
         channel.pipeline()
                 .addLast(headLimit)
-                .addLast(new HttpServerCodec(
-                        new HttpDecoderConfig().setMaxInitialLineLength(lineBytes).setMaxHeaderSize(MAX_HEADER_BYTES)))
+                .addLast(new HttpServerCodec(new HttpDecoderConfig()
+                        .setMaxInitialLineLength(lineBytes)
+                        .setMaxHeaderSize(MAX_HEADER_BYTES)))
                 .addLast(new IdleStateHandler(0, 0, IDLE_SECONDS))
                 .addLast(new GatewayConnection(channel, requests, headLimit, limits));
     }

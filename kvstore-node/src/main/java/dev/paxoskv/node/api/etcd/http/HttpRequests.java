@@ -14,7 +14,11 @@ import org.jspecify.annotations.Nullable;
  * @param rest null if this port does not serve REST
  */
 record HttpRequests(
-        WebPageGuard guard, @Nullable Gateway gateway, @Nullable RestRelay rest, Probes probes, HttpLimits limits) {
+        WebPageGuard guard,
+        @Nullable Gateway gateway,
+        @Nullable RestRelay rest,
+        Probes probes,
+        HttpLimits limits) {
 
     void answer(HttpRequest request, byte[] body, Channel channel, HttpAnswer answer) {
         if (guard.rejects(request, channel.remoteAddress(), answer)) {

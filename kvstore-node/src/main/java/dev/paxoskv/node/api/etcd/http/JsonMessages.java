@@ -95,7 +95,8 @@ final class JsonMessages {
             return parse(json);
         } catch (InvalidProtocolBufferException malformed) {
             try {
-                return parse(unwrapped(JsonParser.parseString(json), request.getDescriptorForType()).toString());
+                return parse(unwrapped(JsonParser.parseString(json), request.getDescriptorForType())
+                        .toString());
             } catch (JsonParseException noJson) {
                 throw invalid(describe(malformed));
             } catch (InvalidProtocolBufferException stillMalformed) {
@@ -137,7 +138,8 @@ final class JsonMessages {
         }
         String text = value.getAsString().replace("\r", "").replace("\n", "");
         try {
-            var _ = (text.contains("-") || text.contains("_") ? Base64.getUrlDecoder() : Base64.getDecoder()).decode(text);
+            var _ = (text.contains("-") || text.contains("_") ? Base64.getUrlDecoder() : Base64.getDecoder())
+                    .decode(text);
         } catch (IllegalArgumentException _) {
             throw invalid("the field " + field.getName() + " is not valid base64");
         }

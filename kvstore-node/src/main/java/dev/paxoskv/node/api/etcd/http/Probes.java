@@ -27,10 +27,13 @@ public record Probes(Supplier<NodeStatus> status, Supplier<Optional<String>> met
         boolean local = values("serializable", query).contains("true");
         List<String> excluded = new ArrayList<>(values("exclude", query));
         if (method.equals(HttpMethod.OPTIONS)) {
-            // HAProxy checks this way, by default with the path /. It must keep full nodes, so that clients can delete keys.
+            // HAProxy checks this way, by default with the path /. It must keep full nodes, so that clients can delete
+            // keys.
             excluded.add(EtcdProbe.NO_SPACE);
             NodeStatus now = status.get();
-            send(EtcdProbe.of(path, local, excluded, now).or(() -> EtcdProbe.of("/health", local, excluded, now)), answer);
+            send(
+                    EtcdProbe.of(path, local, excluded, now).or(() -> EtcdProbe.of("/health", local, excluded, now)),
+                    answer);
         } else if (!method.equals(HttpMethod.GET) && !method.equals(HttpMethod.HEAD)) {
             answer.sendText(405, "Method Not Allowed\n");
         } else if (path.equals("/metrics")) {

@@ -47,7 +47,8 @@ public final class LeaderRequirement implements ServerInterceptor {
     public <Q, A> ServerCall.Listener<Q> interceptCall(
             ServerCall<Q, A> call, Metadata headers, ServerCallHandler<Q, A> next) {
         if ("true".equals(headers.get(HAS_LEADER))) {
-            boolean isWatch = WatchGrpc.SERVICE_NAME.equals(call.getMethodDescriptor().getServiceName());
+            boolean isWatch =
+                    WatchGrpc.SERVICE_NAME.equals(call.getMethodDescriptor().getServiceName());
             if ((isWatch || failedChecks >= CHECKS_FOR_CALLS) && !hasLeader.getAsBoolean()) {
                 call.close(NO_LEADER, new Metadata());
                 return new ServerCall.Listener<>() {};

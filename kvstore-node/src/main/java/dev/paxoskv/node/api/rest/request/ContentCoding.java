@@ -28,11 +28,14 @@ final class ContentCoding {
         if (body.length == 0 || !request.headers().contains(HttpHeaderNames.CONTENT_ENCODING)) {
             return body;
         }
-        String coding = String.join(",", request.headers().getAll(HttpHeaderNames.CONTENT_ENCODING)).strip();
+        String coding = String.join(",", request.headers().getAll(HttpHeaderNames.CONTENT_ENCODING))
+                .strip();
         if (coding.isEmpty() || coding.equalsIgnoreCase("identity")) {
             return body;
         }
-        if (!ConfigProvider.getConfig().getOptionalValue("decompress-bodies.enabled", Boolean.class).orElse(false)) {
+        if (!ConfigProvider.getConfig()
+                .getOptionalValue("decompress-bodies.enabled", Boolean.class)
+                .orElse(false)) {
             warn(request, "the setting paxoskv.decompress-bodies is off");
             return body;
         }
@@ -58,8 +61,7 @@ final class ContentCoding {
 
     private static void warn(HttpServerRequest request, String reason) {
         String text = "the Content-Encoding of the body is ignored, because " + reason;
-        request.response()
-                .putHeader(HttpHeaderNames.WARNING, "299 - \"" + text + "\"");
+        request.response().putHeader(HttpHeaderNames.WARNING, "299 - \"" + text + "\"");
         if (!LOGGED.getAndSet(true)) {
             LOG.warnf("request of %s: %s; further ones are not logged", request.remoteAddress(), text);
         }

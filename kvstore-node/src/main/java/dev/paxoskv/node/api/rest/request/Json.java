@@ -130,8 +130,7 @@ public final class Json implements ObjectMapperCustomizer {
             case JsonEOFException _ -> "it is incomplete";
             case MismatchedInputException _ -> "more text follows the first value";
             case StreamConstraintsException _ ->
-                "it has more than " + MAX_DEPTH + " levels or " + tokens
-                        + " elements, or a name or number is too long";
+                "it has more than " + MAX_DEPTH + " levels or " + tokens + " elements, or a name or number is too long";
             default -> INTERNALS.split(malformed.getOriginalMessage(), 2)[0];
         };
     }

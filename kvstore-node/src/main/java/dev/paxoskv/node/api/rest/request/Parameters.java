@@ -105,7 +105,11 @@ public final class Parameters {
     /** Decodes base64 in either alphabet, with or without padding and line ends. */
     public static byte[] base64(String name, String text) {
         try {
-            return Base64.getUrlDecoder().decode(text.replace('+', '-').replace('/', '_').replace("\r", "").replace("\n", ""));
+            return Base64.getUrlDecoder()
+                    .decode(text.replace('+', '-')
+                            .replace('/', '_')
+                            .replace("\r", "")
+                            .replace("\n", ""));
         } catch (IllegalArgumentException _) {
             throw Problem.invalid(name + " is not valid base64");
         }

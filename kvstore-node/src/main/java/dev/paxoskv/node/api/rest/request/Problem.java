@@ -149,12 +149,20 @@ public record Problem(int status, String code, String detail, Effect effect) {
             case VALUE_PROVIDED -> badRequest("a new value cannot be combined with keeping the current one");
             case LEASE_PROVIDED -> badRequest("a new lease cannot be combined with keeping the current one");
             case TOO_MANY_OPERATIONS ->
-                none(400, name, "the transaction has too many operations; split it into several, or raise max-txn-ops on all members");
+                none(
+                        400,
+                        name,
+                        "the transaction has too many operations; split it into several, or raise max-txn-ops on all members");
             case DUPLICATE_KEY -> none(400, name, "the transaction writes a key twice; write each key once");
             case INVALID_SORT_OPTION -> badRequest("invalid sort order or sort target");
-            case REQUEST_TOO_LARGE -> none(413, name, "the keys and values of a request are limited to 1.5 MiB, or to the max-request-bytes of all members");
+            case REQUEST_TOO_LARGE ->
+                none(
+                        413,
+                        name,
+                        "the keys and values of a request are limited to 1.5 MiB, or to the max-request-bytes of all members");
             case KEY_TOO_LARGE -> none(413, name, "a key is limited to 64 KiB");
-            case VALUE_TOO_LARGE -> none(413, name, "a value is limited to 1.5 MiB, or to the max-request-bytes of all members");
+            case VALUE_TOO_LARGE ->
+                none(413, name, "a value is limited to 1.5 MiB, or to the max-request-bytes of all members");
             case COMPACTED ->
                 none(410, name, "the revision was compacted; read a newer one, or restart the list without a cursor");
             case FUTURE_REVISION ->

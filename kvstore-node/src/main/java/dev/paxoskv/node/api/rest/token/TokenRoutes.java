@@ -9,7 +9,6 @@ import dev.paxoskv.node.api.rest.request.Utf8;
 import dev.paxoskv.node.service.KeyValues;
 import dev.paxoskv.node.service.Parts;
 import dev.paxoskv.node.service.Services;
-import dev.paxoskv.node.statemachine.command.Limits;
 import dev.paxoskv.node.statemachine.command.Operation.TokenWrite;
 import io.vertx.core.buffer.Buffer;
 import jakarta.ws.rs.core.MediaType;

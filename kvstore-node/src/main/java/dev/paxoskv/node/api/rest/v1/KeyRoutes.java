@@ -10,7 +10,6 @@ import dev.paxoskv.node.service.Precondition;
 import dev.paxoskv.node.service.Services;
 import dev.paxoskv.node.service.Written;
 import dev.paxoskv.node.statemachine.command.KeyValue;
-import dev.paxoskv.node.statemachine.command.Limits;
 import dev.paxoskv.node.statemachine.command.Operation.Put;
 import dev.paxoskv.node.statemachine.command.Operation.Range;
 import dev.paxoskv.node.statemachine.command.Reply.RangeReply;

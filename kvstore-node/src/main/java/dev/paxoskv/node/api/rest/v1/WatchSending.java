@@ -65,7 +65,8 @@ final class WatchSending implements Subscription.Client<Void> {
                 .drainHandler(_ -> subscription.send());
         Watcher watcher = subscription.watch(request, 0);
         Vertx vertx = exchange.routing().vertx();
-        long millis = Math.min(QUIET_MILLIS, services.watching().progressRule().interval().toMillis());
+        long millis = Math.min(
+                QUIET_MILLIS, services.watching().progressRule().interval().toMillis());
         long timer = vertx.setPeriodic(millis, _ -> reportIfQuiet(watcher));
         exchange.scope().onEnd(() -> vertx.cancelTimer(timer));
         progress(0, Math.max(1, request.revision() - 1)); // the client can resume before the first change

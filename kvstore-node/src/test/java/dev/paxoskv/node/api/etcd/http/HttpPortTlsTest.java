@@ -98,11 +98,11 @@ class HttpPortTlsTest {
                     .isEqualTo("TLSv1.3");
             URI status = URI.create("https://localhost:" + server.getPort() + "/v3/maintenance/status");
             assertThat(http.send(
-                                    HttpRequest.newBuilder(status)
-                                            .timeout(Duration.ofMinutes(2))
-                                            .POST(HttpRequest.BodyPublishers.ofString("{}"))
-                                            .build(),
-                                    BodyHandlers.ofString()))
+                            HttpRequest.newBuilder(status)
+                                    .timeout(Duration.ofMinutes(2))
+                                    .POST(HttpRequest.BodyPublishers.ofString("{}"))
+                                    .build(),
+                            BodyHandlers.ofString()))
                     .extracting(answer -> answer.version() + " " + answer.body())
                     .isEqualTo("HTTP_2 {\"version\":\"TLSv1.3\"}");
         } finally {

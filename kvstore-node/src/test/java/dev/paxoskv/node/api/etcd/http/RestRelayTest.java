@@ -36,7 +36,8 @@ class RestRelayTest {
     private static final String PART = "x".repeat(100_000);
     private static final int PARTS = 50;
 
-    private final Vertx vertx = new VertxBuilder().findTransport(new HttpChannels(_ -> {})).init().vertx();
+    private final Vertx vertx =
+            new VertxBuilder().findTransport(new HttpChannels(_ -> {})).init().vertx();
     private final Budget memory = new Budget(1 << 20);
     private final AtomicInteger sentParts = new AtomicInteger();
     private final CompletableFuture<Void> canceled = new CompletableFuture<>();
@@ -55,8 +56,12 @@ class RestRelayTest {
     private void startHttp() {
         System.setProperty(LocalPort.PROPERTY, "true");
         try {
-            vertx.createHttpServer().requestHandler(this::answer).listen(server.getPort(), "127.0.0.1")
-                    .toCompletionStage().toCompletableFuture().join();
+            vertx.createHttpServer()
+                    .requestHandler(this::answer)
+                    .listen(server.getPort(), "127.0.0.1")
+                    .toCompletionStage()
+                    .toCompletableFuture()
+                    .join();
         } finally {
             System.clearProperty(LocalPort.PROPERTY);
         }
@@ -65,9 +70,20 @@ class RestRelayTest {
     private void answer(HttpServerRequest request) {
         switch (request.path()) {
             case "/api/long" -> sendParts(request.response().setChunked(true).closeHandler(canceled::complete));
-            case "/api/broken" -> request.response().setChunked(true).write("half").onSuccess(_ -> request.response().reset());
-            default -> request.body().onSuccess(body -> request.response()
-                    .end(String.join(" ", request.remoteAddress().host(), request.uri(), request.getHeader("If-Match"), body.toString())));
+            case "/api/broken" ->
+                request.response()
+                        .setChunked(true)
+                        .write("half")
+                        .onSuccess(_ -> request.response().reset());
+            default ->
+                request.body()
+                        .onSuccess(body -> request.response()
+                                .end(String.join(
+                                        " ",
+                                        request.remoteAddress().host(),
+                                        request.uri(),
+                                        request.getHeader("If-Match"),
+                                        body.toString())));
         }
     }
 
@@ -92,11 +108,13 @@ class RestRelayTest {
         try (OneConnection client = new OneConnection(server.getPort(), version)) {
             assertThat(client.ask("PUT", "/api/a", "body")).startsWith("503 the node is starting");
             startHttp();
-            assertThat(client.ask("PUT", "/api/%2F?b=c", "body", "If-Match: 7")).isEqualTo("200 127.0.0.1 /api/%2F?b=c 7 body");
+            assertThat(client.ask("PUT", "/api/%2F?b=c", "body", "If-Match: 7"))
+                    .isEqualTo("200 127.0.0.1 /api/%2F?b=c 7 body");
             assertThat(client.ask("HEAD", "/api/a", "")).isEqualTo("200 ");
             assertThat(client.ask("GET", "/api/long", "").length()).isEqualTo(4 + PARTS * PART.length());
             assertThat(client.ask("GET", "/ui/", "")).startsWith("404 ");
-            assertThat(client.ask("GET", "/api/a", "", "Sec-Fetch-Site: same-origin")).startsWith("403 ");
+            assertThat(client.ask("GET", "/api/a", "", "Sec-Fetch-Site: same-origin"))
+                    .startsWith("403 ");
             assertThatThrownBy(() -> client.ask("GET", "/api/broken", "")).isInstanceOf(CompletionException.class);
         }
     }

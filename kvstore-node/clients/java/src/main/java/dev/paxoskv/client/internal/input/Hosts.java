@@ -66,7 +66,8 @@ public final class Hosts {
     /** Whether two texts of the form {@code HOST[:PORT]} have the same host and port. */
     public static boolean sameAddress(String one, String other) {
         return same(of(one), of(other))
-                && one.substring(of(one).length()).equals(other.substring(of(other).length()));
+                && one.substring(of(one).length())
+                        .equals(other.substring(of(other).length()));
     }
 
     private static @Nullable String address(String host) {

@@ -26,8 +26,7 @@ public final class CertificateHosts {
 
     /** Returns whether a certificate is valid for any host below this domain. */
     public static boolean includeAnyBelow(X509Certificate certificate, String domain) {
-        return names(certificate, DNS_NAME).stream()
-                .anyMatch(name -> Hosts.isBelow(name, domain));
+        return names(certificate, DNS_NAME).stream().anyMatch(name -> Hosts.isBelow(name, domain));
     }
 
     /** A wildcard matches exactly one label. */

@@ -12,7 +12,6 @@ import dev.paxoskv.node.api.rest.request.Measured;
 import dev.paxoskv.node.api.rest.request.Problem;
 import dev.paxoskv.node.api.rest.request.ProblemException;
 import dev.paxoskv.node.service.AtRevision;
-import dev.paxoskv.node.service.Logins;
 import dev.paxoskv.node.service.Rights;
 import dev.paxoskv.node.service.Services;
 import dev.paxoskv.node.statemachine.DeniedException;
@@ -97,7 +96,8 @@ public class AuthResource {
     public CompletionStage<Token> login(RoutingContext http, Login body) {
         return services.logins()
                 .login(context(http), body.user(), body.password())
-                .thenApply(token -> new Token(token, services.logins().tokenLife().toSeconds()));
+                .thenApply(
+                        token -> new Token(token, services.logins().tokenLife().toSeconds()));
     }
 
     static Changed changed(AuthReply reply) {
