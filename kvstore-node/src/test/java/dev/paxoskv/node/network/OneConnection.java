@@ -1,12 +1,14 @@
 package dev.paxoskv.node.network;
 
 import io.vertx.core.Vertx;
+import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpClient;
 import io.vertx.core.http.HttpClientOptions;
 import io.vertx.core.http.HttpClientResponse;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpVersion;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 
 /** An HTTP client with a single connection. Unlike Java's, it speaks HTTP/2 in plain text without an upgrade, as proxies do. */
 public final class OneConnection implements AutoCloseable {
@@ -24,11 +26,11 @@ public final class OneConnection implements AutoCloseable {
 
     /** Returns the status, a space and the body. Each header has the form {@code name: value}. */
     public String ask(String method, String target, String body, String... headers) {
-        return begin(method, target, body, headers).join().join();
+        return begin(method, target, body, headers).get();
     }
 
-    /** Completes when the response begins, with what {@link #ask} returns at its end. */
-    public CompletableFuture<CompletableFuture<String>> begin(
+    /** Waits until the response begins. The result waits for its end, as {@link #ask} does. */
+    public Supplier<String> begin(
             String method, String target, String body, String... headers) {
         return client.request(HttpMethod.valueOf(method), port, "127.0.0.1", target)
                 .compose(request -> {
@@ -39,14 +41,12 @@ public final class OneConnection implements AutoCloseable {
                     return (body.isEmpty() ? request.send() : request.send(body)).map(OneConnection::text);
                 })
                 .toCompletionStage()
-                .toCompletableFuture();
+                .toCompletableFuture().join();
     }
 
-    private static CompletableFuture<String> text(HttpClientResponse response) {
-        return response.body()
-                .map(body -> response.statusCode() + " " + body)
-                .toCompletionStage()
-                .toCompletableFuture();
+    private static Supplier<String> text(HttpClientResponse response) {
+        CompletableFuture<Buffer> body = response.body().toCompletionStage().toCompletableFuture();
+        return () -> response.statusCode() + " " + body.join();
     }
 
     @Override

@@ -15,7 +15,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -69,14 +69,14 @@ class RoutingTest {
     @Test
     void grpcAndOtherRequestsShareAConnection() {
         OneConnection client = connect(HttpVersion.HTTP_2);
-        CompletableFuture<String> watch =
-                client.begin("POST", "/v3/watch", WATCH).join();
+        Supplier<String> watch =
+                client.begin("POST", "/v3/watch", WATCH);
         assertThat(client.ask("POST", "/v3/kv/put", put("aGVsbG8="))).startsWith("200 ");
         assertThat(client.ask("POST", RANGE, RANGE_OF_A, GRPC, "te: trailers")).contains("hello");
         assertThat(client.ask("GET", "/v3/watch", "", "upgrade: websocket")).startsWith("501 ");
         assertThat(client.ask("GET", "/livez", "")).isEqualTo("200 ok\n");
         etcd.store.watches().close();
-        assertThat(watch.join()).contains("\"created\":true", "\"code\":14");
+        assertThat(watch.get()).contains("\"created\":true", "\"code\":14");
         assertThat(connect(HttpVersion.HTTP_1_1).ask("POST", RANGE, RANGE_OF_A, GRPC))
                 .startsWith("505 gRPC needs HTTP/2");
     }
@@ -116,16 +116,14 @@ class RoutingTest {
         OneConnection client = connect(HttpVersion.HTTP_2);
         client.ask("POST", "/v3/lease/grant", "{\"ID\":7,\"TTL\":600}");
         client.ask("POST", "/v3/election/campaign", "{\"name\":\"YQ==\",\"lease\":7}");
-        List<CompletableFuture<String>> streams = new ArrayList<>();
-        streams.add(client.begin("POST", "/v3/election/observe", "{\"name\":\"YQ==\"}", NEEDS_LEADER)
-                .join());
+        List<Supplier<String>> streams = new ArrayList<>();
+        streams.add(client.begin("POST", "/v3/election/observe", "{\"name\":\"YQ==\"}", NEEDS_LEADER));
         for (HttpVersion version : HttpVersion.values()) {
             streams.add(connect(version)
-                    .begin("POST", "/v3/watch", WATCH, NEEDS_LEADER)
-                    .join());
+                    .begin("POST", "/v3/watch", WATCH, NEEDS_LEADER));
         }
         etcd.store.lead(false);
-        streams.forEach(stream -> assertThat(stream.join()).startsWith("200 {").contains("etcdserver: no leader"));
+        streams.forEach(stream -> assertThat(stream.get()).startsWith("200 {").contains("etcdserver: no leader"));
         assertThat(client.ask("POST", "/v3/maintenance/status", "{}")).startsWith("200 ");
         for (String path : List.of("maintenance/status", "kv/range", "lease/keepalive", "lock/lock", "watch")) {
             assertThat(client.ask("POST", "/v3/" + path, "{}", NEEDS_LEADER))

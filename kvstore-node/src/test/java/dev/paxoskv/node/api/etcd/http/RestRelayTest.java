@@ -68,7 +68,7 @@ class RestRelayTest {
     }
 
     private void answer(HttpServerRequest request) {
-        switch (request.path()) {
+        switch (request.uri()) {
             case "/api/long" -> sendParts(request.response().setChunked(true).closeHandler(canceled::complete));
             case "/api/broken" ->
                 request.response()
