@@ -30,8 +30,7 @@ public final class OneConnection implements AutoCloseable {
     }
 
     /** Waits until the response begins. The result waits for its end, as {@link #ask} does. */
-    public Supplier<String> begin(
-            String method, String target, String body, String... headers) {
+    public Supplier<String> begin(String method, String target, String body, String... headers) {
         return client.request(HttpMethod.valueOf(method), port, "127.0.0.1", target)
                 .compose(request -> {
                     for (String header : headers) {
@@ -41,7 +40,8 @@ public final class OneConnection implements AutoCloseable {
                     return (body.isEmpty() ? request.send() : request.send(body)).map(OneConnection::text);
                 })
                 .toCompletionStage()
-                .toCompletableFuture().join();
+                .toCompletableFuture()
+                .join();
     }
 
     private static Supplier<String> text(HttpClientResponse response) {

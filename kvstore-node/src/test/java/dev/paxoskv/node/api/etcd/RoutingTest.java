@@ -69,8 +69,7 @@ class RoutingTest {
     @Test
     void grpcAndOtherRequestsShareAConnection() {
         OneConnection client = connect(HttpVersion.HTTP_2);
-        Supplier<String> watch =
-                client.begin("POST", "/v3/watch", WATCH);
+        Supplier<String> watch = client.begin("POST", "/v3/watch", WATCH);
         assertThat(client.ask("POST", "/v3/kv/put", put("aGVsbG8="))).startsWith("200 ");
         assertThat(client.ask("POST", RANGE, RANGE_OF_A, GRPC, "te: trailers")).contains("hello");
         assertThat(client.ask("GET", "/v3/watch", "", "upgrade: websocket")).startsWith("501 ");
@@ -119,8 +118,7 @@ class RoutingTest {
         List<Supplier<String>> streams = new ArrayList<>();
         streams.add(client.begin("POST", "/v3/election/observe", "{\"name\":\"YQ==\"}", NEEDS_LEADER));
         for (HttpVersion version : HttpVersion.values()) {
-            streams.add(connect(version)
-                    .begin("POST", "/v3/watch", WATCH, NEEDS_LEADER));
+            streams.add(connect(version).begin("POST", "/v3/watch", WATCH, NEEDS_LEADER));
         }
         etcd.store.lead(false);
         streams.forEach(stream -> assertThat(stream.get()).startsWith("200 {").contains("etcdserver: no leader"));
