@@ -11,6 +11,7 @@ import dev.paxoskv.node.replica.space.SpaceLimits;
 import dev.paxoskv.node.service.auth.IssuerOptions;
 import dev.paxoskv.node.service.auth.TokenOptions;
 import dev.paxoskv.node.statemachine.command.Limits;
+import dev.paxoskv.node.statemachine.command.RequestSize;
 import dev.paxoskv.node.storage.StorageListener;
 import dev.paxoskv.node.storage.StorageOptions;
 import dev.paxoskv.node.tls.TlsOptions;
@@ -296,6 +297,11 @@ public record NodeConfig(
     public boolean admitsRemoteClientsWithoutCertificate() {
         return binds.admitRemoteClients(
                 tls.filter(TlsOptions::requiresClientCertificate).isPresent());
+    }
+
+    /** Returns the largest request that this node admits. */
+    public RequestSize largestRequest() {
+        return replica.largestRequest();
     }
 
     /** Returns the number of this node. */

@@ -20,6 +20,7 @@ final class TlsSettings {
     private final NodeSettings.PeerTls peer;
     private final Topology.Addresses self;
     private final Flaws.Collector flaws;
+    private final List<String> protocols;
     private final List<String> cipherSuites;
     private final boolean hasPlainListener;
 
@@ -37,6 +38,7 @@ final class TlsSettings {
         peer = settings.peerTls();
         this.self = self;
         this.flaws = flaws;
+        protocols = TlsVersions.protocols(tls);
         cipherSuites = TlsVersions.cipherSuites(tls, flaws::warn);
         hasPlainListener = Stream.of(settings.listenClientUrls(), settings.listenClientHttpUrls())
                 .flatMap(urls -> urls.orElse(List.of()).stream())
@@ -171,7 +173,7 @@ final class TlsSettings {
 
     private TlsPolicy policy(Optional<List<String>> names, Optional<List<String>> hosts) {
         return new TlsPolicy(
-                TlsVersions.protocols(tls),
+                protocols,
                 cipherSuites,
                 names.orElse(List.of()).stream().map(String::strip).toList(),
                 hosts.orElse(List.of()).stream().map(String::strip).toList(),

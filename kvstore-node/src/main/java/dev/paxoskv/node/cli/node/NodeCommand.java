@@ -281,7 +281,7 @@ public final class NodeCommand implements Callable<Integer> {
         System.setProperty(
                 "quarkus.http.port",
                 Integer.toString(config.topology().self().http().port()));
-        RequestSize largest = config.replica().largestRequest();
+        RequestSize largest = config.largestRequest();
         System.setProperty("quarkus.grpc.server.max-inbound-message-size", Integer.toString(largest.messageBytes()));
         if (largest.jsonBytes() > QUARKUS_BODY_BYTES) {
             System.setProperty("quarkus.http.limits.max-body-size", Integer.toString(largest.jsonBytes()));

@@ -14,7 +14,9 @@ import java.util.function.LongSupplier;
 import org.jose4j.json.JsonUtil;
 import org.jose4j.jwa.AlgorithmConstraints;
 import org.jose4j.jwa.AlgorithmConstraints.ConstraintType;
+import org.jose4j.jwk.PublicJsonWebKey;
 import org.jose4j.jws.JsonWebSignature;
+import org.jose4j.jws.JsonWebSignatureAlgorithm;
 import org.jose4j.lang.JoseException;
 import org.jspecify.annotations.Nullable;
 
@@ -53,7 +55,12 @@ final class SharedKeyTokens {
                             + " ES256 or EdDSA, got \"" + keys.algorithm() + "\"");
         }
         try {
-            signature(keys).getAlgorithm().validateVerificationKey(keys.verifying());
+            JsonWebSignatureAlgorithm algorithm = signature(keys).getAlgorithm();
+            String type = PublicJsonWebKey.Factory.newPublicJwk(keys.verifying()).getKeyType();
+            if (!type.equals(algorithm.getKeyType())) {
+                throw new JoseException("they have the type " + type);
+            }
+            algorithm.validateVerificationKey(keys.verifying());
             if (keys.signing() != null && claimsOf(sign(Map.of(), keys), keys) == null) {
                 throw new IllegalArgumentException("the private key for tokens does not match the public key");
             }
