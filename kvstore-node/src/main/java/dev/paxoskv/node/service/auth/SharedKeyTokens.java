@@ -56,7 +56,8 @@ final class SharedKeyTokens {
         }
         try {
             JsonWebSignatureAlgorithm algorithm = signature(keys).getAlgorithm();
-            String type = PublicJsonWebKey.Factory.newPublicJwk(keys.verifying()).getKeyType();
+            String type =
+                    PublicJsonWebKey.Factory.newPublicJwk(keys.verifying()).getKeyType();
             if (!type.equals(algorithm.getKeyType())) {
                 throw new JoseException("they have the type " + type);
             }
