@@ -1,6 +1,7 @@
 package dev.paxoskv.node.api.etcd;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.paxoskv.node.api.etcd.limits.ClientLimits;
 import dev.paxoskv.node.api.limits.MemoryLimits;
@@ -72,7 +73,8 @@ class RoutingTest {
         Supplier<String> watch = client.begin("POST", "/v3/watch", WATCH);
         assertThat(client.ask("POST", "/v3/kv/put", put("aGVsbG8="))).startsWith("200 ");
         assertThat(client.ask("POST", RANGE, RANGE_OF_A, GRPC, "te: trailers")).contains("hello");
-        assertThat(client.ask("GET", "/v3/watch", "", "upgrade: websocket")).startsWith("501 ");
+        assertThatThrownBy(() -> client.ask("GET", "/v3/watch", "", "upgrade: websocket"))
+                .hasMessageContaining("Stream reset");
         assertThat(client.ask("GET", "/livez", "")).isEqualTo("200 ok\n");
         etcd.store.watches().close();
         assertThat(watch.get()).contains("\"created\":true", "\"code\":14");
