@@ -55,7 +55,7 @@ class ListenersIT {
             assertThat(Curl.ask("--unix-socket", file("plain"), "http://localhost/api/v1/kv/a"))
                     .isEqualTo("hello 200");
             assertThat(Curl.ask("--unix-socket", file("tls"), "https://localhost/api/v1/kv/a"))
-                    .endsWith(" 401");
+                    .endsWith(" 403");
             assertThat(grpc("http://localhost", "--unix-socket", file("plain"))).contains("hello");
             assertThat(grpc(httpOnly)).contains("grpc-status: 12");
             servesOnlyMetricsAndProbes();
@@ -90,7 +90,7 @@ class ListenersIT {
     }
 
     private static void requiresCertificates(String version, String url) {
-        assertThat(Curl.ask(version, url + "/api/v1/kv/a")).endsWith(" 401");
+        assertThat(Curl.ask(version, url + "/api/v1/kv/a")).endsWith(" 403");
         assertThat(Curl.ask(version, url + "/v3/kv/range", "-d", RANGE)).endsWith(" 401");
         assertThat(Curl.ask(version, url + "/health", "-H", "Host: other.example.org"))
                 .endsWith(" 421");

@@ -4,7 +4,6 @@ import dev.paxoskv.node.api.probes.EtcdProbe;
 import dev.paxoskv.node.service.Services;
 import jakarta.inject.Singleton;
 import jakarta.ws.rs.GET;
-import jakarta.ws.rs.OPTIONS;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.QueryParam;
@@ -36,14 +35,5 @@ public class EtcdHttpResource {
                 .type(probe.json() ? MediaType.APPLICATION_JSON : MediaType.TEXT_PLAIN)
                 .entity(probe.body())
                 .build();
-    }
-
-    /** HAProxy checks with this method by default. Quarkus would answer 200 in any state. */
-    @OPTIONS
-    public Response check(
-            @PathParam("probe") String name,
-            @QueryParam("serializable") boolean local,
-            @QueryParam("exclude") List<String> excluded) {
-        return probe(name, local, excluded);
     }
 }

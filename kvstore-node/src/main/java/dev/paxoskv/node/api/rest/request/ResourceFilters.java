@@ -42,6 +42,8 @@ public class ResourceFilters {
     private static final Pattern LOSES_A_NAME =
             Pattern.compile("/api/v1/auth/(users/[^/]+/roles/(\\.|%2[eE]){2}|roles/(\\.|%2[eE])?/permissions)/?");
 
+    private static final Set<String> PROBES = Set.of("/health", "/livez", "/readyz");
+
     private final Exchanges exchanges;
     private final Set<Class<?>> used = ConcurrentHashMap.newKeySet();
 
@@ -72,6 +74,15 @@ public class ResourceFilters {
                             exchange.measuredBy(exchanges.recorder(txn ? "txn" : "other"));
                             resource.fail(new ProblemException(problem));
                         }));
+    }
+
+    /** HAProxy checks with OPTIONS by default, which Quarkus would answer with 200 in any state. */
+    @ServerRequestFilter(preMatching = true)
+    public void probeWithOptions(ContainerRequestContext request, RoutingContext routing) {
+        if (request.getMethod().equals("OPTIONS")
+                && PROBES.contains(RequestTarget.pathOf(routing.request().uri()))) {
+            request.setMethod("GET");
+        }
     }
 
     /** Converts a body that is not UTF-8 if its {@code Content-Type} declares another charset, such as ISO-8859-1. */
