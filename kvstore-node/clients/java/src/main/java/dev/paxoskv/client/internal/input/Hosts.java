@@ -76,9 +76,14 @@ public final class Hosts {
         }
         boolean bracketed = host.startsWith("[") && host.endsWith("]");
         Matcher ipv6 = IPV6.matcher(bracketed ? host.substring(1, host.length() - 1) : host);
+        if (!ipv6.matches()) {
+            return null;
+        }
         try {
             // with brackets, Java accepts only a literal
-            return ipv6.matches() ? InetAddress.getAllByName("[" + ipv6.group(1) + "]")[0].getHostAddress() : null;
+            String address = InetAddress.getAllByName("[" + ipv6.group(1) + "]")[0].getHostAddress();
+            // Java turns a mapped address into IPv4, but for certificates the two differ
+            return address.contains(":") ? address : "::ffff:" + address;
         } catch (UnknownHostException malformed) {
             return null;
         }
