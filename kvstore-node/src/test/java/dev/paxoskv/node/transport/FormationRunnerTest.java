@@ -19,6 +19,7 @@ import dev.paxoskv.node.paxos.model.Member;
 import dev.paxoskv.node.paxos.model.MemberId;
 import dev.paxoskv.node.transport.formation.FormationRunner;
 import dev.paxoskv.node.transport.formation.PeerIdentify;
+import io.grpc.Context;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -75,6 +76,17 @@ class FormationRunnerTest {
             assertThat(run.get(1, TimeUnit.MINUTES)).isPresent();
         }
         assertThat(stored).hasSize(2).containsOnly(stored.getFirst());
+    }
+
+    @Test
+    void aQuestionOutlivesTheRequestThatCausedIt() throws Exception {
+        FormationRunner runner = runner(1, list(1), new ArrayList<>());
+        TestNode node = nodes.getFirst();
+        Context.CancellableContext ended = Context.ROOT.withCancellation();
+        ended.close();
+        var answer = ended.call(() ->
+                new PeerIdentify(node.channels).ask(node.address(), runner.introduction(), Duration.ofMinutes(1)));
+        assertThat(answer.get()).isEqualTo(runner.introduction());
     }
 
     @Test

@@ -6,6 +6,7 @@ import dev.paxoskv.node.paxos.formation.Introduction;
 import dev.paxoskv.node.transport.PeerChannels;
 import dev.paxoskv.peer.v1.IdentifyReply;
 import dev.paxoskv.peer.v1.PeerGrpc;
+import io.grpc.Context;
 import io.grpc.ManagedChannel;
 import io.grpc.stub.StreamObserver;
 import java.time.Duration;
@@ -38,9 +39,10 @@ public final class PeerIdentify {
             return CompletableFuture.failedFuture(unusable);
         }
         var _ = answer.whenComplete((_, _) -> channel.shutdownNow());
-        PeerGrpc.newStub(channel)
+        // gRPC would cancel this call at the end of the request that has caused it
+        Context.ROOT.run(() -> PeerGrpc.newStub(channel)
                 .withDeadlineAfter(timeout.toNanos(), TimeUnit.NANOSECONDS)
-                .identify(IntroductionCodec.encodeRequest(asker), new Answer(answer));
+                .identify(IntroductionCodec.encodeRequest(asker), new Answer(answer)));
         return answer;
     }
 
