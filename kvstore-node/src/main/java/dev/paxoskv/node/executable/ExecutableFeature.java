@@ -24,7 +24,7 @@ import org.graalvm.nativeimage.hosted.RuntimeResourceAccess;
  */
 public final class ExecutableFeature implements Feature {
     private static final Pattern OWN =
-            Pattern.compile("dev/paxoskv/(client|node)/(?!executable/|cli/aot/)[^-]*\\.class");
+            Pattern.compile("dev/paxoskv/(client|node)/(?!executable/|cli/aot/).*\\.class");
     private static final Pattern OF_QUARKUS = Pattern.compile("_|\\$(\\$|quarkusrest|Generated|ExceptionMapper)");
 
     private static final List<String> SERVICES = List.of(
