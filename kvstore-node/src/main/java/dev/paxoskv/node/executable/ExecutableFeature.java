@@ -23,8 +23,7 @@ import org.graalvm.nativeimage.hosted.RuntimeResourceAccess;
  * rules for libraries are in {@code src/native/resources}.
  */
 public final class ExecutableFeature implements Feature {
-    private static final Pattern OWN =
-            Pattern.compile("dev/paxoskv/(client|node)/(?!executable/|cli/aot/).*\\.class");
+    private static final Pattern OWN = Pattern.compile("dev/paxoskv/(client|node)/(?!executable/|cli/aot/).*\\.class");
     private static final Pattern OF_QUARKUS = Pattern.compile("_|\\$(\\$|quarkusrest|Generated|ExceptionMapper)");
 
     private static final List<String> SERVICES = List.of(
@@ -78,7 +77,7 @@ public final class ExecutableFeature implements Feature {
 
     private static void register(Class<?> type) {
         List<AccessibleObject> members = OwnClasses.reflected(type);
-        if (!members.isEmpty()) {
+        if (!members.isEmpty() || type.getDeclaredAnnotations().length > 0) {
             RuntimeReflection.register(type);
         }
         for (AccessibleObject member : members) {

@@ -14,6 +14,9 @@ final class LaunchOptions {
     private static final long MIB = 1 << 20;
     private static final long LEAST_HEAP = 8 * MIB;
 
+    /** The runtime reserves 32 GiB of addresses before the program starts, and the collector needs some for its copies. */
+    private static final long MOST_HEAP = 24L << 30;
+
     /** These commands can build the index of all keys, so they need as much heap as a node. */
     private static final Set<String> LARGE = Set.of("recover", "snapshot", "archive", "diff", "revert", "bench");
 
@@ -45,8 +48,8 @@ final class LaunchOptions {
             read(option, memory, sizes);
         }
         boolean large = isNode(command) || LARGE.contains(command);
-        long heap =
-                Math.max(LEAST_HEAP, sizes.getOrDefault(HEAP, large ? memory / 2 : Math.min(memory / 2, SMALL_HEAP)));
+        long usual = large ? memory / 2 : Math.min(memory / 2, SMALL_HEAP);
+        long heap = Math.clamp(sizes.getOrDefault(HEAP, usual), LEAST_HEAP, MOST_HEAP);
         long young = sizes.getOrDefault(YOUNG, Math.min(heap / 10, large ? LARGE_YOUNG : SMALL_YOUNG));
         runtime.put(HEAP, heap);
         runtime.put(YOUNG, Math.min(young, heap / 3));

@@ -14,6 +14,7 @@ class LaunchOptionsTest {
     @ParameterizedTest
     @CsvSource({
         "node, 256, '', 128",
+        "node, 262144, '', 24576",
         "etcd, 8192, '', 4096",
         "snapshot, 8192, '', 4096",
         "get, 8192, '', 256",
