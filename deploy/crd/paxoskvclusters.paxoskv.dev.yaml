@@ -482,6 +482,12 @@ spec:
                     maxLength: 255
                     minLength: 1
                     type: string
+                  variant:
+                    description: "The build of PaxosKV for members, jobs and the archiver. The default is JVM. Native adds -native to the tag."
+                    enum:
+                    - JVM
+                    - Native
+                    type: string
                 type: object
               jvmOptions:
                 description: "Options of the Java virtual machine of each member, for example -Xmx2g. By default, the heap is half of the memory limit."
