@@ -123,6 +123,11 @@ class EveryRouteIT {
                 failures.addAll(failure);
             }
             failures.addAll(second.missingParts());
+            // REST answers a removal while the other one of two voters still needs this node
+            long end = System.nanoTime() + CHANGE_LIMIT.toNanos();
+            while (!scene.read("GET /cluster").path("config_committed").asBoolean() && System.nanoTime() < end) {
+                Await.nextCheck();
+            }
         }
     }
 
