@@ -294,7 +294,7 @@ public final class LocalKeyValueService implements ReplicatedStore, SnapshotServ
                 slot,
                 machine.view().revision(),
                 List.of(ONLY),
-                true,
+                state != NodeStatus.State.STARTING,
                 0,
                 0,
                 20480,

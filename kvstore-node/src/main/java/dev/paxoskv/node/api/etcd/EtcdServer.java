@@ -67,7 +67,7 @@ public final class EtcdServer {
      * @param clients for all requests
      * @param httpClients for all requests but gRPC
      * @param metrics only for metrics and probes
-     * @param serveRest whether the sockets for clients serve REST too
+     * @param serveRest whether the sockets for clients serve REST too, because the node has only etcd's ports
      */
     public record Ports(
             List<Listener> clients, List<Listener> httpClients, List<Listener> metrics, boolean serveRest) {}
@@ -210,7 +210,7 @@ public final class EtcdServer {
         }
     }
 
-    private List<ServerServiceDefinition> adapters(EventLoops loops, EventLoopGroup timer) {
+    private List<ServerServiceDefinition> adapters(EventLoops loops, EventLoopGroup timer, Ports ports) {
         Calls calls = new Calls(services, loops, metrics);
         ServerInterceptor callers = new Callers(services.logins());
         ServerInterceptor audited = new AuditedCalls(services.logins());
@@ -221,7 +221,7 @@ public final class EtcdServer {
                         new LockService(calls).bindService(),
                         new ElectionService(calls).bindService(),
                         new ClusterService(calls, tls.scheme(), tls.peerScheme()).bindService(),
-                        new MaintenanceService(calls).bindService(),
+                        new MaintenanceService(calls, ports.serveRest()).bindService(),
                         new AuthService(calls).bindService())
                 .map(each -> ServerInterceptors.intercept(each, callers, tls.clientGuard(), audited))
                 .toList();
@@ -262,7 +262,7 @@ public final class EtcdServer {
             EventLoops loops = new EventLoops(workers);
             health = new HealthService(its.services::status, loops, workers);
             List<ServerServiceDefinition> services = Stream.concat(
-                            its.adapters(loops, workers).stream(), Stream.of(health.bindService()))
+                            its.adapters(loops, workers, ports).stream(), Stream.of(health.bindService()))
                     .map(service -> ServerInterceptors.intercept(service, leader, callLimits))
                     .toList();
             GrpcMetrics calls = its.etcdMetrics.calls();

@@ -34,6 +34,7 @@ import dev.paxoskv.node.service.Maintenance;
 import dev.paxoskv.node.service.Members;
 import dev.paxoskv.node.service.members.MemberChanges;
 import dev.paxoskv.node.snapshot.SnapshotFormat;
+import io.grpc.Status;
 import io.grpc.stub.StreamObserver;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -57,8 +58,16 @@ final class MaintenanceService extends MaintenanceGrpc.MaintenanceImplBase {
     private final Calls.Kind downgrades;
     private final Calls.Kind snapshots;
     private final Calls.Kind hashes;
+    private volatile boolean withholdsStatus;
 
-    MaintenanceService(Calls calls) {
+    /**
+     * Creates the service.
+     *
+     * @param withholdsEarlyStatus whether {@code Status} fails until the node has caught up after its start. etcd does not
+     *     answer before that, so its clients expect that a member's revision never decreases
+     */
+    MaintenanceService(Calls calls, boolean withholdsEarlyStatus) {
+        withholdsStatus = withholdsEarlyStatus;
         maintenance = calls.services().maintenance();
         members = calls.services().members();
         headers = calls.headers();
@@ -73,7 +82,19 @@ final class MaintenanceService extends MaintenanceGrpc.MaintenanceImplBase {
 
     @Override
     public void status(StatusRequest request, StreamObserver<StatusResponse> observer) {
-        statuses.begin(observer).answerNow(context -> response(maintenance.status(context)));
+        statuses.begin(observer).answerNow(context -> response(unlessEarly(maintenance.status(context))));
+    }
+
+    /** A node opens its session through the log, so it has then applied all that was committed before its start. */
+    private NodeStatus unlessEarly(NodeStatus status) {
+        if (withholdsStatus && !status.sessionOpen()) {
+            String reason = status.detail().isEmpty()
+                    ? "the node has not caught up with a leader since its start"
+                    : status.detail();
+            throw Status.UNAVAILABLE.withDescription(reason).asRuntimeException();
+        }
+        withholdsStatus = false;
+        return status;
     }
 
     /** Transfers the leadership. Like etcd, rejects an empty target. */

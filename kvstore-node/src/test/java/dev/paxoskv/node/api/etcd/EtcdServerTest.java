@@ -9,6 +9,7 @@ import com.google.protobuf.UnknownFieldSet;
 import dev.paxoskv.node.api.LocalKeyValueService;
 import dev.paxoskv.node.network.Listener;
 import dev.paxoskv.node.paxos.model.MemberId;
+import dev.paxoskv.node.replica.NodeStatus;
 import dev.paxoskv.node.replica.ReplicatedStore.Consistency;
 import dev.paxoskv.node.replica.request.RequestException.Kind;
 import dev.paxoskv.node.replica.space.SpaceStatus;
@@ -111,6 +112,29 @@ class EtcdServerTest {
             assertThat(client.kv().put(put("a", "1")).getHeader().getRevision()).isEqualTo(2);
         } finally {
             prepared.stop(Duration.ofSeconds(5));
+        }
+    }
+
+    @Test
+    void nodeWithOnlyEtcdsPortsReportsNoRevisionUntilItHasCaughtUp() throws IOException {
+        EtcdServer server = etcd.server();
+        int port;
+        try (ServerSocket free = new ServerSocket(0)) {
+            port = free.getLocalPort();
+        }
+        server.prepare(new EtcdServer.Ports(
+                List.of(new Listener("127.0.0.1", port, Listener.Security.PLAIN)), List.of(), List.of(), true));
+        server.startIfPrepared();
+        try (EtcdConnection client = new EtcdConnection(port)) {
+            etcd.store.state(NodeStatus.State.STARTING);
+            assertThatThrownBy(client::status).hasMessageStartingWith("UNAVAILABLE: the node has not caught up");
+            assertThat(connection.status().getHeader().getRevision()).isEqualTo(1);
+
+            etcd.store.state(NodeStatus.State.SERVING);
+            etcd.store.lead(false);
+            assertThat(client.status().getHeader().getRevision()).isEqualTo(1);
+        } finally {
+            server.stop(Duration.ofSeconds(5));
         }
     }
 
