@@ -1,5 +1,6 @@
 package dev.paxoskv.node.cli;
 
+import dev.paxoskv.node.tls.TestCertificates;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
@@ -40,12 +41,12 @@ class EveryCommandIT {
     @Test
     void allCommandsWork() throws IOException {
         CommandTour tour;
-        try (TestIssuer issuer = new TestIssuer();
+        try (TestIssuer issuer = new TestIssuer(true);
                 TlsNode node = new TlsNode(
                         directory,
                         "n1",
                         "--oidc-issuer-url=" + issuer.url(),
-                        "--oidc-client-id=" + TestIssuer.AUDIENCE)) {
+                        "--oidc-ca-file=" + TestCertificates.NODE.authority(), "--oidc-client-id=" + TestIssuer.AUDIENCE)) {
             tour = new CommandTour(directory, node.url());
             tour.readAllHelp();
             tour.run("snapshot keygen ~/keys\nsnapshot keygen ~/keys --rotate");

@@ -1,5 +1,8 @@
 package dev.paxoskv.node.service.auth;
 
+import com.sun.net.httpserver.HttpsServer;
+import com.sun.net.httpserver.HttpsConfigurator;
+import dev.paxoskv.node.tls.TestCertificates;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.sun.net.httpserver.HttpServer;
@@ -36,8 +39,17 @@ public final class TestIssuer implements AutoCloseable {
     private volatile String generation = "1";
 
     public TestIssuer() {
+        this(false);
+    }
+
+    /** With TLS, which the settings of a real node require, it has the certificate {@link TestCertificates#NODE}. */
+    public TestIssuer(boolean tls) {
         try {
-            server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+            InetSocketAddress address = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
+            server = tls ? HttpsServer.create(address, 0) : HttpServer.create(address, 0);
+            if (server instanceof HttpsServer secure) {
+                secure.setHttpsConfigurator(new HttpsConfigurator(TestCertificates.NODE.client().context()));
+            }
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -61,7 +73,7 @@ public final class TestIssuer implements AutoCloseable {
     }
 
     public String url() {
-        return "http://127.0.0.1:" + server.getAddress().getPort();
+        return (server instanceof HttpsServer ? "https" : "http") + "://127.0.0.1:" + server.getAddress().getPort();
     }
 
     /** The number of times that clients have read the keys. */
