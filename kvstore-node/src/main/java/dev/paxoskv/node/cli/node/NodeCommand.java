@@ -16,6 +16,7 @@ import dev.paxoskv.node.storage.StorageException;
 import io.quarkus.runtime.ImageMode;
 import io.quarkus.runtime.LaunchMode;
 import io.quarkus.runtime.configuration.ConfigUtils;
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.LinkedHashSet;
@@ -286,8 +287,26 @@ public final class NodeCommand implements Callable<Integer> {
         if (largest.jsonBytes() > QUARKUS_BODY_BYTES) {
             System.setProperty("quarkus.http.limits.max-body-size", Integer.toString(largest.jsonBytes()));
         }
-        System.setProperty("quarkus.swagger-ui.enabled", Boolean.toString(config.hasSwaggerUi()));
+        boolean hasCache = canCacheFiles();
+        if (!hasCache) {
+            System.setProperty("quarkus.vertx.caching", "false");
+            System.setProperty("quarkus.vertx.classpath-resolving", "false");
+        }
+        if (!hasCache && config.hasSwaggerUi()) {
+            Logger.getLogger(NodeCommand.class.getName())
+                    .info("Swagger UI is off, because the temporary directory is read-only");
+        }
+        System.setProperty("quarkus.swagger-ui.enabled", Boolean.toString(hasCache && config.hasSwaggerUi()));
         System.setProperty("console.enabled", Boolean.toString(config.hasConsole()));
         System.setProperty("grpc-on-http-port.enabled", Boolean.toString(config.hasGrpcOnHttpPort()));
+    }
+
+    /** Vert.x copies the files of Swagger UI into a directory, and does not start if it cannot create that. */
+    private static boolean canCacheFiles() {
+        File temporary = new File(System.getProperty("java.io.tmpdir"));
+        return temporary.canWrite()
+                || temporary.mkdirs()
+                || System.getProperty("vertx.cacheDirBase") != null
+                || System.getenv("QUARKUS_VERTX_CACHE_DIRECTORY") != null;
     }
 }
