@@ -6,16 +6,24 @@ package dev.paxoskv.node.executable;
  */
 final class GarbageLimit {
     /** A node is idle if it allocates less between two checks. */
-    private static final long IDLE_GROWTH = 2 << 20;
+    private static final long IDLE_GROWTH = 4 << 20;
 
     private static final long IDLE_GARBAGE = 4 << 20;
 
     /** The garbage can always reach this fraction of the live objects. */
     private static final int GARBAGE_SHARE = 4;
 
+    /** After a full collection, a node tries to work this many times as long, so that they take 3 % of the time. */
+    private static final int WORK_PER_PAUSE = 32;
+
+    /** Meanwhile, the garbage can reach a quarter of the heap, and this multiple of the young generation. */
+    private static final int MOST_YOUNG_SIZES = 10;
+
     private final long young;
+    private final long mostGarbage;
     private final long uncollected;
     private long live;
+    private long pauseNanos;
     private long atCheck;
     private boolean busy;
     private boolean hasReleased;
@@ -26,17 +34,20 @@ final class GarbageLimit {
      * @param young the size of the young generation
      * @param uncollected a busy node needs no full collection below this size
      */
-    GarbageLimit(long young, long uncollected) {
+    GarbageLimit(long heap, long young, long uncollected) {
+        mostGarbage = Math.min(heap / 4, MOST_YOUNG_SIZES * young);
         this.young = young;
         this.uncollected = uncollected;
     }
 
     /** Returns whether a full collection must follow the young one that has just ended. */
-    boolean isExceeded(long used) {
+    boolean isExceeded(long used, long nanosSinceFull) {
         busy = true;
         hasReleased = false;
         live = Math.min(live, used);
-        return used > Math.max(uncollected, live + Math.max(young, live / GARBAGE_SHARE));
+        long garbage = Math.max(young, live / GARBAGE_SHARE);
+        boolean early = nanosSinceFull < WORK_PER_PAUSE * pauseNanos;
+        return used > Math.max(uncollected, live + (early ? Math.max(garbage, mostGarbage) : garbage));
     }
 
     /** Counts a periodic check, and returns whether the node is idle and has memory to return. */
@@ -48,7 +59,8 @@ final class GarbageLimit {
     }
 
     /** Notes the result of a full collection. */
-    void collected(long used, boolean released) {
+    void collected(long used, long nanos, boolean released) {
+        pauseNanos = nanos;
         live = used;
         atCheck = used;
         hasReleased = released;

@@ -16,8 +16,11 @@ public final class NativeCollector {
     private static final Duration CHECK_INTERVAL = Duration.ofSeconds(5);
 
     private final GarbageLimit limit = new GarbageLimit(
-            RuntimeOptions.<Long>get(LaunchOptions.YOUNG), RuntimeOptions.<Long>get(LaunchOptions.UNCOLLECTED));
+            RuntimeOptions.<Long>get(LaunchOptions.HEAP),
+            RuntimeOptions.<Long>get(LaunchOptions.YOUNG),
+            RuntimeOptions.<Long>get(LaunchOptions.UNCOLLECTED));
     private final ReferenceQueue<Object> cleared = new ReferenceQueue<>();
+    private long endOfFull = System.nanoTime();
     private volatile long liveBytes;
 
     private NativeCollector() {}
@@ -42,17 +45,22 @@ public final class NativeCollector {
         WeakReference<Object> sentinel = new WeakReference<>(new Object(), cleared);
         boolean collected = cleared.remove(CHECK_INTERVAL.toMillis()) != null;
         sentinel.clear();
-        if (collected && limit.isExceeded(used())) {
-            System.gc();
-            limit.collected(used(), false);
+        if (collected && limit.isExceeded(used(), System.nanoTime() - endOfFull)) {
+            collect(false);
         } else if (!collected && limit.canRelease(used())) {
             RuntimeOptions.set("MaxHeapFree", 1L);
-            System.gc();
+            collect(true);
             RuntimeOptions.set("MaxHeapFree", 0L); // automatic
             CLibrary.mallocTrim(0);
-            limit.collected(used(), true);
         }
         liveBytes = limit.live();
+    }
+
+    private void collect(boolean releases) {
+        long start = System.nanoTime();
+        System.gc();
+        endOfFull = System.nanoTime();
+        limit.collected(used(), endOfFull - start, releases);
     }
 
     private static long used() {

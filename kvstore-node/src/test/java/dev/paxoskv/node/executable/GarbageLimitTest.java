@@ -12,22 +12,33 @@ class GarbageLimitTest {
     @ParameterizedTest
     @CsvSource({"10, 0, 34", "400, 0, 500", "10, 200, 200"})
     void garbageGrowsWithTheLiveObjects(long live, long uncollected, long most) {
-        GarbageLimit limit = new GarbageLimit(24 * MIB, uncollected * MIB);
-        limit.collected(live * MIB, false);
+        GarbageLimit limit = new GarbageLimit(1024 * MIB, 24 * MIB, uncollected * MIB);
+        limit.collected(live * MIB, 0, false);
 
-        assertThat(limit.isExceeded(most * MIB)).isFalse();
-        assertThat(limit.isExceeded(most * MIB + 1)).isTrue();
+        assertThat(limit.isExceeded(most * MIB, 0)).isFalse();
+        assertThat(limit.isExceeded(most * MIB + 1, 0)).isTrue();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"128, 82", "8192, 290"})
+    void allowsMoreGarbageSoonAfterALongPause(long heap, long most) {
+        GarbageLimit limit = new GarbageLimit(heap * MIB, 24 * MIB, 0);
+        limit.collected(50 * MIB, 30, false);
+
+        assertThat(limit.isExceeded(most * MIB, 900)).isFalse();
+        assertThat(limit.isExceeded(most * MIB + 1, 900)).isTrue();
+        assertThat(limit.isExceeded(75 * MIB, 1000)).isTrue();
     }
 
     @Test
     void releasesMemoryOnceAfterALoadAndThenOnlyForNewGarbage() {
-        GarbageLimit limit = new GarbageLimit(24 * MIB, 0);
-        assertThat(limit.isExceeded(10 * MIB)).isFalse();
+        GarbageLimit limit = new GarbageLimit(1024 * MIB, 24 * MIB, 0);
+        assertThat(limit.isExceeded(10 * MIB, 0)).isFalse();
         assertThat(limit.canRelease(10 * MIB)).isFalse();
         assertThat(limit.canRelease(20 * MIB)).as("still allocating").isFalse();
         assertThat(limit.canRelease(20 * MIB)).isTrue();
 
-        limit.collected(5 * MIB, true);
+        limit.collected(5 * MIB, 0, true);
         for (long used = 5; used <= 9; used++) {
             assertThat(limit.canRelease(used * MIB)).isFalse();
         }
