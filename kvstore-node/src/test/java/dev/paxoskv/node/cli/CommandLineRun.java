@@ -33,7 +33,7 @@ public record CommandLineRun(int exitCode, byte[] output, String errors) {
         return new CommandLineRun(exitCode, out.toByteArray(), err.toString(UTF_8));
     }
 
-    /** Runs a process until it exits. */
+    /** Runs a process until it exits, and kills one that hangs. */
     public static CommandLineRun ofProcess(ProcessBuilder command, byte[] input) {
         try (ExecutorService threads = Executors.newCachedThreadPool()) {
             Process process = command.start();
@@ -47,9 +47,9 @@ public record CommandLineRun(int exitCode, byte[] output, String errors) {
                             }
                         });
                 if (!process.waitFor(TestCluster.PATIENCE)) {
-                    throw new IllegalStateException(command.command() + " does not end");
+                    process.toHandle().destroyForcibly(); // keeps the streams open, so that the caller sees the output
                 }
-                return new CommandLineRun(process.exitValue(), output.get(), new String(errors.get(), UTF_8));
+                return new CommandLineRun(process.waitFor(), output.get(), new String(errors.get(), UTF_8));
             } finally {
                 process.destroyForcibly();
             }

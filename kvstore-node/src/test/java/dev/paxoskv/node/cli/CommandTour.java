@@ -60,7 +60,7 @@ final class CommandTour {
                     String line = name(command) + " --help";
                     CommandLineRun help = CommandLineRun.of(line.split(" ", -1));
                     command.options().stream()
-                            .filter(option -> !option.hidden())
+                            .filter(option -> !option.hidden() && !option.usageHelp())
                             .forEach(option ->
                                     check(line, help, 0, option.longestName().replaceFirst("^-+(no-)?", "")));
                 });
@@ -170,6 +170,7 @@ final class CommandTour {
         if (run.exitCode() != exitCode
                 || !all.contains(expected)
                 || TlsNode.MISSING_PART.matcher(all).find()) {
+            System.out.println(line + " printed:\n" + all); // the report has only the beginning
             failures.add("%s: expected %d and \"%s\", got %d: %.600s"
                     .formatted(line, exitCode, expected, run.exitCode(), run.errors() + run.text()));
         }

@@ -1,6 +1,5 @@
 package dev.paxoskv.node.cli;
 
-import dev.paxoskv.node.tls.TestCertificates;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
@@ -14,6 +13,7 @@ import dev.paxoskv.node.cluster.PackagedProgram;
 import dev.paxoskv.node.cluster.TestCluster;
 import dev.paxoskv.node.cluster.TlsNode;
 import dev.paxoskv.node.service.auth.TestIssuer;
+import dev.paxoskv.node.tls.TestCertificates;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.io.Writer;
@@ -46,7 +46,8 @@ class EveryCommandIT {
                         directory,
                         "n1",
                         "--oidc-issuer-url=" + issuer.url(),
-                        "--oidc-ca-file=" + TestCertificates.NODE.authority(), "--oidc-client-id=" + TestIssuer.AUDIENCE)) {
+                        "--oidc-ca-file=" + TestCertificates.NODE.authority(),
+                        "--oidc-client-id=" + TestIssuer.AUDIENCE)) {
             tour = new CommandTour(directory, node.url());
             tour.readAllHelp();
             tour.run("snapshot keygen ~/keys\nsnapshot keygen ~/keys --rotate");
@@ -102,7 +103,7 @@ class EveryCommandIT {
         }
         tour.fails("get missing", 3, "");
         tour.fails("put app/color green --if-absent", 4, "");
-        tour.fails("get --no-such-option", 2, "--no-such-option");
+        tour.fails("get key --no-such-option", 2, "--no-such-option");
     }
 
     private static void leases(CommandTour tour) {
@@ -237,6 +238,7 @@ class EveryCommandIT {
                 role grant-permission app readwrite --prefix app/
                 role get app => app/
                 role list => app
+                user add oidc:bob --no-password
                 user add alice:first
                 user passwd alice:second
                 user grant-role alice app

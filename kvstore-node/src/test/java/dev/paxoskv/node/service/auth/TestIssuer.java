@@ -1,11 +1,11 @@
 package dev.paxoskv.node.service.auth;
 
-import com.sun.net.httpserver.HttpsServer;
-import com.sun.net.httpserver.HttpsConfigurator;
-import dev.paxoskv.node.tls.TestCertificates;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.sun.net.httpserver.HttpServer;
+import com.sun.net.httpserver.HttpsConfigurator;
+import com.sun.net.httpserver.HttpsServer;
+import dev.paxoskv.node.tls.TestCertificates;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
@@ -48,7 +48,8 @@ public final class TestIssuer implements AutoCloseable {
             InetSocketAddress address = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
             server = tls ? HttpsServer.create(address, 0) : HttpServer.create(address, 0);
             if (server instanceof HttpsServer secure) {
-                secure.setHttpsConfigurator(new HttpsConfigurator(TestCertificates.NODE.client().context()));
+                secure.setHttpsConfigurator(
+                        new HttpsConfigurator(TestCertificates.NODE.client().context()));
             }
         } catch (IOException e) {
             throw new UncheckedIOException(e);
@@ -73,7 +74,8 @@ public final class TestIssuer implements AutoCloseable {
     }
 
     public String url() {
-        return (server instanceof HttpsServer ? "https" : "http") + "://127.0.0.1:" + server.getAddress().getPort();
+        return (server instanceof HttpsServer ? "https" : "http") + "://127.0.0.1:"
+                + server.getAddress().getPort();
     }
 
     /** The number of times that clients have read the keys. */
