@@ -17,9 +17,15 @@ import (
 
 // check returns an error unless linearizability, watches and reads of old revisions are all validated and correct.
 func check(log *zap.Logger, config validate.Config, reports []report.ClientReport) error {
-	writes, err := committedWrites(reports)
+	writes, lost, err := committedWrites(reports)
 	if err != nil {
 		return err
+	}
+	// Each unanswered write can double the search for a linearization. Leaving one out only allows fewer histories.
+	reports = slices.Clone(reports)
+	for i, client := range reports {
+		isLost := func(o porcupine.Operation) bool { return lost[callOf(o)] }
+		reports[i].KeyValue = slices.DeleteFunc(slices.Clone(client.KeyValue), isLost)
 	}
 	result := validate.ValidateAndReturnVisualize(log, config, reports, writes, time.Minute)
 	if err := result.Error(); err != nil {
@@ -31,12 +37,21 @@ func check(log *zap.Logger, config validate.Config, reports []report.ClientRepor
 	return nil
 }
 
+// call identifies an operation.
+type call struct {
+	client int
+	time   int64
+}
+
+func callOf(operation porcupine.Operation) call { return call{operation.ClientId, operation.Call} }
+
 // committedWrites replaces the requests that etcd's tests read from its write-ahead log. For each revision, it finds
-// the client's request that makes exactly the change in etcd's model that watchers have reported.
-func committedWrites(reports []report.ClientReport) ([]model.EtcdRequest, error) {
+// the client's request that makes exactly the change in etcd's model that watchers have reported. It also returns
+// the unanswered writes that cannot have made any revision.
+func committedWrites(reports []report.ClientReport) ([]model.EtcdRequest, map[call]bool, error) {
 	var all, unanswered []porcupine.Operation
 	var writes, compactions []model.EtcdRequest
-	answered := map[int64][]porcupine.Operation{}
+	answered, lost := map[int64][]porcupine.Operation{}, map[call]bool{}
 	for _, client := range reports {
 		all = append(all, client.KeyValue...)
 	}
@@ -45,7 +60,7 @@ func committedWrites(reports []report.ClientReport) ([]model.EtcdRequest, error)
 		request, response := operation.Input.(model.EtcdRequest), operation.Output.(model.MaybeEtcdResponse)
 		switch {
 		case request.IsRead():
-		case request.Type == model.LeaseGrant: // has no revision, and only needs to precede the use of the lease
+		case request.Type == model.LeaseGrant && response.Error == "": // only needs to precede the use of the lease
 			state, _ = state.Step(request)
 			writes = append(writes, request)
 		case response.Error == "":
@@ -54,6 +69,7 @@ func committedWrites(reports []report.ClientReport) ([]model.EtcdRequest, error)
 			compactions = append(compactions, request)
 		default:
 			unanswered = append(unanswered, operation)
+			lost[callOf(operation)] = true
 		}
 	}
 	changes := watchedChanges(reports)
@@ -61,18 +77,24 @@ func committedWrites(reports []report.ClientReport) ([]model.EtcdRequest, error)
 		revision := state.Revision + 1
 		watched, found := changes[revision]
 		if !found {
-			return nil, fmt.Errorf("no watcher has received revision %d", revision)
+			return nil, nil, fmt.Errorf("no watcher has received revision %d", revision)
 		}
-		candidates := slices.Concat(answered[revision], unanswered)
-		cause := slices.IndexFunc(candidates, func(o porcupine.Operation) bool { return watched.isMadeBy(o, state) })
-		if cause < 0 {
-			return nil, fmt.Errorf("no request explains revision %d: %v", revision, watched.events)
+		causes := watched.causesAmong(answered[revision], state)
+		// The answer to a revocation does not say whether it has deleted anything.
+		if len(causes) == 0 || causes[0].Input.(model.EtcdRequest).Type == model.LeaseRevoke {
+			causes = append(causes, watched.causesAmong(unanswered, state)...)
 		}
-		request := candidates[cause].Input.(model.EtcdRequest)
+		for _, cause := range causes {
+			delete(lost, callOf(cause))
+		}
+		if len(causes) == 0 {
+			return nil, nil, fmt.Errorf("no request explains revision %d: %v", revision, watched.events)
+		}
+		request := causes[0].Input.(model.EtcdRequest)
 		state, _ = state.Step(request)
 		writes = append(writes, request)
 	}
-	return append(writes, compactions...), nil
+	return append(writes, compactions...), lost, nil
 }
 
 // change is what all watchers together have received for one revision.
@@ -100,6 +122,10 @@ func watchedChanges(reports []report.ClientReport) map[int64]*change {
 		}
 	}
 	return changes
+}
+
+func (c *change) causesAmong(operations []porcupine.Operation, before model.EtcdState) []porcupine.Operation {
+	return slices.DeleteFunc(slices.Clone(operations), func(o porcupine.Operation) bool { return !c.isMadeBy(o, before) })
 }
 
 func (c *change) isMadeBy(operation porcupine.Operation, before model.EtcdState) bool {

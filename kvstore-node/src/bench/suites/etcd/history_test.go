@@ -30,7 +30,7 @@ func TestCheckFindsPlantedViolations(t *testing.T) {
 	complete := watchOf("a", "b", "c")
 
 	require.NoError(t, checkWith(complete))
-	require.ErrorContains(t, checkWith(), "skipped")
+	require.ErrorContains(t, checkWith(), "linearization:")
 	require.ErrorContains(t, checkWith(watchOf("a", "", "c")), "no watcher has received revision 3")
 	require.ErrorContains(t, checkWith(watchOf("a", "x", "c")), "no request explains revision 3")
 	require.ErrorContains(t, checkWith(complete, watchOf("a", "", "c")), "watch:")
