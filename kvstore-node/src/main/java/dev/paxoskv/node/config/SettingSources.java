@@ -4,6 +4,7 @@ import io.smallrye.config.ConfigSourceInterceptor;
 import io.smallrye.config.ConfigSourceInterceptorContext;
 import io.smallrye.config.ConfigValidationException;
 import io.smallrye.config.ConfigValue;
+import io.smallrye.config.Expressions;
 import io.smallrye.config.SmallRyeConfig;
 import io.smallrye.config.SmallRyeConfigBuilder;
 import java.util.Map;
@@ -38,7 +39,7 @@ final class SettingSources {
         config.getConfigSources().forEach(source -> checkEncoding(source, flaws));
         Variables.check(environment, name -> !given(config, name).orElse("").isEmpty(), flaws);
         for (String name : SettingNames.ALL) {
-            given(config, name).ifPresent(value -> checkValue(name, value, flaws));
+            given(config, name).ifPresentOrElse(value -> checkValue(name, value, flaws), () -> checkAbsent(config, name, flaws));
         }
         return config.getConfigMapping(NodeSettings.class);
     }
@@ -47,6 +48,12 @@ final class SettingSources {
     private static Optional<String> given(SmallRyeConfig config, String name) {
         ConfigValue found = config.getConfigValue(SettingNames.PREFIX + name);
         return Optional.ofNullable(found.getConfigSourceOrdinal() > 0 ? found.getValue() : null);
+    }
+
+    /** An optional setting has no value if a variable in it cannot be expanded. */
+    private static void checkAbsent(SmallRyeConfig config, String name, Flaws.Collector flaws) {
+        Optional<String> written = Expressions.withoutExpansion(() -> given(config, name));
+        written.ifPresent(value -> flaws.warn(SettingNames.PREFIX + name + " is ignored, because \"" + value + "\" names a variable that is not set"));
     }
 
     private static void checkValue(String name, String value, Flaws.Collector flaws) {

@@ -1,5 +1,6 @@
 package dev.paxoskv.node.cli.etcd;
 
+import dev.paxoskv.node.config.ConfigException;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -18,6 +19,10 @@ final class Settings {
     }
 
     void set(String setting, Object value) {
+        if (value.toString().contains("${")) {
+            // etcd takes this literally, but a setting is expanded, and vanishes if the variable is not set
+            throw new ConfigException("the flag for the setting " + setting + " has an unexpanded variable in \"" + value + "\": write its value");
+        }
         properties.put(PREFIX + setting, value.toString());
     }
 

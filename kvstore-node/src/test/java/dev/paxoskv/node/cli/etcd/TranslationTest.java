@@ -111,6 +111,15 @@ class TranslationTest {
         assertThat(Translated.of("--data-dir=d", image).settings()).containsEntry("paxoskv.data", "d");
     }
 
+    @ParameterizedTest
+    @CsvSource({"data-dir", "name", "client-cert-allowed-cn", "client-crl-file", "trusted-ca-file"})
+    void rejectsAnUnexpandedVariable(String flag) {
+        String tls = "--listen-client-urls=https://127.0.0.1:2379 --cert-file=c --key-file=k --trusted-ca-file=ca";
+        assertThatExceptionOfType(ConfigException.class)
+                .isThrownBy(() -> Translated.of(tls + " --" + flag + "=a${UNSET}"))
+                .withMessageContaining("unexpanded variable in \"a${UNSET}\"");
+    }
+
     @Test
     void numbersMembersByName() {
         assertThat(Translated.of("--name=b --initial-cluster=c=http://c:1,b=http://b:1,a=http://a:1")
