@@ -7,6 +7,7 @@ import dev.paxoskv.node.config.Binds;
 import dev.paxoskv.node.config.NodeConfig;
 import dev.paxoskv.node.memory.MemoryPlan;
 import dev.paxoskv.node.network.Listener;
+import dev.paxoskv.node.network.ServiceManager;
 import dev.paxoskv.node.replica.ReplicatedStore.Consistency;
 import dev.paxoskv.node.replica.lease.LeaseKeeper;
 import dev.paxoskv.node.replica.peers.TokenUses;
@@ -193,6 +194,7 @@ public final class Server {
             for (long millis = 1; equals(current); millis = Math.min(millis + 1, LONGEST_CHECK_MILLIS)) {
                 if (service.status().isReady() && etcd.isListening()) {
                     LOG.infof("%s: ready to serve client requests", config.name());
+                    ServiceManager.reportReady();
                     return;
                 }
                 LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(millis));
