@@ -80,7 +80,7 @@ class ChecksTest(unittest.TestCase):
 
     def test_pause_of_the_native_executable_counts(self):
         with tempfile.TemporaryDirectory() as name:
-            pathlib.Path(name, "node0.log").write_text("[1.2s] GC(3) Pause Full GC (java.lang.System.gc()) 9.00M->2.50M 5.1ms\n")
+            pathlib.Path(name, "node0.log").write_text("[1.2s] GC(3) Pause Full GC (Forced) 9.00M->2.50M 5.1ms\n")
             self.assertEqual(EventLogs(pathlib.Path(name)).take(), Events(0, 1, 5.1, 2 << 20))
 
     def test_missing_metric_has_no_ratio(self):
