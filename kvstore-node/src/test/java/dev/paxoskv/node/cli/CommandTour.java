@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.paxoskv.node.cli.common.Console;
 import dev.paxoskv.node.cli.common.Output;
 import dev.paxoskv.node.cluster.Await;
+import dev.paxoskv.node.cluster.NativeExecutable;
 import dev.paxoskv.node.cluster.NodeProcess;
 import dev.paxoskv.node.cluster.PackagedProgram;
 import dev.paxoskv.node.cluster.TestCluster;
@@ -28,6 +29,10 @@ import picocli.CommandLine.Model.CommandSpec;
  */
 final class CommandTour {
     private static final ObjectMapper JSON = new ObjectMapper();
+
+    /** On the JVM, the tests of each command cover its formats. */
+    private static final List<Output.Format> FORMATS =
+            NativeExecutable.isSelected() ? List.of(Output.Format.values()) : List.of(Output.Format.JSON);
 
     private final CommandLine top = PaxosKv.commandLine(Console.ofProcess());
     private final Set<String> unvisited = new TreeSet<>();
@@ -76,7 +81,7 @@ final class CommandTour {
             if (command.findOption("--output") == null) {
                 check(line, execute(parts[0]), 0, expected);
             } else {
-                Stream.of(Output.Format.values()).forEach(format -> runIn(format, parts[0], expected));
+                FORMATS.forEach(format -> runIn(format, parts[0], expected));
             }
         });
     }
