@@ -5,6 +5,7 @@ import dev.paxoskv.node.service.KeyValues.RangePart;
 import dev.paxoskv.node.statemachine.ReadView;
 import dev.paxoskv.node.statemachine.command.KeyValue;
 import dev.paxoskv.node.statemachine.command.Operation.Range;
+import dev.paxoskv.node.statemachine.command.Operation.SortTarget;
 import dev.paxoskv.node.statemachine.command.Reply.RangeReply;
 import java.util.ArrayList;
 import java.util.List;
@@ -47,8 +48,13 @@ final class RangeParts {
                 entries.add(entry);
             }
         }
-        sent += entries.size();
         over = !page.hasNext();
+        // only a single part can have another order, because each part continues after the last key of the previous one
+        boolean sorts = over && sent == 0 && range.sortTarget() != SortTarget.KEY;
+        if (sorts && view.range(range) instanceof RangeReply sorted) {
+            return sorted;
+        }
+        sent += entries.size();
         boolean more = page.continuation().isPresent();
         long left = over && more ? page.count() : 0;
         return new RangeReply(view.revision(), entries, sent + left, more);

@@ -94,14 +94,18 @@ class NewerMethodsTest {
         }
     }
 
-    /** etcd 3.7.4 sorts by the target, and can return a wrong count. */
     @Test
-    void streamedRangeIgnoresASortTargetWithoutOrder() {
+    void streamedRangeFollowsASortTargetIfItHasOnePart() {
         fill(5, 10);
         fill(1, 10); // the first key is now the newest one
-        RangeRequest.Builder first = range("k", "l").setLimit(2);
-        RangeResponse inKeyOrder = connection.kv().range(first.build());
-        assertThat(merged(stream(first.setSortTarget(SortTarget.MOD).build()))).isEqualTo(inKeyOrder);
+        RangeRequest byKey = range("k", "l").build();
+        RangeRequest byAge = range("k", "l").setSortTarget(SortTarget.MOD).build();
+        assertThat(merged(stream(byAge))).isEqualTo(connection.kv().range(byAge));
+        assertThat(merged(stream(byAge))).isNotEqualTo(connection.kv().range(byKey));
+
+        fill(35, 100_000);
+        fill(1, 10);
+        assertThat(merged(stream(byAge))).isEqualTo(connection.kv().range(byKey));
     }
 
     @Test
