@@ -39,7 +39,8 @@ final class SettingSources {
         config.getConfigSources().forEach(source -> checkEncoding(source, flaws));
         Variables.check(environment, name -> !given(config, name).orElse("").isEmpty(), flaws);
         for (String name : SettingNames.ALL) {
-            given(config, name).ifPresentOrElse(value -> checkValue(name, value, flaws), () -> checkAbsent(config, name, flaws));
+            given(config, name)
+                    .ifPresentOrElse(value -> checkValue(name, value, flaws), () -> checkAbsent(config, name, flaws));
         }
         return config.getConfigMapping(NodeSettings.class);
     }
@@ -53,7 +54,8 @@ final class SettingSources {
     /** An optional setting has no value if a variable in it cannot be expanded. */
     private static void checkAbsent(SmallRyeConfig config, String name, Flaws.Collector flaws) {
         Optional<String> written = Expressions.withoutExpansion(() -> given(config, name));
-        written.ifPresent(value -> flaws.warn(SettingNames.PREFIX + name + " is ignored, because \"" + value + "\" names a variable that is not set"));
+        written.ifPresent(value -> flaws.warn(SettingNames.PREFIX + name + " is ignored, because \"" + value
+                + "\" names a variable that is not set"));
     }
 
     private static void checkValue(String name, String value, Flaws.Collector flaws) {

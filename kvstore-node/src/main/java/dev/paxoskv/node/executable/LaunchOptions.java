@@ -60,7 +60,8 @@ final class LaunchOptions {
 
         suggest("io.netty.availableProcessors", processors);
         suggest("jdk.virtualThreadScheduler.parallelism", processors);
-        // By default, virtual threads poll the sockets of other virtual threads. In some native processes, they never wake them.
+        // By default, virtual threads poll the sockets of other virtual threads. In some native processes, they never
+        // wake them.
         suggest("jdk.pollerMode", 1); // platform threads
         suggest("java.util.concurrent.ForkJoinPool.common.parallelism", Math.max(1, processors - 1));
         // each of Netty's pools keeps some MiB

@@ -63,10 +63,15 @@ class SettingSourcesTest {
     void warnsOfASettingWhoseVariableIsNotSet() {
         Map<String, String> settings = Map.of("paxoskv.data", "/data/${UNSET}", "paxoskv.name", "${pod}", "pod", "a");
         NodeConfig config = NodeConfig.read(
-                new SmallRyeConfigBuilder().addDefaultInterceptors().withSources(new PropertiesConfigSource(settings, "test", 100)),
-                Map.of(), warnings::add);
+                new SmallRyeConfigBuilder()
+                        .addDefaultInterceptors()
+                        .withSources(new PropertiesConfigSource(settings, "test", 100)),
+                Map.of(),
+                warnings::add);
         assertThat(config.name()).isEqualTo("a");
-        assertThat(warnings).containsExactly("paxoskv.data is ignored, because \"/data/${UNSET}\" names a variable that is not set");
+        assertThat(warnings)
+                .containsExactly(
+                        "paxoskv.data is ignored, because \"/data/${UNSET}\" names a variable that is not set");
     }
 
     @Test

@@ -21,7 +21,8 @@ final class Settings {
     void set(String setting, Object value) {
         if (value.toString().contains("${")) {
             // etcd takes this literally, but a setting is expanded, and vanishes if the variable is not set
-            throw new ConfigException("the flag for the setting " + setting + " has an unexpanded variable in \"" + value + "\": write its value");
+            throw new ConfigException("the flag for the setting " + setting + " has an unexpanded variable in \""
+                    + value + "\": write its value");
         }
         properties.put(PREFIX + setting, value.toString());
     }

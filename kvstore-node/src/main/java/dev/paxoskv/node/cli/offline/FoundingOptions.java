@@ -139,7 +139,8 @@ final class FoundingOptions {
         if (given != null) {
             return given;
         }
-        return known.orElseThrow(() -> usage(option + " is missing: the new cluster's node needs --name, --peer, --http and --grpc"));
+        return known.orElseThrow(
+                () -> usage(option + " is missing: the new cluster's node needs --name, --peer, --http and --grpc"));
     }
 
     /** Formats a cluster id. */
