@@ -20,6 +20,7 @@ import java.lang.reflect.Method;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.Charset;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
@@ -42,7 +43,7 @@ public class ResourceFilters {
     private static final Pattern LOSES_A_NAME =
             Pattern.compile("/api/v1/auth/(users/[^/]+/roles/(\\.|%2[eE]){2}|roles/(\\.|%2[eE])?/permissions)/?");
 
-    private static final Set<String> PROBES = Set.of("/health", "/livez", "/readyz");
+    private static final List<String> PROBES = List.of("/health", "/livez", "/readyz");
 
     private final Exchanges exchanges;
     private final Set<Class<?>> used = ConcurrentHashMap.newKeySet();
