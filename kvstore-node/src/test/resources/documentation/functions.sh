@@ -38,7 +38,7 @@ await_ready() {
 
 # Waits until the last background job has started a node or a local cluster. Its output is in the given file.
 await_node() {
-  until grep --quiet --no-messages 'Listening on\|Stop with Ctrl-C' "$1"; do
+  until grep --quiet --no-messages ') started in \|Stop with Ctrl-C' "$1"; do
     if ! kill -0 $! 2> /dev/null; then
       cat "$1"
       echo "the node has ended"

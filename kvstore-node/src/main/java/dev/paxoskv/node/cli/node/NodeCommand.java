@@ -19,6 +19,7 @@ import io.quarkus.runtime.configuration.ConfigUtils;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.LinkedHashSet;
 import java.util.Objects;
 import java.util.Optional;
@@ -28,6 +29,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.logging.Level;
+import java.util.logging.LogRecord;
 import java.util.logging.Logger;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -278,6 +280,9 @@ public final class NodeCommand implements Callable<Integer> {
         System.setProperty("vertx.disableURIValidation", "true");
         Optional<Listener> http = config.binds().http();
         System.setProperty(LocalPort.PROPERTY, Boolean.toString(http.isEmpty()));
+        if (http.isEmpty()) {
+            Logger.getLogger("io.quarkus").setFilter(NodeCommand::omitHttpPort);
+        }
         System.setProperty("quarkus.http.host", http.map(Listener::host).orElse("127.0.0.1"));
         System.setProperty(
                 "quarkus.http.port",
@@ -299,6 +304,17 @@ public final class NodeCommand implements Callable<Integer> {
         System.setProperty("quarkus.swagger-ui.enabled", Boolean.toString(hasCache && config.hasSwaggerUi()));
         System.setProperty("console.enabled", Boolean.toString(config.hasConsole()));
         System.setProperty("grpc-on-http-port.enabled", Boolean.toString(config.hasGrpcOnHttpPort()));
+    }
+
+    /** Quarkus would log the address of the {@link LocalPort}, on which nothing listens. */
+    private static boolean omitHttpPort(LogRecord message) {
+        Object[] parts = message.getParameters();
+        if (parts != null) {
+            message.setParameters(Arrays.stream(parts)
+                    .map(part -> String.valueOf(part).startsWith("Listening on") ? "" : part)
+                    .toArray());
+        }
+        return true;
     }
 
     /** Vert.x copies the files of Swagger UI into a directory, and does not start if it cannot create that. */
