@@ -5,7 +5,9 @@ import dev.paxoskv.node.config.NodeConfig;
 import dev.paxoskv.node.memory.MemoryPlan;
 import dev.paxoskv.node.paxos.Recovered;
 import dev.paxoskv.node.paxos.formation.Formation;
+import dev.paxoskv.node.paxos.formation.FormationPlan;
 import dev.paxoskv.node.paxos.formation.FormationStatus;
+import dev.paxoskv.node.paxos.formation.Introduction;
 import dev.paxoskv.node.paxos.formation.Introduction.Membership;
 import dev.paxoskv.node.paxos.model.Ballot;
 import dev.paxoskv.node.paxos.model.ClusterId;
@@ -25,6 +27,7 @@ import dev.paxoskv.node.storage.HistoryFile;
 import dev.paxoskv.node.storage.NodeStorage;
 import dev.paxoskv.node.storage.StorageEngines;
 import dev.paxoskv.node.transport.AddressBook;
+import dev.paxoskv.node.transport.Exclusion;
 import dev.paxoskv.node.transport.HistoryKeeper;
 import dev.paxoskv.node.transport.LocalMember;
 import dev.paxoskv.node.transport.PeerChannels;
@@ -43,6 +46,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
@@ -134,16 +138,19 @@ final class ClusterMember implements RenewalBackup {
         service.waiting(
                 () -> membership.isPresent() ? starting(opened.member()) : unformed(opened.member(), runner.status()));
         service.administer(new LocalAdmin(runner, identify, scrubs::request, config, this::isSteady));
-        Claims claims = new Claims(
-                service, address -> identify.ask(address, runner.introduction().asStranger(), DISCOVERY_INTERVAL));
+        Claims claims = new Claims(service, address -> identify(runner, address));
         endpoint.serveIdentity(asker -> {
             claims.askedBy(asker);
             return runner.introduce(asker);
         });
         if (membership.isEmpty() && config.foundingDelay().isPositive()) {
-            endpoint.reportEarlyCallers(runner::calledBy);
+            endpoint.reportForeignCallers(runner::calledBy);
         }
         starter.start();
+    }
+
+    private CompletableFuture<Introduction> identify(FormationRunner runner, String address) {
+        return identify.ask(address, runner.introduction().asStranger(), DISCOVERY_INTERVAL);
     }
 
     private boolean isSteady(MemberId member) {
@@ -267,8 +274,7 @@ final class ClusterMember implements RenewalBackup {
         started.start(running, running.snapshots(), space);
         started.hint(membership.latest());
         discovery = new ClusterDiscovery(identify, runner::introduction, () -> acquaintances(runner), started);
-        service.excludeWhile(started::exclusion);
-        metrics.exclusion(started::exclusion);
+        watchExclusions(runner, started);
         service.serve(running);
         var _ = running.loaded().thenRun(() -> loaded.complete(null));
         AutoCompaction compacting = new AutoCompaction(
@@ -285,6 +291,16 @@ final class ClusterMember implements RenewalBackup {
         publisher = publishing;
         Thread.ofPlatform().name("paxos-publish").daemon(true).start(() -> publishing.run(opened.journalEnd() > 0));
         LOG.infof("%s: member %s of cluster %s", config.name(), opened.member(), genesis.cluster());
+    }
+
+    private void watchExclusions(FormationRunner runner, PeerTransport started) {
+        SecondCluster second = new SecondCluster(runner::introduction, address -> identify(runner, address));
+        // in a managed cluster, an administrator has asked for the founding
+        endpoint.reportForeignCallers(
+                config.formation().mode() == FormationPlan.Mode.MANAGED ? _ -> {} : second::calledBy);
+        Supplier<Optional<Exclusion>> exclusion = () -> started.exclusion().or(second::exclusion);
+        service.excludeWhile(exclusion);
+        metrics.exclusion(exclusion);
     }
 
     private HistoryKeeper history(LocalMember self, NodeStorage opened) {

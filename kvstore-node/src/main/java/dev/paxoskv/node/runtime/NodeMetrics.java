@@ -359,7 +359,8 @@ final class NodeMetrics implements StorageListener, TransportListener, ReplicaLi
                                             .isPresent()
                                     ? 1
                                     : 0)
-                    .description("1 while this node stays out because its data directory is a copy")
+                    .description(
+                            "1 while this node stays out because its data directory is a copy, or has a second cluster")
                     .tag("reason", cause.name().toLowerCase(Locale.ROOT))
                     .register(registry);
         }

@@ -12,6 +12,8 @@ public record Exclusion(Cause cause, String text) {
         /** It does not run at the member's address. */
         OTHER_ADDRESS,
         /** Its directory lacks data that the member had on disk. */
-        ROLLED_BACK
+        ROLLED_BACK,
+        /** It has founded a cluster in place of a member of another one. */
+        SECOND_CLUSTER
     }
 }

@@ -71,6 +71,9 @@ final class InboundStreams {
         /** A member or a guest has connected, so it can be reached. */
         void connected(MemberId member, Caller caller);
 
+        /** A member of another cluster was rejected. */
+        void foreignCall(Handshake hello, Caller caller);
+
         /** A guest's stream was accepted. */
         void came(Peer guest);
 
@@ -176,6 +179,9 @@ final class InboundStreams {
     /** Decides about a handshake. An accepted stream replaces an older one of the same member. */
     Admission admit(InboundStream stream, Handshake hello) {
         if (admit(hello, stream.caller()) instanceof Admission.Denied denied) {
+            if (denied.reason() == ConnectReply.Reason.REASON_OTHER_CLUSTER) {
+                guests.foreignCall(hello, stream.caller());
+            }
             return denied;
         }
         MemberId from = new MemberId(hello.getFromMember());

@@ -9,6 +9,7 @@ import dev.paxoskv.node.replica.peers.RenewalBackup;
 import dev.paxoskv.node.replica.peers.TokenUses;
 import dev.paxoskv.peer.v1.ConnectReply;
 import dev.paxoskv.peer.v1.ConnectRequest;
+import dev.paxoskv.peer.v1.Handshake;
 import dev.paxoskv.peer.v1.IdentifyReply;
 import dev.paxoskv.peer.v1.IdentifyRequest;
 import dev.paxoskv.peer.v1.PeerGrpc;
@@ -34,7 +35,7 @@ public final class PeerEndpoint extends PeerGrpc.PeerImplBase {
     private static final int MAX_ADDRESS_LENGTH = 300;
 
     private volatile @Nullable UnaryOperator<Introduction> identity;
-    private volatile @Nullable Consumer<String> earlyCallers;
+    private volatile @Nullable Consumer<String> foreignCallers;
     private volatile @Nullable InboundStreams streams;
     private volatile @Nullable SnapshotStreams snapshots;
     private volatile @Nullable RenewalBackup renewals;
@@ -52,9 +53,17 @@ public final class PeerEndpoint extends PeerGrpc.PeerImplBase {
         identity = answer;
     }
 
-    /** Sets who gets the peer addresses of members that call before this node has a cluster; must not block. */
-    public void reportEarlyCallers(Consumer<String> listener) {
-        earlyCallers = listener;
+    /** Sets who gets the peer addresses of members that call from a cluster which this node is not in; must not block. */
+    public void reportForeignCallers(Consumer<String> listener) {
+        foreignCallers = listener;
+    }
+
+    void foreignCall(Handshake hello, Caller caller) {
+        Consumer<String> listener = foreignCallers;
+        String address = Handshakes.printable(hello.getPeerAddress(), MAX_ADDRESS_LENGTH);
+        if (listener != null && !ListedPeer.host(address).isEmpty() && caller.isAt(address)) {
+            listener.accept(address);
+        }
     }
 
     /** Sets the function that remembers renewals of leases for other members; called on network threads, must not block. */
@@ -194,24 +203,21 @@ public final class PeerEndpoint extends PeerGrpc.PeerImplBase {
     private final class Early implements StreamObserver<ConnectRequest> {
         private final StreamObserver<ConnectReply> replies;
         private final Caller caller;
-        private @Nullable Consumer<String> listener = earlyCallers;
+        private boolean awaitsHello = foreignCallers != null;
 
         Early(StreamObserver<ConnectReply> replies, Caller caller) {
             this.replies = replies;
             this.caller = caller;
-            if (listener == null) {
+            if (!awaitsHello) {
                 reject();
             }
         }
 
         @Override
         public void onNext(ConnectRequest request) {
-            if (listener != null) {
-                String address = Handshakes.printable(request.getHello().getPeerAddress(), MAX_ADDRESS_LENGTH);
-                if (!ListedPeer.host(address).isEmpty() && caller.isAt(address)) {
-                    listener.accept(address);
-                }
-                listener = null;
+            if (awaitsHello) {
+                awaitsHello = false;
+                foreignCall(request.getHello(), caller);
                 reject();
             }
         }

@@ -378,6 +378,11 @@ public final class PeerTransport implements PeerNetwork, RenewalBackup, PeerRepo
         }
 
         @Override
+        public void foreignCall(Handshake hello, Caller caller) {
+            endpoint.foreignCall(hello, caller);
+        }
+
+        @Override
         public void came(Peer guest) {
             synchronized (PeerTransport.this) {
                 if (known.came(guest)) {

@@ -1,6 +1,7 @@
 package dev.paxoskv.node.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
 import dev.paxoskv.etcd.ClusterGrpc;
@@ -71,6 +72,17 @@ class AddFirstIT {
 
         founder.kill();
         awaitKeptOut(node(0, "first-wiped", clientUrl(0)).with("PAXOSKV_CLUSTER_FOUNDING_DELAY", "5m"));
+        NodeProcess hasty = node(0, "first-hasty", clientUrl(0)).start();
+        until(() -> hasty.output().contains("has founded a second cluster"));
+        until(() -> hasty.output().contains("started in"));
+        assertThat(hasty.output()).as("it has no HTTP port").doesNotContain("Listening on");
+        try (GrpcClient misled = new GrpcClient(ports.getFirst(), GrpcClient.TIMEOUT)) {
+            assertThatThrownBy(() -> misled.stub().put(GrpcClient.putRequest("k", ByteString.EMPTY)))
+                    .hasMessageContaining("etcdserver: server stopped");
+        }
+        assertThat(list(1).getMembersList())
+                .extracting(each -> each.getID())
+                .containsExactlyInAnyOrder(first, second, third);
 
         remove(first);
         remove(third);

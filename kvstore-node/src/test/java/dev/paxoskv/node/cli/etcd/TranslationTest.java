@@ -52,6 +52,7 @@ class TranslationTest {
         --listen-peer-urls=http://127.0.0.1:65000                       | peer-addr               | 127.0.0.1:65000
         --initial-cluster=default=http://0.0.0.0:2380                   | peer-addr               | 0.0.0.0:2380
         --initial-cluster=default=http://[fd00::1]:2380                 | cluster.founding-delay  | 3s
+        --initial-advertise-peer-urls=http://[fd00::1]:2380             | cluster.founding-delay  | 3s
         --initial-cluster-state=existing                                | cluster.mode            | join
         --initial-cluster-state=existing --initial-cluster==http://b:1,default=http://a:1 | cluster.seeds | b:1
         """)
