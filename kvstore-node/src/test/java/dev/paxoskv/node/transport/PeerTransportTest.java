@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -71,6 +72,42 @@ class PeerTransportTest {
                             a.self.member(),
                             Envelope.PROTOCOL_VERSION,
                             new Message.ElectionRequest(7)));
+        }
+    }
+
+    @Test
+    void aMessageThatWasCutBetweenPartsArrivesWholeWhenItIsSentAgain() throws InterruptedException {
+        TransportOptions roomy = new TransportOptions(
+                8 << 20,
+                OPTIONS.frameBytes(),
+                8 << 20,
+                OPTIONS.queueMessages(),
+                OPTIONS.minBackoff(),
+                OPTIONS.maxBackoff(),
+                OPTIONS.connectTimeout(),
+                OPTIONS.probeInterval(),
+                OPTIONS.probeTimeout(),
+                OPTIONS.keepOut(),
+                OPTIONS.farewell());
+        try (TestNode a = new TestNode(1, roomy);
+                TestNode b = new TestNode(2, roomy)) {
+            AtomicInteger frames = new AtomicInteger();
+            b.start(
+                    batch -> {
+                        if (frames.incrementAndGet() == 3) {
+                            throw new IllegalStateException("the test ends the stream");
+                        }
+                        b.batches.add(batch);
+                    },
+                    a.peer());
+            a.start(b.peer());
+            Message large = accept(1, 6 << 20);
+            for (int stream = 0; stream < 2; stream++) {
+                a.events.awaitConnected();
+                a.send(b, large);
+            }
+            a.send(b, accept(2, 10));
+            assertThat(messages(b, 2)).containsExactly(large, accept(2, 10));
         }
     }
 
