@@ -50,6 +50,7 @@ final class PeerLink implements OutboundStream.Owner {
     private volatile int version;
 
     private volatile boolean closing;
+    private volatile boolean retired;
     private volatile boolean sizeComplained;
     private volatile Peer peer;
     private volatile long connectedAt;
@@ -233,8 +234,9 @@ final class PeerLink implements OutboundStream.Owner {
         }
     }
 
-    /** Continues for this long, and then closes permanently. */
+    /** Keeps the current stream for at most this long. Without it, a removed member learns of its removal when it calls. */
     CompletableFuture<Void> retire(Duration farewell) {
+        retired = true;
         later(
                 () -> {
                     var _ = close(Duration.ZERO);
@@ -254,7 +256,7 @@ final class PeerLink implements OutboundStream.Owner {
     // --- network thread ---
 
     private void connect() {
-        if (closing || stream != null) {
+        if (closing || retired || stream != null) {
             return;
         }
         detour = route.next();
@@ -356,7 +358,7 @@ final class PeerLink implements OutboundStream.Owner {
             listener.dropped(peer.member(), Drop.NOT_CONNECTED, lost);
         }
         listener.disconnected(peer.member(), reason);
-        if (closing) {
+        if (closing || retired) {
             closed.complete(null);
             return;
         }

@@ -147,6 +147,18 @@ class MembersTest {
     }
 
     @Test
+    void doesNotReconnectToRemovedMember() throws InterruptedException {
+        try (TestNode removed = new TestNode(1, OPTIONS);
+                TestNode node = new TestNode(2, OPTIONS)) {
+            connect(removed, node);
+            Configuration without = configuration(7, List.of(removed.self.member()), node);
+            node.transport().members(without, without);
+            removed.stop();
+            sendUntilDropped(node, removed, Drop.UNKNOWN_PEER);
+        }
+    }
+
+    @Test
     void acceptsMessagesOfMemberUntilItsRemovalIsCommitted() throws InterruptedException {
         try (TestNode removed = new TestNode(1, OPTIONS);
                 TestNode node = new TestNode(2, OPTIONS)) {
