@@ -22,6 +22,9 @@ public final class Members {
     /** The time to retry a change if the client has set no deadline. */
     private static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(30);
 
+    /** How long a change with an epoch waits until it is complete. Short, because clients with short timeouts must learn that it was made. */
+    private static final long SETTLE_NANOS = TimeUnit.SECONDS.toNanos(2);
+
     /** The answer is sent this long before the client's deadline. */
     private static final long MARGIN_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
@@ -53,7 +56,8 @@ public final class Members {
     /** Adds a learner. */
     public CompletableFuture<Membership.Added> add(
             RequestContext request, LongSupplier epoch, Supplier<MemberDetails> node) {
-        return once(request, "add a member", () -> membership.add(epoch.getAsLong(), node.get()));
+        return once(request, "add a member", () -> membership.add(epoch.getAsLong(), node.get()))
+                .thenCompose(added -> settled(added.outcome()).thenApply(_ -> added));
     }
 
     /** See {@link MemberChanges#add}. */
@@ -71,9 +75,11 @@ public final class Members {
     public CompletableFuture<ChangeOutcome> promote(
             RequestContext request, LongSupplier epoch, Given<MemberId> member) {
         return once(
-                request,
-                "promote member " + member.text(),
-                () -> membership.promote(epoch.getAsLong(), member.parser().get()));
+                        request,
+                        "promote member " + member.text(),
+                        () -> membership.promote(
+                                epoch.getAsLong(), member.parser().get()))
+                .thenCompose(this::settled);
     }
 
     public CompletableFuture<ClusterView> promote(RequestContext request, MemberId member) {
@@ -83,9 +89,11 @@ public final class Members {
     /** Removes a member permanently. */
     public CompletableFuture<ChangeOutcome> remove(RequestContext request, LongSupplier epoch, Given<MemberId> member) {
         return once(
-                request,
-                "remove member " + member.text(),
-                () -> membership.remove(epoch.getAsLong(), member.parser().get()));
+                        request,
+                        "remove member " + member.text(),
+                        () -> membership.remove(
+                                epoch.getAsLong(), member.parser().get()))
+                .thenCompose(this::settled);
     }
 
     public CompletableFuture<ClusterView> remove(RequestContext request, MemberId member) {
@@ -96,9 +104,11 @@ public final class Members {
     public CompletableFuture<ChangeOutcome> update(
             RequestContext request, LongSupplier epoch, Given<MemberDetails> member) {
         return once(
-                request,
-                "update member " + member.text(),
-                () -> membership.update(epoch.getAsLong(), member.parser().get()));
+                        request,
+                        "update member " + member.text(),
+                        () -> membership.update(
+                                epoch.getAsLong(), member.parser().get()))
+                .thenCompose(this::settled);
     }
 
     public CompletableFuture<ClusterView> update(RequestContext request, MemberId member, Supplier<String> peer) {
@@ -123,6 +133,14 @@ public final class Members {
     /** Returns the error for a request that names an unknown member. */
     public static ChangeOutcome.Rejected noSuchMember(MemberId member) {
         return Membership.noSuchMember(member);
+    }
+
+    private CompletableFuture<ChangeOutcome> settled(ChangeOutcome outcome) {
+        return outcome instanceof ChangeOutcome.Done done
+                ? new MemberChanges(membership, System.nanoTime() + SETTLE_NANOS)
+                        .settled(done.epoch())
+                        .thenApply(_ -> outcome)
+                : CompletableFuture.completedFuture(outcome);
     }
 
     private <T> CompletableFuture<T> once(RequestContext request, String what, Supplier<CompletableFuture<T>> change) {

@@ -39,6 +39,8 @@ public final class LocalClusterAdmin implements ClusterAdmin, NodeAdmin {
     private boolean formed = true;
     private boolean exposed;
     private boolean steady = true;
+    private int viewsToSettle;
+    private int unsettledViews;
     private RequestException.@Nullable Kind failure;
 
     /** Creates a cluster whose only member is the node of this store. */
@@ -60,6 +62,8 @@ public final class LocalClusterAdmin implements ClusterAdmin, NodeAdmin {
         exposed = false;
         steady = true;
         failure = null;
+        viewsToSettle = 0;
+        unsettledViews = 0;
         scripted.clear();
         nodes.clear();
         requests.clear();
@@ -88,6 +92,11 @@ public final class LocalClusterAdmin implements ClusterAdmin, NodeAdmin {
     @Override
     public synchronized boolean isSteady(MemberId member) {
         return steady || member.equals(LocalKeyValueService.MEMBER);
+    }
+
+    /** Lets each later change be incomplete in this many views. */
+    public synchronized void settleAfter(int views) {
+        viewsToSettle = views;
     }
 
     /** Sets whether learners have caught up. */
@@ -149,7 +158,8 @@ public final class LocalClusterAdmin implements ClusterAdmin, NodeAdmin {
                     .filter(member -> !member.id().equals(leader))
                     .forEach(member -> peers.put(member.id(), new Progress(1, 1, true, 2)));
         }
-        return new ClusterView(current, formed ? Optional.of(configuration) : Optional.empty(), true, peers);
+        return new ClusterView(
+                current, formed ? Optional.of(configuration) : Optional.empty(), unsettledViews-- <= 0, peers);
     }
 
     @Override
@@ -178,6 +188,7 @@ public final class LocalClusterAdmin implements ClusterAdmin, NodeAdmin {
             return CompletableFuture.completedFuture(rejected(Reason.NOT_CAUGHT_UP));
         }
         configuration = configuration.after(change);
+        unsettledViews = viewsToSettle;
         return CompletableFuture.completedFuture(
                 script == null ? new ChangeOutcome.Done(configuration.epoch(), 100 + configuration.epoch()) : script);
     }

@@ -162,18 +162,22 @@ public final class MemberChanges {
                 .thenCompose(this::settled);
     }
 
+    private CompletableFuture<ClusterView> settled(ClusterView changed) {
+        return settled(changed.epoch()).thenApply(_ -> changed);
+    }
+
     /**
-     * Waits, while there is time, until the previous voters are not needed. kubeadm deletes a member as soon as its removal
+     * Waits, while there is time, until the change to this epoch is complete. kubeadm deletes a member as soon as its removal
      * is answered, and the other one of two voters could not complete the change alone.
      */
-    private CompletableFuture<ClusterView> settled(ClusterView changed) {
+    public CompletableFuture<Void> settled(long epoch) {
         ClusterView now = membership.view();
-        boolean isSettled = now.configCommitted()
-                || now.epoch() > changed.epoch()
+        boolean isSettled = (now.epoch() == epoch && now.configCommitted())
+                || now.epoch() > epoch
                 || now.node().state() == NodeStatus.State.REMOVED;
         return isSettled || isOver()
-                ? CompletableFuture.completedFuture(changed)
-                : CompletableFuture.runAsync(() -> {}, LATER).thenCompose(_ -> settled(changed));
+                ? CompletableFuture.completedFuture(null)
+                : CompletableFuture.runAsync(() -> {}, LATER).thenCompose(_ -> settled(epoch));
     }
 
     private boolean isOver() {

@@ -123,7 +123,7 @@ class EveryRouteIT {
                 failures.addAll(failure);
             }
             failures.addAll(second.missingParts());
-            // REST answers a removal while the other one of two voters still needs this node
+            // on a slow machine, REST answers a removal while the other one of two voters still needs this node
             long end = System.nanoTime() + CHANGE_LIMIT.toNanos();
             while (!scene.read("GET /cluster").path("config_committed").asBoolean() && System.nanoTime() < end) {
                 Await.nextCheck();

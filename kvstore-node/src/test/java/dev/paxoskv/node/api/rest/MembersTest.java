@@ -14,6 +14,7 @@ import io.restassured.response.Response;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -39,6 +40,28 @@ class MembersTest extends HttpTestBase {
     private Response addSecond() {
         run("h2:3000", Optional.empty());
         return post(MEMBERS + "?expected_epoch=1", "{\"peer_address\":\"h2:3000\"}");
+    }
+
+    @Test
+    void aChangeIsAnsweredWhenItIsComplete() {
+        cluster.settleAfter(1);
+        String member = MEMBERS + "/" + SECOND;
+        assertComplete(addSecond());
+        assertComplete(request().post(member + "/promote?expected_epoch=2"));
+        assertComplete(jsonRequest().body("{\"name\":\"other\"}").patch(member + "?expected_epoch=3"));
+        assertComplete(request().delete(member + "?expected_epoch=4"));
+    }
+
+    private void assertComplete(Response change) {
+        assertThat(change.statusCode()).as(change.asString()).isBetween(200, 201);
+        assertThat(cluster.view().configCommitted()).isTrue();
+    }
+
+    @Test
+    @Tag("full")
+    void aChangeThatStaysIncompleteIsAnsweredToo() {
+        cluster.settleAfter(Integer.MAX_VALUE);
+        assertThat(addSecond().statusCode()).isEqualTo(201);
     }
 
     @Test
