@@ -87,6 +87,18 @@ public final class Contexts {
         return settings;
     }
 
+    /** Returns the settings of a context without secrets. An unknown setting may be a misspelled secret. */
+    public Map<String, String> printable(String name) {
+        Map<String, String> settings = settings(name);
+        if (settings.getOrDefault("password", "").isEmpty()
+                && settings.getOrDefault("password-file", "").isEmpty()) {
+            settings.computeIfPresent("user", (_, user) -> user.split(":", 2)[0]); // NAME:PASSWORD
+        }
+        settings.keySet().retainAll(Settings.NAMES);
+        settings.keySet().removeAll(Set.of("password", "token"));
+        return settings;
+    }
+
     /** Warns of each line of the file that is ignored. */
     public void check(Console console) {
         Set<String> warnings = new TreeSet<>();

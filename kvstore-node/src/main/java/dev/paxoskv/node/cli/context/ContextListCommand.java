@@ -50,7 +50,7 @@ public final class ContextListCommand implements Callable<Integer> {
         TextTable table = new TextTable("NAME", "CURRENT", "ENDPOINTS", "USER", "CACERT", "CERT", "KEY")
                 .onlyWide("USER", "CACERT", "CERT", "KEY");
         for (String name : contexts.names()) {
-            Map<String, String> settings = contexts.settings(name);
+            Map<String, String> settings = contexts.printable(name);
             table.add(
                     name,
                     isCurrent(name) ? "yes" : "no",
@@ -67,8 +67,7 @@ public final class ContextListCommand implements Callable<Integer> {
         ArrayNode all = OutputJson.object().arrayNode();
         for (String name : contexts.names()) {
             ObjectNode context = all.addObject().put("name", name).put("current", isCurrent(name));
-            contexts.settings(name).forEach(context::put);
-            context.remove("token"); // a secret
+            contexts.printable(name).forEach(context::put);
         }
         return all;
     }

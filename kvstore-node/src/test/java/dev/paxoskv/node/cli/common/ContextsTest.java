@@ -30,6 +30,15 @@ class ContextsTest {
     }
 
     @Test
+    void secretsAreNotPrintable() {
+        contexts.set("a", Map.of("user", "oidc:alice", "password", "secret", "pasword", "secret", "token", "secret"));
+        contexts.set("b", Map.of("user", "bob:secret", "token-file", "/token"));
+
+        assertThat(contexts.printable("a")).isEqualTo(Map.of("user", "oidc:alice"));
+        assertThat(contexts.printable("b")).isEqualTo(Map.of("user", "bob", "token-file", "/token"));
+    }
+
+    @Test
     void warnsOfIgnoredLinesOfAllContexts(@TempDir Path other) throws IOException {
         Path file = Files.writeString(
                 other.resolve("contexts"), "context.a.user=x\ncontext.b.endpoint=x\ncontext.timeout=1\n");
