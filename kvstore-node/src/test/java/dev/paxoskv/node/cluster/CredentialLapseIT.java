@@ -136,6 +136,18 @@ class CredentialLapseIT {
     }
 
     @Test
+    void anUnknownUserLearnsWhatHasNamedIt() throws Exception {
+        asRoot("DELETE", "auth/users/oidc:alice", "");
+        HttpClient bob = http(authority.user("bob").client(authority), Version.HTTP_1_1);
+        String me = url(ports.http()) + "/api/v1/auth/me";
+        assertThat(send(bob, null, "GET", me, "").join()).startsWith("403").contains("bob", "client certificate");
+        assertThat(send(bob, token(3600), "GET", me, "").join())
+                .startsWith("403")
+                .contains("oidc:alice", "the token is valid")
+                .doesNotContain("certificate");
+    }
+
+    @Test
     void aCommandWaitsForALockBeyondItsFirstCredentials() throws Exception {
         TestAuthority.Issued first =
                 authority.issue("root", Instant.now().plusSeconds(LIFE_SECONDS), TestAuthority.Extension.ONLY_CLIENT);

@@ -61,13 +61,15 @@ public class AuthResource {
         return services.users().change(context(http), new SwitchAuth(false)).thenApply(AuthResource::changed);
     }
 
-    /** Only a certificate can name a user that does not exist. */
+    /** Only a certificate or the token of an issuer can name a user that does not exist. */
     private Rights rightsOf(RoutingContext http) {
         try {
             return services.rights(context(http));
         } catch (DeniedException denied) {
-            String detail =
-                    "the common name \"" + Rights.namedBy(context(http)) + "\" of the client certificate is not a user";
+            String name = Rights.namedBy(context(http));
+            String detail = context(http).tokenExpired() == null
+                    ? "the common name \"" + name + "\" of the client certificate is not a user"
+                    : "the token is valid, but neither \"" + name + "\" nor one of its groups is a user";
             throw denied.code() == ErrorCode.PERMISSION_DENIED
                     ? new ProblemException(new Problem(403, "permission_denied", detail, Problem.Effect.NONE))
                     : denied;
