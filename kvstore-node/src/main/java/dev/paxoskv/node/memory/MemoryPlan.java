@@ -11,7 +11,7 @@ import java.util.function.LongSupplier;
  *
  * <p>Outside the heap, the JVM and the buffers of files have fixed parts. Network buffers get what the container has left.
  *
- * <p>The plan limits what a node accepts, and never what it opens or applies: members with different heaps have the same state.
+ * <p>The plan limits what a node accepts, and never the result of a command: members with different heaps have the same state.
  */
 public final class MemoryPlan {
     private static final long MIB = 1 << 20;
@@ -57,6 +57,12 @@ public final class MemoryPlan {
 
     /** An entry of a queue uses about this multiple of its encoded size. */
     private static final int QUEUE_COPIES = 2;
+
+    /** Messages, the journal and checkpoints copy a value, and each holds several however large they are. */
+    private static final int VALUE_COPIES = 20;
+
+    /** More than any log entry with the default limits for requests. */
+    private static final long LEAST_VALUE_BYTES = 4 * MIB;
 
     private static final int QUEUES = 2;
     private static final int CLIENT_PORTS = 2;
@@ -194,6 +200,16 @@ public final class MemoryPlan {
     /** The limit for the response of a read. */
     public long readBytes() {
         return Math.min(512 * MIB, heap / 8);
+    }
+
+    /** The largest value or log entry that this process can store and load. */
+    public long valueBytes() {
+        return Math.max(LEAST_VALUE_BYTES, heap / VALUE_COPIES);
+    }
+
+    /** Returns the smallest heap whose {@link #valueBytes()} are at least this many. */
+    public static long heapForValue(long bytes) {
+        return VALUE_COPIES * bytes;
     }
 
     /** The limit for a response that is converted to JSON. */

@@ -11,6 +11,7 @@ import dev.paxoskv.node.replica.thread.Worker;
 import dev.paxoskv.node.snapshot.SnapshotException;
 import dev.paxoskv.node.snapshot.SnapshotHeader;
 import dev.paxoskv.node.snapshot.SnapshotReader;
+import dev.paxoskv.node.storage.LargeValues;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -183,6 +184,7 @@ final class SnapshotFetcher implements Worker.Task {
                 byte[] frame = pull.next(POLL);
                 if (frame != null) {
                     room.require();
+                    LargeValues.requireHeapFor(frame.length);
                     staged.append(frame);
                     requireUsable(reader.header());
                     lastNanos = nanoTime.getAsLong();

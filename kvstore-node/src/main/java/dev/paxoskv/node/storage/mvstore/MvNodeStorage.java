@@ -9,6 +9,7 @@ import dev.paxoskv.node.paxos.model.MemberId;
 import dev.paxoskv.node.statemachine.store.DamagedStateException;
 import dev.paxoskv.node.statemachine.store.StateStore;
 import dev.paxoskv.node.storage.InstallChecks;
+import dev.paxoskv.node.storage.LargeValues;
 import dev.paxoskv.node.storage.LogReader;
 import dev.paxoskv.node.storage.NodeStorage;
 import dev.paxoskv.node.storage.StateDamage;
@@ -86,7 +87,7 @@ final class MvNodeStorage implements NodeStorage {
         this.journalPath = disk.path("journal-*");
         JournalScan scan = meta.journalAfter(disk, listener);
         this.log = new PaxosLog(maps, meta, disk, scan.segments(), listener);
-        log.recover(scan);
+        log.recover(scan, LargeValues::requireHeapFor);
         log.requireWholePrefix();
         LogPosition opened = log.position();
         long needed = Math.min(meta.unapplied(), log.neededFrom(opened, opened.truncatedUpTo()));
@@ -172,6 +173,7 @@ final class MvNodeStorage implements NodeStorage {
         List<JournalRecord> records = new ArrayList<>(batch.size());
         for (LogRecord change : batch) {
             records.add(JournalRecord.of(change, cluster));
+            LargeValues.requireHeapFor(records.getLast().size());
         }
         journal(records);
     }

@@ -36,7 +36,7 @@ final class MvOfflineLog implements OfflineLog {
         this.journalPath = disk.path("journal-*");
         JournalScan scan = meta.journalAfter(disk, StorageListener.NONE);
         this.log = new PaxosLog(maps, meta, disk, scan.segments(), StorageListener.NONE);
-        log.recover(scan);
+        log.recover(scan, _ -> {});
         log.reached(scan.end());
     }
 

@@ -91,9 +91,12 @@ final class PaxosLog implements LogReader {
         return position;
     }
 
-    /** Adds the journal after a start. Changes no file. */
-    void recover(JournalScan scan) throws IOException {
-        scan.replay(this::replay);
+    /** Adds the journal after a start. Changes no file, and passes the size of each record to a check. */
+    void recover(JournalScan scan, IntConsumer checkSize) throws IOException {
+        scan.replay((record, at) -> {
+            checkSize.accept(record.size());
+            replay(record, at);
+        });
         entries.removeBefore(scan.intactFrom());
         findEntriesInMap();
         truncateSkipped();

@@ -1,6 +1,7 @@
 package dev.paxoskv.node.storage.versions;
 
 import dev.paxoskv.node.packed.PackedCache;
+import dev.paxoskv.node.storage.LargeValues;
 import dev.paxoskv.node.storage.versions.index.KeyIndex;
 import dev.paxoskv.node.storage.versions.index.StoredVersion;
 
@@ -56,6 +57,7 @@ final class BlockLoader {
         for (int i = 0; i < count; i++) {
             StoredVersion stored = BlockFormat.stored(head, i);
             int valueBytes = BlockHead.valueBytes(stored);
+            LargeValues.requireHeapFor(valueBytes);
             index.add(index.find(stored.key()), stored, valueBytes, PackedCache.NOWHERE);
             blockBytes += valueBytes;
             usage.add(stored.key().length, valueBytes);

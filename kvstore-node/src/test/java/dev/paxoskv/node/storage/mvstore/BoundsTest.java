@@ -214,8 +214,7 @@ class BoundsTest {
                 .contains("installed 2");
     }
 
-    private static String runWithSmallHeap(Class<?> main, String... arguments)
-            throws IOException, InterruptedException {
+    static String runWithSmallHeap(Class<?> main, String... arguments) throws IOException, InterruptedException {
         Process process = new ProcessBuilder(
                         ChildJvm.command(List.of("-Xmx48m", "-XX:+ExitOnOutOfMemoryError"), main, arguments))
                 .redirectErrorStream(true)
