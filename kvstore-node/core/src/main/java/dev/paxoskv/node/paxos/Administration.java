@@ -191,7 +191,7 @@ final class Administration {
         if (voters.isEmpty() && configurations.latest().voters().size() > 1) {
             return busy(); // the other member's promotion is not in force yet
         }
-        return voters.isEmpty() || progress.isMissed(MemberId.NONE, leadsSince, now)
+        return voters.stream().allMatch(progress::hasEnded) || progress.isMissed(MemberId.NONE, leadsSince, now)
                 ? new Rejected(Reason.BAD_TARGET, "no other voter is reachable")
                 : new Rejected(Reason.NOT_CAUGHT_UP, "no other voter has responded to this leader yet: retry");
     }
@@ -210,7 +210,7 @@ final class Administration {
         if (progress.isMissed(target, leadsSince, now)) {
             return new Rejected(Reason.BAD_TARGET, "member " + target + " is not reachable");
         }
-        return progress.isCaughtUp(target, now)
+        return progress.isCaughtUp(target, now) && !progress.hasEnded(target)
                 ? null
                 : new Rejected(Reason.NOT_CAUGHT_UP, "member " + target + " has not caught up yet: retry once it has");
     }
@@ -234,6 +234,15 @@ final class Administration {
     void tellSuccessor(long now) {
         if (transfer != null) {
             transfer.tell(phaseOne.ballot(), progress.chosenUpTo(transfer.target()), learner.chosenUpTo(), now);
+        }
+    }
+
+    /** Ends a transfer to this member. The reason lets the requesting node retry, which can select another target. */
+    void cancelTransferTo(MemberId member) {
+        LeadershipTransfer current = transfer;
+        if (current != null && current.target().equals(member)) {
+            transfer = null;
+            answer(current.request(), new Rejected(Reason.NOT_CAUGHT_UP, "member " + member + " has stopped: retry"));
         }
     }
 

@@ -282,6 +282,12 @@ final class Leader {
         administration.tellSuccessor(now);
     }
 
+    /** The process of this member has ended, so it cannot become the leader. */
+    void onConnectionRefused(MemberId member) {
+        progress.onConnectionRefused(member);
+        administration.cancelTransferTo(member);
+    }
+
     /** Whether another member has been told to become the leader, or will be soon. */
     boolean isTransferring() {
         return administration.isTransferring();

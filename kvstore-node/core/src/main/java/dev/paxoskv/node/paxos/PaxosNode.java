@@ -133,7 +133,10 @@ public final class PaxosNode {
             case Input.InstallFailed() -> learner.onInstallFailed();
             case Input.Truncated(long upToSlot) -> learner.onTruncated(upToSlot);
             case Input.Damaged(long slot) -> learner.onDamaged(slot);
-            case Input.ConnectionRefused(MemberId member) -> election.onConnectionRefused(member);
+            case Input.ConnectionRefused(MemberId member) -> {
+                election.onConnectionRefused(member);
+                proposer.onConnectionRefused(member);
+            }
             case Input.Clock(var stamp) -> proposer.onClock(stamp);
             case Input.Digest(long slot, long hash) -> audit.own(slot, hash, learner.chosenUpTo());
         }

@@ -9,7 +9,9 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /** Tracks the reachability and the progress of the other members, from their responses to the leader's heartbeats. */
@@ -25,6 +27,7 @@ final class ProgressTracker {
     private final Learner learner;
     private final Configurations configurations;
     private final Map<MemberId, Heard> heard = new TreeMap<>();
+    private final Set<MemberId> ended = new TreeSet<>();
     private final NavigableMap<Long, Long> chosenAtRound = new TreeMap<>();
 
     /** The last response of a member, and its time. */
@@ -53,7 +56,17 @@ final class ProgressTracker {
         }
     }
 
+    void onConnectionRefused(MemberId member) {
+        ended.add(member);
+    }
+
+    /** Whether the host of a member has refused a connection since the member's last response. */
+    boolean hasEnded(MemberId member) {
+        return ended.contains(member);
+    }
+
     void onAck(MemberId from, HeartbeatAck ack, int version, long now) {
+        ended.remove(from);
         Heard before = heard.get(from);
         Long chosenThen = chosenAtRound.get(ack.round());
         long behind = chosenThen == null ? Long.MAX_VALUE : Math.max(0, chosenThen - ack.chosenUpTo());
@@ -159,7 +172,7 @@ final class ProgressTracker {
         MemberId best = null;
         for (MemberId voter : voters) {
             boolean better = best == null || rank(voter) > rank(best);
-            if (!isSelf(voter) && isHeard(voter, now) && better) {
+            if (!isSelf(voter) && isHeard(voter, now) && !hasEnded(voter) && better) {
                 best = voter;
             }
         }

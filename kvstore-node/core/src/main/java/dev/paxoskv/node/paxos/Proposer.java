@@ -296,6 +296,12 @@ final class Proposer {
         }
     }
 
+    void onConnectionRefused(MemberId member) {
+        if (leader != null) {
+            leader.onConnectionRefused(member);
+        }
+    }
+
     /** Whether another member has been told to become the leader, or will be soon. */
     boolean isTransferring() {
         return leader != null && leader.isTransferring();

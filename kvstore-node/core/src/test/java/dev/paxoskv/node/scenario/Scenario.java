@@ -36,7 +36,7 @@ import java.util.function.Predicate;
  * damage A promise            makes the promise unreadable; the process dies
  * diverge A                   the state machine computes a different state from now on
  * change c1 A add D           requests a change of members from A; also promote, remove; c1 names the request
- * transfer t1 A B             requests a leadership transfer to B from A
+ * transfer t1 A B             requests a leadership transfer to B from A; without B, to any voter
  * any configuration           the oracles allow any sequence of configurations
  * put w1 A key value          a client of A writes; w1 names the request
  * fill A 100                  a client of A writes this number of keys; {@code apart} one per tick, each in its own slot
@@ -115,7 +115,7 @@ final class Scenario {
             case "damage" -> damage(node(words[1]), words[2]);
             case "diverge" -> cluster.diverge(node(words[1]));
             case "change" -> cluster.change(words[1], node(words[2]), change(words[3], node(words[4])));
-            case "transfer" -> cluster.transfer(words[1], node(words[2]), node(words[3]));
+            case "transfer" -> cluster.transfer(words[1], node(words[2]), words.length > 3 ? node(words[3]) : -1);
             case "any" -> cluster.anyConfiguration();
             case "run" -> cluster.run(integer(words[1]));
             case "clock" -> each(words[1], node -> cluster.clock(node, words[2].equals("on")));

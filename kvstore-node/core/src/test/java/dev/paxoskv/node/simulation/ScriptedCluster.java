@@ -214,12 +214,12 @@ public final class ScriptedCluster {
         });
     }
 
-    /** Requests a leadership transfer through this node. */
+    /** Requests a leadership transfer through this node; a negative target lets the leader select one. */
     public void transfer(String name, int node, int target) {
         process(node)
                 .transfer(
                         --numbersOfChanges,
-                        world.cast().id(target),
+                        target < 0 ? MemberId.NONE : world.cast().id(target),
                         NO_DEADLINE,
                         outcome -> outcomes.put(name, outcome));
     }
