@@ -13,6 +13,7 @@ class VerdictsTest(unittest.TestCase):
         for test, outcome, expected in (
             ("TestPut/a", Outcome(0, "--- PASS: TestPut/a (1s)"), Verdict.PASSED),
             ("TestPut/a", Outcome(0, "--- SKIP: TestPut/a (0s)"), Verdict.SKIPPED),
+            ("TestPut/a", Outcome(0, "starting server...\n--- SKIP: TestPut/a (1s)"), Verdict.FAILED),
             ("TestPut/a", Outcome(0, "--- PASS: TestPut (0s)"), Verdict.FAILED),
             ("TestPut/a", Outcome(2, "--- PASS: TestPut/a (1s)\npanic"), Verdict.FAILED),
             ("TestPut/a", Outcome(1, "no such line"), Verdict.FAILED),

@@ -61,6 +61,7 @@ def judge(test: str, outcome: Outcome | None, exemptions: list[Exemption]) -> Ve
     if listed:
         return Verdict.STALE
     if f"--- SKIP: {test} (" in outcome.output:
-        return Verdict.SKIPPED
+        # Some tests probe the server, and skip what it cannot do.
+        return Verdict.FAILED if "starting server" in outcome.output else Verdict.SKIPPED
     # Go also exits with 0 if it has run nothing.
     return Verdict.PASSED if f"--- PASS: {test} (" in outcome.output else Verdict.FAILED
