@@ -138,6 +138,28 @@
   </build>
 
   <profiles>
+    <!-- The nodes of the integration tests run the executable. With the id "native", Quarkus would compile the operator too. -->
+    <profile>
+      <id>native-nodes</id>
+      <activation>
+        <property>
+          <name>native</name>
+        </property>
+      </activation>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-failsafe-plugin</artifactId>
+            <configuration>
+              <environmentVariables>
+                <NATIVE_PAXOSKV>${project.basedir}/../kvstore-node/target/paxoskv</NATIVE_PAXOSKV>
+              </environmentVariables>
+            </configuration>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
     <!-- helm-java has no library for this platform, because it does not support the name of the platform in Java. -->
     <profile>
       <id>helm-on-linux-aarch64</id>
