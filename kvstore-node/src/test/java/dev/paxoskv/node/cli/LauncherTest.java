@@ -12,6 +12,8 @@ import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests copies of the launchers of a working copy and of the image, with a fake JDK that prints its arguments. */
 class LauncherTest {
@@ -32,6 +34,8 @@ class LauncherTest {
             Files.createDirectories(to.getParent());
             Files.copy(Path.of("..").resolve(file), to);
         }
+        String script = Files.readString(copy.resolve(ENTRY_POINT));
+        file(ENTRY_POINT, script.replace("/proc/self/", "./self/").replace("/sys/fs/", "./fs/"));
         executable("jdk/bin/javac", "exit 1");
         executable("jdk/bin/java", "for argument; do echo \"$argument\"; done");
         Files.writeString(copy.resolve("jdk/release"), "JAVA_VERSION=\"25.0.1\"\n");
@@ -128,6 +132,30 @@ class LauncherTest {
                 .contains(G1, "-XX:+ExplicitGCInvokesConcurrent", "-XX:MaxGCPauseMillis=50")
                 .contains("-ea:dev.paxoskv...", "-XX:MaxRAMPercentage=50", "-XX:InitialHeapSize=64m")
                 .doesNotContain("-XX:TieredStopAtLevel=1", "-Xmx1g");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            0::/                    | cpu.max                | 25000 100000  | true
+            0::/                    | cpu.max                | 50000 100000  | false
+            0::/                    | cpu.max                | max 100000    | false
+            0::/a/b                 | a/cpu.max              | 4000 10000    | true
+            0::/a/b                 | c/cpu.max              | 4000 10000    | false
+            3:cpu,cpuacct:/docker/a | cpu/cpu.cfs_quota_us   | 25000         | true
+            3:cpu:/                 | cpu/cpu.cfs_quota_us   | -1            | false
+            3:cpuset:/              | cpu/cpu.cfs_quota_us   | 25000         | false
+            """)
+    void theCpuLimitSelectsTheCompilersUnlessTheUserDoes(String group, String name, String limit, boolean firstOnly)
+            throws Exception {
+        file("self/cgroup", "4:memory:/\n" + group + "\n");
+        file("fs/cgroup/" + name, limit + "\n");
+        file("fs/cgroup/cpu/cpu.cfs_period_us", "100000\n");
+
+        List<String> options = inTheImage("", "node");
+
+        assertThat(options.contains("-XX:TieredStopAtLevel=1")).isEqualTo(firstOnly);
+        assertThat(options).noneMatch(line -> line.contains("cgroup"));
+        assertThat(inTheImage("-XX:+TieredCompilation", "node")).doesNotContain("-XX:TieredStopAtLevel=1");
     }
 
     @Test
