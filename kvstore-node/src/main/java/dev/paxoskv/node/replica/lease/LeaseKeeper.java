@@ -59,7 +59,9 @@ public final class LeaseKeeper implements RenewalBackup, AutoCloseable {
 
     /** Starts to log the lease time whenever this node is the leader. */
     public void start() {
-        timer.after(LOOK_MILLIS, () -> {
+        LeaseTable table = newest;
+        // Without leases, the next task is to start the TTL of a new one.
+        timer.after(table != null && table.size() == 0 ? LeaseClock.RENEWAL_INTERVAL_MILLIS : LOOK_MILLIS, () -> {
             look();
             start();
         });
@@ -112,7 +114,7 @@ public final class LeaseKeeper implements RenewalBackup, AutoCloseable {
         long seen = leases.renewals();
         long measured = nanoTime.getAsLong();
         // read last: a former leader must not have seen the renewals of the next one
-        boolean leads = leases.size() > 0 && service.status().role() == Role.LEADER;
+        boolean leads = service.status().role() == Role.LEADER;
         clock.observe(leases.time(), leads, measured);
         LeaseTime due = logging ? null : clock.due(leases, seen, measured);
         if (due != null) {
