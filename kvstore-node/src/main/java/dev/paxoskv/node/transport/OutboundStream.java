@@ -41,6 +41,9 @@ final class OutboundStream implements ClientResponseObserver<ConnectRequest, Con
     /** The first probe reports the login tokens in use, and then each one after this many. */
     private static final int PROBES_PER_TOKEN_REPORT = 20;
 
+    /** A probe can be early by this fraction of its interval. By default, that is longer than a heartbeat interval. */
+    private static final int EARLY_SHARE = 8;
+
     /** Receives the events of the stream. */
     interface Owner {
 
@@ -185,6 +188,15 @@ final class OutboundStream implements ClientResponseObserver<ConnectRequest, Con
             owner.origin(new MemberId(member), InetAddress.getByAddress(address.toByteArray()));
         } catch (UnknownHostException wrongLength) {
             end("the peer reported an invalid IP address");
+        }
+    }
+
+    /** Lets a probe share the packet of a frame, which saves both members their wake-ups for it. */
+    void probeIfSoonDue() {
+        long early = options.probeInterval().toNanos() / EARLY_SHARE;
+        if (probeAnswered && timer != null && timer.getDelay(TimeUnit.NANOSECONDS) < early) {
+            cancelTimer();
+            probe();
         }
     }
 

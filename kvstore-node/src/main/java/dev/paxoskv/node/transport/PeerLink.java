@@ -385,6 +385,7 @@ final class PeerLink implements OutboundStream.Owner {
         if (to != null && to.isReady()) {
             home.identities().ownRollback().ifPresent(to::end);
             to.reportChangeOfSpace();
+            to.probeIfSoonDue();
         }
         while (to != null && to.isReady() && frames.hasNext()) {
             Frame.Builder frame = frames.next(to.version())
