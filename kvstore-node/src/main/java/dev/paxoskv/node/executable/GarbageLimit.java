@@ -8,7 +8,8 @@ final class GarbageLimit {
     /** A node is idle if it allocates less between two checks. */
     private static final long IDLE_GROWTH = 4 << 20;
 
-    private static final long IDLE_GARBAGE = 4 << 20;
+    /** An idle node fills at least this much between two collections. */
+    static final long IDLE_GARBAGE = 4 << 20;
 
     /** The garbage can always reach this fraction of the live objects. */
     private static final int GARBAGE_SHARE = 4;

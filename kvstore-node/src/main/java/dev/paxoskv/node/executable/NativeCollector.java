@@ -48,7 +48,8 @@ public final class NativeCollector {
         if (collected && limit.isExceeded(used(), System.nanoTime() - endOfFull)) {
             collect(false);
         } else if (!collected && limit.canRelease(used())) {
-            RuntimeOptions.set("MaxHeapFree", 1L);
+            // keeps what it would take back within seconds, with a fault for each page
+            RuntimeOptions.set("MaxHeapFree", GarbageLimit.IDLE_GARBAGE);
             collect(true);
             RuntimeOptions.set("MaxHeapFree", 0L); // automatic
             CLibrary.mallocTrim(0);
