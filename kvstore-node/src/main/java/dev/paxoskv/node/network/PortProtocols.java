@@ -78,6 +78,7 @@ public final class PortProtocols {
                 new FirstBytes(HTTP_2, HTTP_SILENCE_SECONDS, (context, begun, isGrpc) -> {
                     if (isGrpc) {
                         http2.accept(connection);
+                        EmptyFlushes.skip(context.channel());
                         Attributes shared = attributes.apply(
                                 InternalProtocolNegotiationEvent.getAttributes(begun), context.channel());
                         grpc.follow(

@@ -1,5 +1,6 @@
 package dev.paxoskv.node.transport;
 
+import dev.paxoskv.node.network.EmptyFlushes;
 import dev.paxoskv.node.network.LargeFrames;
 import io.grpc.Attributes;
 import io.grpc.Grpc;
@@ -93,6 +94,7 @@ final class PeerConnections extends ChannelInboundHandlerAdapter {
         connection.channel.eventLoop().execute(() -> {
             if (isMember.test(connection.address())) {
                 LargeFrames.allow(connection.channel);
+                EmptyFlushes.skip(connection.channel);
             }
         });
     }
