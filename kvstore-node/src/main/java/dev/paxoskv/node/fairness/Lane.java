@@ -111,9 +111,18 @@ public final class Lane<T> {
         Flow<T> flow = queueOf(id, now);
         if (flow != null) {
             flow.overrun.rejected(now);
-            flow.waits.entered();
-            flow.ofClass.entered();
-            countWait(flow, 0, true, now);
+            shed(flow.id, now);
+        }
+    }
+
+    /** Counts a request that was rejected without a ticket. */
+    public void shed(FlowId id, long now) {
+        Flow<T> flow = busyFlow(id, now);
+        flow.waits.entered();
+        flow.ofClass.entered();
+        countWait(flow, 0, true, now);
+        if (flow.tickets.isEmpty()) {
+            rest(flow, now);
         }
     }
 
@@ -260,11 +269,15 @@ public final class Lane<T> {
         if (flow.tickets.isEmpty()) {
             rotation.remove(flow);
             scheduler.allowance(flow.id).remove(flow);
-            busy.remove(flow.id);
-            flow.lastUsed = now;
-            idle.put(flow.id, flow);
-            forgetIdle(now);
+            rest(flow, now);
         }
+    }
+
+    private void rest(Flow<T> flow, long now) {
+        busy.remove(flow.id);
+        flow.lastUsed = now;
+        idle.put(flow.id, flow);
+        forgetIdle(now);
     }
 
     private void countWait(Flow<T> flow, long nanos, boolean isRejected, long now) {

@@ -3,6 +3,7 @@ package dev.paxoskv.node.network;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFactory;
+import io.netty.channel.ChannelHandler;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.EventLoopGroup;
@@ -25,6 +26,7 @@ import io.vertx.core.net.NetServerOptions;
 import io.vertx.core.net.SocketAddress;
 import io.vertx.core.net.impl.ConnectionBase;
 import io.vertx.core.spi.transport.Transport;
+import jakarta.enterprise.event.Event;
 import jakarta.enterprise.event.Observes;
 import java.net.InetSocketAddress;
 import java.util.concurrent.ThreadFactory;
@@ -48,7 +50,7 @@ public final class HttpChannels implements Transport {
 
     /** The transport that Vert.x loads. */
     public HttpChannels() {
-        this(HttpChannels::fire);
+        this(new Events());
     }
 
     /** A transport that announces the channels to this observer instead of the beans. */
@@ -59,6 +61,14 @@ public final class HttpChannels implements Transport {
     /** The channel of a connection. */
     public static Channel of(HttpConnection connection) {
         return ((ConnectionBase) connection).channel();
+    }
+
+    /** Adds a handler that gets the decoded parts of requests before Vert.x does. */
+    public static void intercept(HttpConnection connection, ChannelHandler handler) {
+        ChannelHandlerContext vertx = ((ConnectionBase) connection).channelHandlerContext();
+        if (!vertx.isRemoved()) {
+            vertx.pipeline().addBefore(vertx.name(), null, handler);
+        }
     }
 
     /** The TLS session of the client, also if its request came through a {@link LocalPort}; null for plain text. */
@@ -87,10 +97,23 @@ public final class HttpChannels implements Transport {
     }
 
     /** In dev mode, the port outlives the beans, and there are none during a reload. */
-    private static void fire(Channel channel) {
-        ArcContainer beans = Arc.container();
-        if (beans != null) {
-            beans.beanManager().getEvent().fire(channel);
+    private static final class Events implements Consumer<Channel> {
+        private @Nullable ArcContainer known;
+
+        /** A new one would search for the observers again. */
+        private @Nullable Event<Object> event;
+
+        @Override
+        public synchronized void accept(Channel channel) {
+            ArcContainer beans = Arc.container();
+            if (beans == null) {
+                return;
+            }
+            if (event == null || !beans.equals(known)) {
+                known = beans;
+                event = beans.beanManager().getEvent();
+            }
+            event.fire(channel);
         }
     }
 

@@ -131,6 +131,10 @@ public final class KeyValues {
         return access.write(request, operation, Reply.class).thenApply(Written::of);
     }
 
+    public Shedding shedding() {
+        return access.turns().shedding();
+    }
+
     /** Whether a put of this client would be rejected as overload, whatever its key. Then it need not be decoded. */
     public boolean rejectsPuts(RequestContext request) {
         return access.turns().rejectsPuts(request);

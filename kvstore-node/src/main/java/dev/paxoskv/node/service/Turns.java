@@ -49,6 +49,7 @@ public final class Turns {
     private final Executor nextTick;
     private final RequestSize largestRequest;
     private final Scheduler<Turn> scheduler;
+    private final Shedding shedding;
 
     /** The lanes whose turns a thread is starting. Work that ends at once would otherwise start the next in a recursion. */
     private final Set<Work> starting = EnumSet.noneOf(Work.class);
@@ -93,6 +94,7 @@ public final class Turns {
         this.node = node;
         this.clock = clock;
         this.nextTick = nextTick;
+        shedding = new Shedding(this, clock);
         largestRequest = options.largestRequest();
         scheduler = new Scheduler<>(
                 options.pendingBytes(), LIST_THREADS, options.requestTimeout().toNanos(), clock.getAsLong());
@@ -152,6 +154,32 @@ public final class Turns {
             scheduler.lane(Work.WRITES).rejected(request.flow(rule), clock.getAsLong());
         }
         return isCutOff() ? Failures.noLeader() : overload(rule);
+    }
+
+    Shedding shedding() {
+        return shedding;
+    }
+
+    /** Whether overload is the right error for a write, and its flow does not depend on its key. */
+    boolean maySkipDecoding() {
+        if (isCutOff()) {
+            return false;
+        }
+        synchronized (this) {
+            followClasses(clock.getAsLong());
+            return !hasPrefixes;
+        }
+    }
+
+    /** Counts a write that a port has rejected, for the flow of an earlier request. */
+    void shed(RequestContext earlier) {
+        RequestClass rule = classOf(earlier, Cost.firstKey(null));
+        synchronized (this) {
+            scheduler.lane(Work.WRITES).shed(earlier.flow(rule), clock.getAsLong());
+        }
+        if (!Turn.isLimited(rule)) {
+            listener.overloaded();
+        }
     }
 
     synchronized int waiting(Work work, FlowId flow) {

@@ -70,6 +70,31 @@ class TurnsTest {
     }
 
     @Test
+    void aSourceThatWastesItsRequestsIsShedUnlessTheLeaderIsMissingOrKeysMatter() {
+        Shedding shedding = turns.shedding();
+        long before = shedding.mark();
+        var open =
+                IntStream.range(0, 200).mapToObj(_ -> shedding.open("source")).toList();
+        for (int i = 0; i < 164; i++) {
+            store.lead(i >= 100);
+            assertThat(shedding.rejects("source", false)).isFalse();
+            clock.addAndGet(1_000_000);
+            open.get(i).wasted(request("flood", i));
+        }
+
+        assertThat(shedding.rejects("source", false)).isTrue();
+        assertThat(shedding.rejects("other", true)).isFalse();
+        assertThat(shedding.isBusySince("source", before)).isFalse();
+        assertThat(shedding.isBusySince("source", shedding.mark())).isTrue();
+        assertThat(turns.flows()).containsExactly(new FlowLoad("", "flood", "", "writes", 0, 0, 0, 1));
+        store.lead(false);
+        assertThat(shedding.rejects("source", false)).isFalse();
+        store.lead(true);
+        limitBytes("a");
+        assertThat(shedding.rejects("source", false)).isFalse();
+    }
+
+    @Test
     void releasesAndAdministrationPassTheQueueOfTheirOwnClient() {
         store.write(new Operation.GrantLease(0xab12, 60)).join();
         flood(20);

@@ -22,8 +22,9 @@ record ClientPort(Listener listener, Server server) {
     private static final long KEEPALIVE_SECONDS = 5;
 
     /** Returns a server with the protocols and the limits of a socket, but without threads and services. */
-    static NettyServerBuilder builder(Listener listener, HttpPort http, NodeTls tls, ClientLimits limits) {
-        PortProtocols plain = http.protocols();
+    static NettyServerBuilder builder(
+            Listener listener, HttpPort http, NodeTls tls, ClientLimits limits, GrpcShedding shedding) {
+        PortProtocols plain = http.protocols(shedding::guard);
         PortProtocols protocols = switch (listener.security()) {
             case PLAIN -> plain;
             case TLS -> tls.secure(plain, HttpPort.PROTOCOLS);

@@ -291,11 +291,13 @@ public final class EtcdServer {
         }
 
         private ClientPort port(Listener listener, HttpPort other, List<ServerServiceDefinition> grpc, EtcdServer its) {
-            Server server = ClientPort.builder(listener, other, its.tls, its.limits)
+            GrpcShedding shedding = new GrpcShedding(its.services.keyValues().shedding());
+            Server server = ClientPort.builder(listener, other, its.tls, its.limits, shedding)
                     .bossEventLoopGroup(acceptor)
                     .workerEventLoopGroup(workers)
                     .maxInboundMessageSize(its.services.largestRequest().messageBytes())
                     .addStreamTracerFactory(served.tracers())
+                    .addStreamTracerFactory(shedding)
                     .addServices(grpc)
                     .build();
             return new ClientPort(listener, server);

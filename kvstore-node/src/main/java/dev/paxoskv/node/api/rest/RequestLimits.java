@@ -35,7 +35,10 @@ public final class RequestLimits {
     /** Runs before all other routes. */
     private static final int ORDER = RawRoutes.FIRST - 5;
 
+    static final String TOO_MANY = "this node has too many requests; try again later, or at another node";
+
     private final Exchanges exchanges;
+    private final RestShedding shedding;
     private final PortBudgets budgets;
     private final Recorder rejected;
 
@@ -51,6 +54,7 @@ public final class RequestLimits {
 
     RequestLimits(Exchanges exchanges, BodyBudget arriving, int connections, int calls) {
         this.exchanges = exchanges;
+        shedding = new RestShedding(exchanges);
         MemoryLimits memory =
                 new MemoryLimits(arriving, arriving.arrival(), new UnreadAnswers(), MemoryLimits.forJson());
         budgets = new PortBudgets(connections, calls, PortBudgets.LASTING_CALLS_OF_CONNECTION, memory);
@@ -63,7 +67,7 @@ public final class RequestLimits {
 
     /** Observes {@link HttpChannels}. */
     void accept(@Observes SocketChannel connection) {
-        if (!budgets.admit(connection)) {
+        if (shedding.closes(connection) || !budgets.admit(connection)) {
             return;
         }
         connection
@@ -83,11 +87,12 @@ public final class RequestLimits {
             routing.next();
             return;
         }
+        if (shedding.rejects(routing, connection)) {
+            return;
+        }
         Exchange exchange = exchanges.of(routing);
         if (!budgets.admit(exchange.connection(), exchange.scope(), kindOf(routing.request()))) {
-            Problem problem =
-                    Problem.overloaded("this node has too many requests; try again later, or at another node");
-            exchange.measuredBy(rejected).end(problem);
+            exchange.measuredBy(rejected).end(Problem.overloaded(TOO_MANY));
         } else {
             routing.next();
         }

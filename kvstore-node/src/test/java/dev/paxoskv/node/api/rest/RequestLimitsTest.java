@@ -23,6 +23,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -47,13 +48,20 @@ class RequestLimitsTest {
     private int port;
 
     private BodyBudget start(Duration arrival) throws Exception {
+        return start(arrival, REQUESTS);
+    }
+
+    private BodyBudget start(Duration arrival, int requests) throws Exception {
         BodyBudget arriving = new BodyBudget(MEMORY, arrival);
         Router router = Router.router(vertx);
-        RequestLimits tested = new RequestLimits(LocalServices.exchanges(), arriving, 100, REQUESTS);
+        RequestLimits tested = new RequestLimits(LocalServices.exchanges(), arriving, 1000, requests);
         limits.set(tested);
         tested.register(router);
         router.route("/wait").handler(waiting::add);
         router.route("/api/v1/watch").handler(waiting::add);
+        router.route("/api/v1/kv/wait").handler(waiting::add);
+        router.route("/api/v1/kv/full")
+                .handler(routing -> routing.response().setStatusCode(429).end());
         router.route("/cut").handler(routing -> routing.response().reset());
         router.route().handler(routing -> routing.response().end("served"));
         port = vertx.createHttpServer(new HttpServerOptions().setMaxInitialLineLength(MEMORY))
@@ -150,6 +158,44 @@ class RequestLimitsTest {
                     .isNegative();
         }
         assertThat(get()).isEqualTo(200);
+    }
+
+    @Test
+    void aFloodIsRejectedBeforeItsRouteButOtherRequestsOfItsHostAreServedInOrder() throws Exception {
+        start(Duration.ofMinutes(1), 1000);
+        Socket older = served();
+        for (int i = 0; i < 64; i++) {
+            send(put("wait", ""));
+            waiting.take();
+        }
+        String last = "GET / HTTP/1.1\r\nHost: x\r\nConnection: close\r\n\r\n";
+        String mixed = put("k", "").repeat(3) + put("k", "Authorization: Bearer other\r\n") + put("k", "") + last;
+
+        Await.until("the flood is rejected", Duration.ofMinutes(2), () -> {
+            statuses(put("full", "").repeat(64) + last);
+            return statuses(mixed).equals(List.of("429", "429", "429", "200", "429", "200"))
+                    && statuses(put("k", "Connection: close\r\n")).equals(List.of("429"));
+        });
+
+        assertThat(get()).isEqualTo(200);
+        older.getOutputStream().write((put("k", "") + last).getBytes(ISO_8859_1));
+        assertThat(statuses(older.getInputStream().readAllBytes())).containsExactly("200", "200");
+    }
+
+    private static String put(String key, String headers) {
+        return "PUT /api/v1/kv/" + key + " HTTP/1.1\r\nHost: x\r\nContent-Length: 5\r\n" + headers + "\r\nvalue";
+    }
+
+    private List<String> statuses(String requests) {
+        return statuses(new RawHttp(port).exchange(requests.getBytes(ISO_8859_1), false));
+    }
+
+    private static List<String> statuses(byte[] responses) {
+        return Pattern.compile("HTTP/1.1 (\\d+)")
+                .matcher(new String(responses, ISO_8859_1))
+                .results()
+                .map(each -> each.group(1))
+                .toList();
     }
 
     @Test

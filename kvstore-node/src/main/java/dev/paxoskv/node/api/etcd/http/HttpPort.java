@@ -21,6 +21,7 @@ import io.netty.util.concurrent.GlobalEventExecutor;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -72,7 +73,12 @@ public final class HttpPort {
 
     /** Decides for each connection of the gRPC server which protocol it speaks. With TLS, it needs {@link #PROTOCOLS}. */
     public PortProtocols protocols() {
-        return PortProtocols.grpcOrHttp(this::share, CallAttributes::addTo, this::serve);
+        return protocols(_ -> {});
+    }
+
+    /** The same, with a change to each connection with HTTP/2 that concerns only its gRPC calls. */
+    public PortProtocols protocols(Consumer<Http2ConnectionHandler> grpc) {
+        return PortProtocols.grpcOrHttp(grpc.andThen(this::share), CallAttributes::addTo, this::serve);
     }
 
     private void share(Http2ConnectionHandler http2) {

@@ -1,0 +1,85 @@
+package dev.paxoskv.node.fairness;
+
+/**
+ * Limits the open requests of one source while most of them are wasted, which means given up or rejected after their decoding.
+ * Unlike an {@link Overrun}, it also notices requests that grow old in a socket, and never reach a queue.
+ *
+ * <p>Each wasted request lowers the limit by one, and each answered one raises it by a fraction. So above the least limit, waste
+ * is at most that fraction of the useful work. The limit ends when the source has stayed below it for a while.
+ */
+public final class OpenLimit {
+    static final int LEAST = 16;
+
+    /** A source has no limit unless it has had this many open requests, and has wasted this many more than were answered. */
+    static final int MANY = 64;
+
+    /** A client that disconnects gives up all its requests at once. */
+    private static final long WASTING_NANOS = 50_000_000;
+
+    private static final long CALM_NANOS = 2_000_000_000;
+    private static final long QUICK_NANOS = 250_000_000;
+    private static final double QUICK_GROWTH = 1.0 / 4;
+    private static final double SLOW_GROWTH = 1.0 / 16;
+
+    private int open;
+    private boolean hadMany;
+    private int wasted;
+    private long firstWaste;
+    private long lastWaste;
+    private long lastRejection;
+    private double limit;
+
+    public OpenLimit(long now) {
+        lastRejection = now - CALM_NANOS;
+    }
+
+    public boolean applies(long now) {
+        return now - lastRejection < CALM_NANOS;
+    }
+
+    public boolean isReached(long now) {
+        return applies(now) && open >= limit;
+    }
+
+    /** Whether it can be forgotten. */
+    public boolean isIdle(long now) {
+        return open == 0 && !applies(now);
+    }
+
+    /** A request was rejected because of this limit. */
+    public void rejected(long now) {
+        lastRejection = now;
+    }
+
+    public void opened() {
+        hadMany |= ++open >= MANY;
+    }
+
+    /** Ends a request that has got its result, which can be an error. */
+    public void answered(long opened, long now) {
+        open--;
+        wasted = Math.max(0, wasted - 1);
+        if (lastRejection - opened >= 0) { // a limit that is not reached must not grow
+            limit += now - opened < QUICK_NANOS ? QUICK_GROWTH : SLOW_GROWTH;
+        }
+    }
+
+    /** Ends a request that was wasted. */
+    public void wasted(long now) {
+        open--;
+        if (applies(now)) {
+            limit = Math.max(LEAST, limit - 1);
+            return;
+        }
+        if (wasted == 0 || now - lastWaste > CALM_NANOS) {
+            wasted = 0;
+            firstWaste = now;
+        }
+        lastWaste = now;
+        wasted = Math.min(MANY, wasted + 1);
+        if (hadMany && wasted == MANY && now - firstWaste >= WASTING_NANOS) {
+            limit = LEAST;
+            lastRejection = now;
+        }
+    }
+}

@@ -1,0 +1,52 @@
+package dev.paxoskv.node.api.etcd;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.protobuf.ByteString;
+import dev.paxoskv.node.cluster.Await;
+import io.etcd.jetcd.api.KVGrpc;
+import io.etcd.jetcd.api.PutRequest;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Future;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+@Timeout(300)
+class GrpcSheddingTest {
+    @Test
+    void onlyTheWritesOfAConnectionThatKeepsGivingUpAreRejected() throws Exception {
+        try (LocalEtcd etcd = new LocalEtcd(0);
+                EtcdConnection flood = new EtcdConnection(etcd.port);
+                EtcdConnection quiet = new EtcdConnection(etcd.port)) {
+            etcd.store.holdAnswers();
+            List<Future<?>> patient = new ArrayList<>();
+            for (int i = 0; i < 64; i++) {
+                patient.add(put(flood));
+            }
+            Await.until("all are open", Duration.ofMinutes(1), () -> etcd.store.heldAnswers() == 64);
+            Future<?> excess;
+            do {
+                excess = put(flood);
+                flood.status();
+            } while (excess.cancel(true));
+            assertThat(excess.exceptionNow()).hasMessage("RESOURCE_EXHAUSTED: etcdserver: too many requests");
+
+            patient.add(put(quiet));
+            quiet.status();
+            etcd.store.answer();
+
+            assertThat(patient).allSatisfy(each -> assertThat(each.get()).isNotNull());
+            flood.status();
+            assertThat(put(flood).get()).isNotNull();
+        }
+    }
+
+    private static Future<?> put(EtcdConnection client) {
+        return KVGrpc.newFutureStub(client.channel())
+                .put(PutRequest.newBuilder()
+                        .setKey(ByteString.copyFromUtf8("k"))
+                        .build());
+    }
+}
