@@ -69,8 +69,9 @@ class TurnsTest {
         assertThat(quiet.getLast().join().revision() - before).isLessThanOrEqualTo(20);
     }
 
-    @Test
-    void aSourceThatWastesItsRequestsIsShedUnlessTheLeaderIsMissingOrKeysMatter() {
+    @ParameterizedTest
+    @CsvSource({"true", "false"})
+    void aWastefulSourceIsShedForAWhileUnlessTheLeaderIsMissingOrKeysMatter(boolean hasPrefix) {
         Shedding shedding = turns.shedding();
         long before = shedding.mark();
         var open =
@@ -90,7 +91,12 @@ class TurnsTest {
         store.lead(false);
         assertThat(shedding.rejects("source", false)).isFalse();
         store.lead(true);
-        limitBytes("a");
+        assertThat(shedding.rejects("source", false)).isTrue();
+        if (hasPrefix) {
+            limitBytes("a");
+        } else {
+            clock.addAndGet(TimeUnit.SECONDS.toNanos(2));
+        }
         assertThat(shedding.rejects("source", false)).isFalse();
     }
 

@@ -90,9 +90,11 @@ final class RestShedding {
         }
         String host = socket.remoteAddress().getAddress().getHostAddress();
         Source source = sourceOf(host, words[0], words[1], name -> header(lines, name), null);
-        return source != null && exchanges.shedding().rejects(source, hasEnded)
-                ? rejection().response.getBytes()
-                : null;
+        if (source == null || !exchanges.shedding().rejects(source, hasEnded)) {
+            return null;
+        }
+        Buffer response = rejection().response;
+        return hasEnded ? new byte[0] : response.getBytes();
     }
 
     private static @Nullable String header(String[] lines, CharSequence name) {

@@ -27,11 +27,15 @@ class GrpcSheddingTest {
             }
             Await.until("all are open", Duration.ofMinutes(1), () -> etcd.store.heldAnswers() == 64);
             Future<?> excess;
+            long revision;
             do {
+                revision = etcd.store.status().revision();
                 excess = put(flood);
                 flood.status();
+                flood.status(); // the first one can overtake the put
             } while (excess.cancel(true));
             assertThat(excess.exceptionNow()).hasMessage("RESOURCE_EXHAUSTED: etcdserver: too many requests");
+            assertThat(etcd.store.status().revision()).isEqualTo(revision);
 
             patient.add(put(quiet));
             quiet.status();

@@ -182,8 +182,10 @@ class RequestLimitsTest {
         assertThat(statuses(older.getInputStream().readAllBytes())).containsExactly("200", "200");
     }
 
+    /** Its body would get a response of its own if the server took it for a request. */
     private static String put(String key, String headers) {
-        return "PUT /api/v1/kv/" + key + " HTTP/1.1\r\nHost: x\r\nContent-Length: 5\r\n" + headers + "\r\nvalue";
+        return "PUT /api/v1/kv/" + key + " HTTP/1.1\r\nHost: x\r\nContent-Length: 27\r\n" + headers
+                + "\r\nGET / HTTP/1.1\r\nHost: x\r\n\r\n";
     }
 
     private List<String> statuses(String requests) {
