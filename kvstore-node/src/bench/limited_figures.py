@@ -28,10 +28,10 @@ def cores(text: str) -> float:
 
 
 @contextlib.contextmanager
-def cpu_group(limit: float) -> Iterator[pathlib.Path]:
+def cpu_group(limit: float, node: int = 0) -> Iterator[pathlib.Path]:
     """A control group with a limit in cores. Programs detect it as they do in a container."""
     version_1 = (CGROUPS / "cpu/cpu.cfs_quota_us").exists()
-    group = (CGROUPS / "cpu" if version_1 else CGROUPS) / f"paxoskv-compare-{os.getpid()}"
+    group = (CGROUPS / "cpu" if version_1 else CGROUPS) / f"paxoskv-compare-{os.getpid()}-{node}"
     group.mkdir()
     try:
         if version_1:

@@ -6,6 +6,7 @@ import argparse
 import json
 import math
 import pathlib
+import shutil
 import subprocess
 import time
 from concurrent.futures import ThreadPoolExecutor
@@ -43,6 +44,7 @@ class Result(TypedDict):
     errors: dict[str, int]
     latencies_ms: list[float]
     lease_lived: bool
+    cpu_seconds: float
 
 
 def floods(text: str) -> list[str]:
@@ -73,10 +75,25 @@ def add_options(parser: argparse.ArgumentParser) -> None:
     group.add_argument("--flood-seconds", type=positive, default=6, help=f"measured seconds ({default})")
 
 
-def measure(options: argparse.Namespace) -> bool:
-    """Prints the tables. Returns whether the quiet clients of PaxosKV had no error and kept their leases."""
+def obstacle() -> str | None:
+    return None if shutil.which("go") else "go was not found on the PATH"
+
+
+def build_client(options: argparse.Namespace) -> None:
     sources = pathlib.Path(__file__).parent / "clients/go/neighbor"
     subprocess.run(["go", "build", "-o", options.work.resolve() / "neighbor", "."], cwd=sources, check=True)
+
+
+def run_client(options: argparse.Namespace, role: str, port: int, warm_up: float, measured: float, *more: str) -> Result:
+    command = [options.work.resolve() / "neighbor", f"-role={role}", f"-connections={options.flood_connections}"]
+    command += [f"-endpoint=127.0.0.1:{port}", f"-warm-up={warm_up}s", f"-measure={measured}s"]
+    result: Result = json.loads(subprocess.check_output([*command, *more], timeout=warm_up + measured + 90))
+    return result
+
+
+def measure(options: argparse.Namespace) -> bool:
+    """Prints the tables. Returns whether the quiet clients of PaxosKV had no error and kept their leases."""
+    build_client(options)
     print("\n| flood | system | useful/s | requests/s | errors of the flood ", end="")
     print("| quiet client on the same member: p50, p99 ms; errors; lease | on another member |\n" + "|---" * 7 + "|")
     quiet = {}
@@ -99,10 +116,7 @@ def measure_floods(cluster: Cluster, options: argparse.Namespace) -> dict[str, l
     seconds = options.flood_seconds
 
     def client(role: str, node: int, warm_up: float, measured: float, *more: str) -> Result:
-        command = [options.work.resolve() / "neighbor", f"-role={role}", f"-connections={options.flood_connections}"]
-        command += [f"-endpoint=127.0.0.1:{cluster.grpc_ports[node]}", f"-warm-up={warm_up}s", f"-measure={measured}s"]
-        result: Result = json.loads(subprocess.check_output([*command, *more], timeout=warm_up + measured + 90))
-        return result
+        return run_client(options, role, cluster.grpc_ports[node], warm_up, measured, *more)
 
     client("prepare", 0, 0, 0)
     client("small", members(cluster, options)[0], min(FIRST_WARM_UP, options.warm_up), 0)

@@ -20,6 +20,7 @@ const (
 	smallValue       = 256
 	listedKeys       = 5000
 	putsOfTxn        = 100
+	txnValue         = 16
 	watchers         = 1000
 	distinctRequests = 256
 )
@@ -74,7 +75,7 @@ func request(number int) (method string, message proto.Message) {
 	case "large":
 		return "Put", put(*role, number, *largeValue)
 	case "txns":
-		return "Txn", txn(*role, number, 16)
+		return "Txn", txn(*role, number, txnValue)
 	case "lists":
 		return "Range", &pb.RangeRequest{Key: []byte("/noisy/lists/"), RangeEnd: []byte("/noisy/lists0")}
 	}
@@ -105,8 +106,10 @@ func watch(r *result, connection *grpc.ClientConn) {
 	}
 }
 
-// flood never backs off. Useful are the requests that succeed within their deadline, or the events of watchers.
-func flood(r *result) {
+// A sender sends one request of a flood, and waits for the response.
+type sender func(ctx context.Context, number int) error
+
+func grpcRequests(r *result) sender {
 	var links []*grpc.ClientConn
 	for index := range *connections {
 		links = append(links, connect())
@@ -120,12 +123,18 @@ func flood(r *result) {
 		method, message := request(number)
 		path, requests = "/etcdserverpb.KV/"+method, append(requests, must(proto.Marshal(message)))
 	}
+	return func(ctx context.Context, number int) error {
+		return links[number%len(links)].Invoke(ctx, path, requests[number%len(requests)], nil, grpc.ForceCodecV2(encoded{}))
+	}
+}
+
+// flood never backs off. Useful are the requests that succeed within their deadline, or the events of watchers.
+func flood(r *result, invoke sender) {
 	send := func(number int, _ time.Time) {
 		ctx, cancel := context.WithTimeout(context.Background(), *timeout)
 		defer cancel()
 		r.add(&r.Offered, 1)
-		link, bytes := links[number%len(links)], requests[number%len(requests)]
-		if err := link.Invoke(ctx, path, bytes, nil, grpc.ForceCodecV2(encoded{})); err != nil {
+		if err := invoke(ctx, number); err != nil {
 			r.fail(err)
 		} else if *role != "watches" {
 			r.add(&r.Useful, 1)

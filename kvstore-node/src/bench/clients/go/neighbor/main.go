@@ -9,13 +9,14 @@ import (
 	"runtime/debug"
 	"sync"
 	"sync/atomic"
+	"syscall"
 	"time"
 
 	"google.golang.org/grpc/status"
 )
 
 var (
-	role        = flag.String("role", "quiet", "quiet, prepare, or a flood: small, large, lists, watches, txns")
+	role        = flag.String("role", "quiet", "quiet, probe, prepare, or a flood: small, large, lists, watches, txns, rest, gateway")
 	endpoint    = flag.String("endpoint", "", "host:port of a member")
 	warmUp      = flag.Duration("warm-up", 0, "time before the measurement")
 	measured    = flag.Duration("measure", 0, "time of the measurement")
@@ -27,7 +28,7 @@ var (
 	largeValue  = flag.Int("large-value", 100_000, "bytes of a value in the flood of large puts")
 )
 
-// A result counts errors during the whole run, and all else between from and until.
+// A result counts errors and CPU time during the whole run, and all else between from and until.
 type result struct {
 	mutex       sync.Mutex
 	from, until time.Time
@@ -37,6 +38,7 @@ type result struct {
 	Errors     map[string]int `json:"errors"`
 	Latencies  []float64      `json:"latencies_ms"`
 	LeaseLived bool           `json:"lease_lived"`
+	CPUSeconds float64        `json:"cpu_seconds"`
 }
 
 func (r *result) measures(moment time.Time) bool {
@@ -54,7 +56,22 @@ func (r *result) add(counter *int, amount int) {
 func (r *result) fail(err error) {
 	r.mutex.Lock()
 	defer r.mutex.Unlock()
-	r.Errors[status.Code(err).String()]++
+	if failure, isHTTP := err.(httpFailure); isHTTP {
+		r.Errors[string(failure)]++
+	} else {
+		r.Errors[status.Code(err).String()]++
+	}
+}
+
+func (r *result) ended(due time.Time, err error) {
+	if err != nil {
+		r.fail(err)
+	}
+	r.mutex.Lock()
+	defer r.mutex.Unlock()
+	if r.measures(due) {
+		r.Latencies = append(r.Latencies, time.Since(due).Seconds()*1000)
+	}
 }
 
 // atRate starts requests until the end of the measurement, and returns the group of those that are open.
@@ -96,9 +113,16 @@ func main() {
 		quiet(r)
 	case "prepare":
 		prepare()
+	case "probe":
+		probe(r)
+	case "rest", "gateway":
+		flood(r, httpTxns())
 	default:
-		flood(r)
+		flood(r, grpcRequests(r))
 	}
 	r.mutex.Lock() // a flood does not wait for its last requests
+	var usage syscall.Rusage
+	must(0, syscall.Getrusage(syscall.RUSAGE_SELF, &usage))
+	r.CPUSeconds = time.Duration(usage.Utime.Nano() + usage.Stime.Nano()).Seconds()
 	must(os.Stdout.Write(must(json.Marshal(r))))
 }

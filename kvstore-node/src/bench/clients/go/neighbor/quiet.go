@@ -39,14 +39,7 @@ func quiet(r *result) {
 		} else {
 			_, err = kv.Put(call, &pb.PutRequest{Key: key, Value: value})
 		}
-		if err != nil {
-			r.fail(err)
-		}
-		r.mutex.Lock()
-		defer r.mutex.Unlock()
-		if r.measures(due) {
-			r.Latencies = append(r.Latencies, time.Since(due).Seconds()*1000)
-		}
+		r.ended(due, err)
 	}).Wait()
 
 	_, err := client.KeepAliveOnce(held, lease)
