@@ -84,7 +84,9 @@ def build_client(options: argparse.Namespace) -> None:
     subprocess.run(["go", "build", "-o", options.work.resolve() / "neighbor", "."], cwd=sources, check=True)
 
 
-def run_client(options: argparse.Namespace, role: str, port: int, warm_up: float, measured: float, *more: str) -> Result:
+def run_client(
+    options: argparse.Namespace, role: str, port: int, warm_up: float, measured: float, *more: str
+) -> Result:
     command = [options.work.resolve() / "neighbor", f"-role={role}", f"-connections={options.flood_connections}"]
     command += [f"-endpoint=127.0.0.1:{port}", f"-warm-up={warm_up}s", f"-measure={measured}s"]
     result: Result = json.loads(subprocess.check_output([*command, *more], timeout=warm_up + measured + 90))

@@ -31,8 +31,9 @@ def obstacle() -> str | None:
 def measure(options: argparse.Namespace) -> bool:
     """Prints the table. Returns whether the quiet clients of PaxosKV had no error and kept their leases."""
     noisy.build_client(options)
-    print(f"\n| nodes with {options.cpus:g} cores | system | capacity/s | offered/s | useful/s | errors of the flood ", end="")
-    print("| cores of the flood | quiet client: p50, p99 ms; errors; lease | probes: p99 ms; errors |\n" + "|---" * 9 + "|")
+    print(f"\n| nodes with {options.cpus:g} cores | system | capacity/s | offered/s | useful/s ", end="")
+    print("| errors of the flood | cores of the flood | quiet client: p50, p99 ms; errors; lease ", end="")
+    print("| probes: p99 ms; errors |\n" + "|---" * 9 + "|")
     fair = True
     for protocol in PROTOCOLS:
         for system in (Etcd, PaxosKv):
@@ -43,7 +44,7 @@ def measure(options: argparse.Namespace) -> bool:
 
 
 def sample(cluster: Cluster, protocol: str, options: argparse.Namespace) -> noisy.Result:
-    """Starts the cluster, prints its row, and returns the result of the quiet client. etcd has its JSON gateway for REST."""
+    """Starts the cluster, prints its row, and returns the result of the quiet client."""
     role = "txns" if protocol == "grpc" else "gateway" if isinstance(cluster, Etcd) else "rest"
     ports = cluster.http_ports if role == "rest" else cluster.grpc_ports
     processors = sorted(os.sched_getaffinity(0))
@@ -57,7 +58,7 @@ def sample(cluster: Cluster, protocol: str, options: argparse.Namespace) -> nois
         for group, process in zip(groups, cluster.processes):
             stack.callback(process.kill)  # a flooded node is slow to stop
             (group / "cgroup.procs").write_text(str(process.pid))
-            pin = ["taskset", "--all-tasks", "--cpu-list", "--pid", ",".join(map(str, processors[:half])), str(process.pid)]
+            pin = ["taskset", "-a", "-c", "-p", ",".join(map(str, processors[:half])), str(process.pid)]
             subprocess.run(pin, check=True, stdout=subprocess.DEVNULL)
         stack.callback(os.sched_setaffinity, 0, processors)
         os.sched_setaffinity(0, processors[half:])
