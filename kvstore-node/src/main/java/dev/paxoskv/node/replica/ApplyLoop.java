@@ -49,6 +49,11 @@ final class ApplyLoop implements Worker.Task {
     /** The pause before it checks a slot again that is being repaired. */
     private static final long REPAIR_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
 
+    /** After this many rounds without an entry, the applier looks less often for checkpoints and damage. */
+    private static final int ROUNDS_UNTIL_IDLE = 25;
+
+    private static final int IDLE_WAIT_FACTOR = 5;
+
     private final NodeStorage storage;
     private final ChosenQueue queue;
     private final DiskWriter disk;
@@ -67,6 +72,7 @@ final class ApplyLoop implements Worker.Task {
     private EntryApplier entryApplier;
     private boolean compacting = true;
     private long applied;
+    private long emptyRounds;
 
     /**
      * The last slot whose entry was read. It is below {@link #applied} only after a start, if the log's record of the chosen
@@ -224,7 +230,9 @@ final class ApplyLoop implements Worker.Task {
         if (repair.isNeeded()) {
             return; // an installed state was damaged
         }
-        ChosenQueue.Taken taken = queue.take(met, compacting || load.isRunning() ? 0 : waitNanos);
+        long wait = emptyRounds < ROUNDS_UNTIL_IDLE ? waitNanos : IDLE_WAIT_FACTOR * waitNanos;
+        ChosenQueue.Taken taken = queue.take(met, compacting || load.isRunning() ? 0 : wait);
+        emptyRounds = taken.chosenUpTo() > met || compacting || checkpoints.isScanning() ? 0 : emptyRounds + 1;
         long begun = System.nanoTime();
         long firstQueued = taken.entries().isEmpty()
                 ? taken.chosenUpTo() + 1

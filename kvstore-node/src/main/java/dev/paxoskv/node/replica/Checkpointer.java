@@ -159,11 +159,16 @@ final class Checkpointer {
      */
     void tidy(long chosenUpTo) {
         reportDamage(chosenUpTo);
-        if (scanned < appliedAtStart) {
+        if (isScanning()) {
             scan();
         } else {
             truncate(Math.min(durable, chosenUpTo));
         }
+    }
+
+    /** Whether some of the log's initial entries are not counted yet. */
+    boolean isScanning() {
+        return scanned < appliedAtStart;
     }
 
     private void reportDamage(long chosenUpTo) {
