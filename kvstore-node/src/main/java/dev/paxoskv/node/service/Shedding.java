@@ -1,6 +1,8 @@
 package dev.paxoskv.node.service;
 
+import dev.paxoskv.node.fairness.ClassMix;
 import dev.paxoskv.node.fairness.OpenLimit;
+import dev.paxoskv.node.statemachine.command.RequestClass;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.function.LongSupplier;
@@ -20,6 +22,7 @@ public final class Shedding {
     /** Those with open requests, which the ports limit, and those that have had many of them lately. */
     private final Map<Object, Source> sources = new HashMap<>();
 
+    private final ClassMix classes = new ClassMix();
     private long swept;
     private volatile long created;
 
@@ -27,7 +30,7 @@ public final class Shedding {
         final OpenLimit limit;
         final long number;
 
-        /** A wasted request, whose flow is charged with the rejections. */
+        /** An earlier request, whose flow is charged with the rejections. */
         @Nullable RequestContext client;
 
         Source(long number, long now) {
@@ -67,7 +70,8 @@ public final class Shedding {
             }
             client = known.client;
             long now = clock.getAsLong();
-            if (!(isGivenUp ? known.limit.applies(now) : known.limit.isReached(now)) || !turns.maySkipDecoding()) {
+            if (!(isGivenUp ? known.limit.applies(now) : known.limit.isReached(now))
+                    || !turns.maySkipDecoding(classes.hasSeveral(source.hashCode(), now))) {
                 return false;
             }
             known.limit.rejected(now);
@@ -105,23 +109,31 @@ public final class Shedding {
             this.since = since;
         }
 
-        public void answered() {
-            end(null);
+        public void answered(RequestContext request) {
+            end(request, false);
         }
 
         /** Its client has given up, or it was rejected as overload. Without a leader, that is no sign of a flood. */
         public void wasted(RequestContext request) {
-            end(turns.isCutOff() ? null : request);
+            end(request, !turns.isCutOff());
         }
 
-        private void end(@Nullable RequestContext wasted) {
+        private void end(RequestContext request, boolean isWasted) {
+            boolean isDecoded = request.operation() != null;
+            RequestClass rule = turns.classOf(request, request.classKey());
             synchronized (Shedding.this) {
                 long now = clock.getAsLong();
-                if (wasted == null) {
-                    source.limit.answered(since, now);
-                } else {
+                if (isDecoded) {
+                    classes.saw(key.hashCode(), rule == null ? "" : rule.name(), now);
+                }
+                if (isWasted) {
                     source.limit.wasted(now);
-                    source.client = source.client == null && source.limit.applies(now) ? wasted : source.client;
+                } else {
+                    source.limit.answered(since, now);
+                }
+                if (source.limit.applies(now)
+                        && (source.client == null || (isDecoded && source.client.operation() == null))) {
+                    source.client = request;
                 }
                 if (source.limit.isIdle(now)) {
                     sources.remove(key);

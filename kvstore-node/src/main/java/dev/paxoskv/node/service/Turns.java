@@ -160,20 +160,20 @@ public final class Turns {
         return shedding;
     }
 
-    /** Whether overload is the right error for a write, and its flow does not depend on its key. */
-    boolean maySkipDecoding() {
+    /** Whether overload is the right error for a write, and its class is known without its key. */
+    boolean maySkipDecoding(boolean sourceHasSeveralClasses) {
         if (isCutOff()) {
             return false;
         }
         synchronized (this) {
             followClasses(clock.getAsLong());
-            return !hasPrefixes;
+            return !hasPrefixes || !sourceHasSeveralClasses;
         }
     }
 
     /** Counts a write that a port has rejected, for the flow of an earlier request. */
     void shed(RequestContext earlier) {
-        RequestClass rule = classOf(earlier, Cost.firstKey(null));
+        RequestClass rule = classOf(earlier, earlier.classKey());
         synchronized (this) {
             scheduler.lane(Work.WRITES).shed(earlier.flow(rule), clock.getAsLong());
         }

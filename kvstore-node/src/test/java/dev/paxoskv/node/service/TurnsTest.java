@@ -69,9 +69,8 @@ class TurnsTest {
         assertThat(quiet.getLast().join().revision() - before).isLessThanOrEqualTo(20);
     }
 
-    @ParameterizedTest
-    @CsvSource({"true", "false"})
-    void aWastefulSourceIsShedForAWhileUnlessTheLeaderIsMissingOrKeysMatter(boolean hasPrefix) {
+    @Test
+    void aWastefulSourceIsShedForAWhileUnlessTheLeaderIsMissing() {
         Shedding shedding = turns.shedding();
         long before = shedding.mark();
         var open =
@@ -92,12 +91,36 @@ class TurnsTest {
         assertThat(shedding.rejects("source", false)).isFalse();
         store.lead(true);
         assertThat(shedding.rejects("source", false)).isTrue();
-        if (hasPrefix) {
-            limitBytes("a");
-        } else {
-            clock.addAndGet(TimeUnit.SECONDS.toNanos(2));
-        }
+        clock.addAndGet(TimeUnit.SECONDS.toNanos(2));
         assertThat(shedding.rejects("source", false)).isFalse();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"events/1, 10, true", "leases/1, 10, false", "leases/1, 30, true"})
+    void aSourceIsShedOnlyIfItsRecentWritesHaveOneClass(String earlierKey, int secondsAgo, boolean isShed) {
+        limitBytes("events/");
+        Shedding shedding = turns.shedding();
+        shedding.open("source").answered(decodedPut(earlierKey));
+        clock.addAndGet(TimeUnit.SECONDS.toNanos(secondsAgo));
+        var open =
+                IntStream.range(0, 200).mapToObj(_ -> shedding.open("source")).toList();
+        for (int i = 0; i < 100; i++) {
+            clock.addAndGet(1_000_000);
+            open.get(i).wasted(i % 2 == 0 ? decodedPut("events/2") : request("flood", 0));
+        }
+
+        assertThat(shedding.rejects("source", false)).isEqualTo(isShed);
+        assertThat(turns.flows())
+                .hasSize(isShed ? 1 : 0)
+                .allMatch(flow -> flow.trafficClass().equals("limited"));
+        open.getLast().answered(decodedPut("leases/1"));
+        assertThat(shedding.rejects("source", false)).isFalse();
+    }
+
+    private RequestContext decodedPut(String key) {
+        RequestContext request = request("flood", 0);
+        request.counts(access.meter(), put(key, 1), true);
+        return request;
     }
 
     @Test

@@ -86,12 +86,13 @@ final class GrpcShedding extends ServerStreamTracer.Factory {
 
         @Override
         public void streamClosed(Status status) {
+            RequestContext request = Objects.requireNonNullElseGet(CallLimits.requestOf(call), RequestContext::new);
             if (status.getCode() == Status.Code.CANCELLED
                     || status.getCode() == Status.Code.DEADLINE_EXCEEDED
                     || TOO_MANY.equals(status.getDescription())) {
-                call.run(() -> open.wasted(Objects.requireNonNullElseGet(CallLimits.arriving(), RequestContext::new)));
+                open.wasted(request);
             } else {
-                open.answered();
+                open.answered(request);
             }
         }
     }

@@ -144,7 +144,7 @@ final class RestShedding {
             if (response.ended()
                     && response.getStatusCode() != 429
                     && !exchange.context().isCanceled()) {
-                open.answered();
+                open.answered(exchange.context());
             } else {
                 open.wasted(exchange.context());
             }

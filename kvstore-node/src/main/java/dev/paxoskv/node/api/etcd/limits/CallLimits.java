@@ -76,7 +76,12 @@ public final class CallLimits extends ServerStreamTracer.Factory implements Serv
 
     /** The request whose message this thread is about to decode; null if the transport does not tell. */
     public static @Nullable RequestContext arriving() {
-        IncomingRequest incoming = IncomingRequest.KEY.get();
+        return requestOf(Context.current());
+    }
+
+    /** The request of a call; null if the transport does not tell. */
+    public static @Nullable RequestContext requestOf(Context call) {
+        IncomingRequest incoming = IncomingRequest.KEY.get(call);
         return incoming == null ? null : incoming.context;
     }
 
