@@ -74,8 +74,14 @@ class ClusterChartTest {
     @Test
     void nativeVariantAppliesToMembersAndTestPod() {
         List<JsonNode> objects = template("spec: {version: 1.0.0, image: {variant: Native}}");
-        assertThat(named(objects, "PaxosKVCluster", "demo").at("/spec/image/variant").asText()).isEqualTo("Native");
-        assertThat(named(objects, "Pod", "demo-test").at("/spec/containers/0/image").asText()).endsWith(":1.0.0-native");
+        assertThat(named(objects, "PaxosKVCluster", "demo")
+                        .at("/spec/image/variant")
+                        .asText())
+                .isEqualTo("Native");
+        assertThat(named(objects, "Pod", "demo-test")
+                        .at("/spec/containers/0/image")
+                        .asText())
+                .endsWith(":1.0.0-native");
     }
 
     @Test

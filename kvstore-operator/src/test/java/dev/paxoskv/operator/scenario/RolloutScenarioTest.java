@@ -66,9 +66,13 @@ class RolloutScenarioTest {
         world.apply(OperatorHarness.THREE);
         world.until("three members", () -> world.isStable(3));
         world.patch("{\"spec\":{\"image\":{\"variant\":\"Native\"}}}");
-        world.until("the native image in all pods", () -> world.isStable(3) && images().stream().allMatch(image -> image.endsWith(":1.0.0-native")));
+        world.until(
+                "the native image in all pods",
+                () -> world.isStable(3) && images().stream().allMatch(image -> image.endsWith(":1.0.0-native")));
         world.patch("{\"spec\":{\"image\":{\"variant\":\"JVM\"}}}");
-        world.until("the first image in all pods", () -> world.isStable(3) && images().stream().allMatch(image -> image.endsWith(":1.0.0")));
+        world.until(
+                "the first image in all pods",
+                () -> world.isStable(3) && images().stream().allMatch(image -> image.endsWith(":1.0.0")));
         assertThat(world.nodes.formed).isOne();
     }
 

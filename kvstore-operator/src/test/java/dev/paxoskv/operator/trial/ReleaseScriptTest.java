@@ -1,7 +1,5 @@
 package dev.paxoskv.operator.trial;
 
-import org.junit.jupiter.api.condition.EnabledOnOs;
-import org.junit.jupiter.api.condition.OS;
 import static dev.paxoskv.operator.trial.BuildVersion.VERSION;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -16,6 +14,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the files that {@code deploy/release} creates, with stubs for the build and for Helm. */
@@ -113,7 +113,8 @@ class ReleaseScriptTest {
 
     private StubbedCopy withExecutable() throws IOException {
         StubbedCopy copy = copy().built("kvstore-node/target/paxoskv");
-        assertThat(directory.resolve("kvstore-node/target/paxoskv").toFile().setExecutable(true)).isTrue();
+        assertThat(directory.resolve("kvstore-node/target/paxoskv").toFile().setExecutable(true))
+                .isTrue();
         return copy;
     }
 
@@ -138,13 +139,16 @@ class ReleaseScriptTest {
 
     @Test
     void imageForKubeadmDerivesFromThatOfTheNode() throws IOException {
-        Run run = withExecutable().withTools("podman")
+        Run run = withExecutable()
+                .withTools("podman")
                 .runFile("deploy/images/build", "--native --etcd --base b --repository r --tag 1".split(" ", -1));
 
         assertThat(run.exitCode()).as(run.output()).isZero();
-        assertThat(run.callsWith("podman")).satisfiesExactly(
-                node -> assertThat(node).contains("BASE=b ", "Dockerfile.native -t r/paxoskv:1-native "),
-                etcd -> assertThat(etcd).contains("BASE=r/paxoskv:1-native ", "Dockerfile.etcd -t r/etcd:1-native "));
+        assertThat(run.callsWith("podman"))
+                .satisfiesExactly(
+                        node -> assertThat(node).contains("BASE=b ", "Dockerfile.native -t r/paxoskv:1-native "),
+                        etcd -> assertThat(etcd)
+                                .contains("BASE=r/paxoskv:1-native ", "Dockerfile.etcd -t r/etcd:1-native "));
     }
 
     /** By default, systemd stops to restart a node that fails five times within ten seconds. */

@@ -26,8 +26,8 @@ final class StubbedCopy {
             "date",
             "dirname",
             "env",
-"find",
-"grep",
+            "find",
+            "grep",
             "gzip",
             "ln",
             "ls",
@@ -40,7 +40,7 @@ final class StubbedCopy {
             "sha256sum",
             "sleep",
             "tar",
-"uname");
+            "uname");
 
     private final Path directory;
     private final Path bin;
