@@ -3,11 +3,11 @@ package dev.paxoskv.node.fairness;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayDeque;
+import java.util.Collections;
 import java.util.Queue;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 class OpenLimitTest {
     private static final long MILLI = 1_000_000;
@@ -25,9 +25,40 @@ class OpenLimitTest {
     @Test
     void aClientWithFewOpenRequestsMayCancelAll() {
         for (int i = 0; i < 100; i++) {
-            waste(OpenLimit.MANY - 1, 1);
-            assertThat(limit.isIdle(now)).isTrue();
+            assertThat(offer(OpenLimit.MANY - 1)).isEqualTo(OpenLimit.MANY - 1);
+            for (int request = 1; request < OpenLimit.MANY; request++) {
+                now += MILLI;
+                limit.wasted(now);
+            }
         }
+    }
+
+    @Test
+    void noticesRequestsThatArriveAfterTheirDeadline() {
+        for (int i = 0; i < OpenLimit.MANY; i++) {
+            waste(1, 1);
+            assertThat(limit.isWasting(now)).isTrue();
+        }
+        assertThat(limit.applies(now)).isTrue();
+        assertThat(limit.isWasting(now + 3000 * MILLI)).isFalse();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"300, 1000, 0", "3000, 1000, 1", "300, 500, 1", "300, 200, 3"})
+    void burstsPassAgainSoonAfterAnOutage(int burst, int millisApart, int burstsWithRejections) {
+        waste(1000, 1);
+        open(2);
+        int cut = 0;
+        for (int i = 0; i < 30; i++) {
+            now += millisApart * MILLI;
+            int admitted = offer(burst);
+            cut += admitted < burst ? 1 : 0;
+            for (int request = 0; request < admitted; request++) {
+                limit.answered(now, now);
+            }
+        }
+        assertThat(cut).isEqualTo(burstsWithRejections);
+        assertThat(limit.applies(now)).isFalse();
     }
 
     @Test
@@ -53,18 +84,16 @@ class OpenLimitTest {
 
     /** The worst server: it works in order of arrival, and an expired request costs as much as any other. */
     @ParameterizedTest
-    @ValueSource(ints = {50, 200, 2000})
-    void mostWorkIsUsefulAtTenTimesTheCapacity(int deadlineMillis) {
+    @CsvSource({"50, 1", "200, 1", "2000, 1", "2000, 500", "2000, 1000"})
+    void mostWorkIsUsefulAtTenTimesTheCapacity(int deadlineMillis, int millisApart) {
         Queue<Long> queue = new ArrayDeque<>();
         int useful = 0;
         for (; now < 200_000 * MILLI; now += MILLI) {
-            for (int i = 0; i < 10; i++) {
-                if (limit.isReached(now)) {
-                    limit.rejected(now);
-                } else {
-                    limit.opened();
-                    queue.add(now);
-                }
+            if (now % (millisApart * MILLI) == 0) {
+                queue.addAll(Collections.nCopies(offer(10 * millisApart), now));
+            }
+            if (queue.isEmpty()) {
+                continue;
             }
             long opened = queue.remove();
             if (now - opened > deadlineMillis * MILLI) {
@@ -79,7 +108,7 @@ class OpenLimitTest {
 
     private void open(int requests) {
         for (int i = 0; i < requests; i++) {
-            limit.opened();
+            limit.opened(now);
         }
     }
 
@@ -89,5 +118,18 @@ class OpenLimitTest {
             now += millisApart * MILLI;
             limit.wasted(now);
         }
+    }
+
+    private int offer(int requests) {
+        int admitted = 0;
+        for (int i = 0; i < requests; i++) {
+            if (limit.isReached(now)) {
+                limit.rejected(now);
+            } else {
+                limit.opened(now);
+                admitted++;
+            }
+        }
+        return admitted;
     }
 }
