@@ -2086,6 +2086,45 @@ paths:
           $ref: '#/components/responses/BadRequest'
         '409':
           $ref: '#/components/responses/ChangeRejected'
+  /api/v1/admin/placement:
+    patch:
+      tags:
+        - Admin
+      operationId: placeMember
+      summary: Change the zone, host or leader priority of this node until it restarts
+      description: A missing field keeps its value. Needs no other node.
+      requestBody:
+        required: true
+        content:
+          application/json:
+            example:
+              zone: east
+              leader_priority: 10
+            schema:
+              type: object
+              properties:
+                member_id:
+                  type: string
+                  description: If given, any other member rejects the request
+                zone:
+                  type: string
+                host:
+                  type: string
+                leader_priority:
+                  type: integer
+                  minimum: 0
+                  maximum: 1000
+      responses:
+        '200':
+          description: The new placement
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/Placement'
+        '400':
+          $ref: '#/components/responses/BadRequest'
+        '409':
+          $ref: '#/components/responses/ChangeRejected'
   /api/v1/admin/scrub:
     post:
       tags:
@@ -3514,9 +3553,26 @@ components:
           type: string
           deprecated: true
           description: An alias of `log_index`
+    Placement:
+      type: object
+      required:
+        - zone
+        - host
+        - leader_priority
+      properties:
+        zone:
+          type: string
+          description: Empty if it is not set
+        host:
+          type: string
+          description: Empty if it is not set
+        leader_priority:
+          type: integer
     AdminStatus:
       type: object
       properties:
+        placement:
+          $ref: '#/components/schemas/Placement'
         state:
           type: string
           description: As in `/api/v1/cluster`
@@ -4322,6 +4378,8 @@ components:
           description: Why there is no status
         status:
           $ref: '#/components/schemas/MemberStatus'
+        placement:
+          $ref: '#/components/schemas/Placement'
     MemberStatus:
       type: object
       required:
@@ -4382,6 +4440,8 @@ components:
           $ref: '#/components/schemas/LastElection'
         security:
           $ref: '#/components/schemas/MemberSecurity'
+        placement:
+          $ref: '#/components/schemas/Placement'
     MemberSpace:
       type: object
       required:

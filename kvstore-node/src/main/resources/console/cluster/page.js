@@ -80,16 +80,25 @@ function space({ status }) {
   return html`<span class="gauge">${bar(used, limit, status.space.state === 'ok' ? '' : 'critical')}${size(used)} of ${size(limit)}</span>`;
 }
 
+/** @param {Member} member */
+function placeOf({ placement }) {
+  const priority = placement?.leader_priority;
+  return [placement?.zone, placement?.host, priority && `priority ${priority}`].filter(Boolean).join(' · ');
+}
+
 /** @param {Status} status */
 function members(status) {
   /** @param {Member} member */
   const canLead = (member) => session.me?.cluster_administrator && status.health !== 'unavailable'
     && member.role === 'voter' && member.status?.role === 'follower';
+  /** @type {[string, (member: Member) => unknown]} */
+  const placement = ['Placement', (member) => placeOf(member) || '–'];
   return table(status.members, [
     ['Name', (member) => html`<strong>${name(member.name)}</strong>
       ${member.member_id === status.collected_by ? html`<span class="muted">this node</span>` : nothing}`],
     ['State', (member) => html`<span class="badge ${conditionOf(member).style}" title=${member.error ?? ''}>${conditionOf(member).text}</span>`],
     ['Address', (member) => html`<span class="key">${name(member.http_address)}</span>`],
+    ...status.members.some(placeOf) ? [placement] : [],
     ['Lag', (member) => (member.status?.lag === undefined ? '–' : count(member.status.lag)), 'number'],
     ['Space', space],
     ['Up for', (member) => (member.status ? duration(Number(member.status.uptime_millis) / 1000) : '–')],

@@ -24,6 +24,7 @@ import { get } from './api.js';
  * @property {string} http_address
  * @property {boolean} reachable
  * @property {string} [error]
+ * @property {{ zone: string, host: string, leader_priority: number }} [placement]
  * @property {MemberStatus} [status]
  *
  * @typedef {object} Status

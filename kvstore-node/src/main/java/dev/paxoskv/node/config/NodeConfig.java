@@ -6,6 +6,7 @@ import dev.paxoskv.node.memory.MemoryPlan;
 import dev.paxoskv.node.paxos.Tuning;
 import dev.paxoskv.node.paxos.formation.FormationPlan;
 import dev.paxoskv.node.paxos.formation.ListedPeer;
+import dev.paxoskv.node.paxos.model.Placement;
 import dev.paxoskv.node.replica.ReplicaOptions;
 import dev.paxoskv.node.replica.space.SpaceLimits;
 import dev.paxoskv.node.service.auth.IssuerOptions;
@@ -55,6 +56,7 @@ import java.util.function.Consumer;
  * @param scrub when and how fast it reads its data to find damage
  * @param issuers others whose tokens clients can log in with
  * @param tokens the tokens that a login returns
+ * @param placement where it runs, and how much it should lead
  * @param flaws what keeps it from founding a cluster
  */
 public record NodeConfig(
@@ -84,6 +86,7 @@ public record NodeConfig(
         ScrubOptions scrub,
         List<IssuerOptions> issuers,
         TokenOptions tokens,
+        Placement placement,
         Flaws flaws) {
 
     /** The default data directory. */
@@ -144,6 +147,10 @@ public record NodeConfig(
                             settings.storage().scrubBytesPerSecond()),
                     IssuerSettings.options(settings),
                     tokens(settings.login()),
+                    new Placement(
+                            settings.memberZone().orElse("").strip(),
+                            settings.memberHost().orElse("").strip(),
+                            settings.leaderPriority()),
                     flaws.found());
         } catch (IllegalArgumentException outOfRange) {
             throw new ConfigException("invalid setting: " + outOfRange.getMessage());

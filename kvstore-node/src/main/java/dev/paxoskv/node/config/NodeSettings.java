@@ -33,6 +33,16 @@ public interface NodeSettings {
     /** The name of this node; by default {@code n} and its number. */
     Optional<String> name();
 
+    /** The zone in which this node runs. */
+    Optional<String> memberZone();
+
+    /** The machine on which it runs; by default the host of its peer address. */
+    Optional<String> memberHost();
+
+    /** The leadership moves to the healthy voter with the highest priority. */
+    @WithDefault("0")
+    int leaderPriority();
+
     /** The data directory. */
     Optional<String> data();
 

@@ -44,6 +44,9 @@ public final class Variables {
             "TOKEN",
             "USER");
 
+    /** A cluster can be founded without these, so a similar name, such as a script's MEMBER_PORT, is no flaw. */
+    private static final Set<String> HARMLESS = Set.of("MEMBER_ZONE", "MEMBER_HOST", "LEADER_PRIORITY");
+
     private static final String OF_OPERATOR = "OPERATOR_";
 
     /** Names that follow from an option or a habit, with what to write instead. */
@@ -80,7 +83,7 @@ public final class Variables {
         Set<String> unset = SettingNames.ALL.stream()
                 .filter(setting -> !isSet.test(setting) && !(setting.equals("data") && isSet.test("cluster-file")))
                 .map(SettingNames::variable)
-                .filter(name -> !environment.containsKey(PREFIX + name))
+                .filter(name -> !environment.containsKey(PREFIX + name) && !HARMLESS.contains(name))
                 .collect(Collectors.toSet());
         new TreeMap<>(environment).forEach((variable, value) -> {
             if (variable.startsWith(PREFIX) && !isKnown(variable, value)) {

@@ -2,11 +2,14 @@ package dev.paxoskv.node.insight;
 
 import dev.paxoskv.client.internal.wire.Alarm;
 import dev.paxoskv.client.internal.wire.MemberStatus;
+import dev.paxoskv.client.internal.wire.Placed;
 import dev.paxoskv.client.model.Cluster;
 import dev.paxoskv.node.paxos.model.Member;
+import dev.paxoskv.node.paxos.model.MemberId;
 import dev.paxoskv.node.replica.NodeStatus;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -17,8 +20,9 @@ import org.jspecify.annotations.Nullable;
  *
  * @param node the collecting node
  * @param members of its newest configuration; none if it has no cluster
+ * @param placements what each member has last reported, also if it does not answer now
  */
-public record ClusterStatus(NodeStatus node, List<Reported> members) {
+public record ClusterStatus(NodeStatus node, List<Reported> members, Map<MemberId, Placed> placements) {
     /** Reports are not taken at the same moment, so a busy member seems to lag a little. */
     static final long MAX_LAG = 10_000;
 
@@ -76,6 +80,11 @@ public record ClusterStatus(NodeStatus node, List<Reported> members) {
         return Math.max(0, statuses().mapToLong(MemberStatus::commitIndex).max().orElse(0) - status.appliedIndex());
     }
 
+    /** Whether a member has space, and applies the log in time. */
+    public boolean isSound(MemberStatus status) {
+        return !isFull(status) && lag(status) <= MAX_LAG;
+    }
+
     /** {@code ok}, {@code degraded} or {@code unavailable}. */
     public String health() {
         List<Alarm> alarms = alarms();
@@ -106,9 +115,11 @@ public record ClusterStatus(NodeStatus node, List<Reported> members) {
 
     /** Dangers that may be intended, such as short-lived certificates, and therefore do not affect the health. */
     public List<Alarm> notices() {
-        return Stream.concat(
+        return Stream.of(
                         Dangers.ofAccess(members).stream(),
+                        Dangers.ofPlacement(allVoters().map(Reported::member).toList(), placements),
                         members.stream().flatMap(each -> Dangers.ofTls(each, false)))
+                .flatMap(notices -> notices)
                 .toList();
     }
 

@@ -1,17 +1,23 @@
 package dev.paxoskv.node.insight;
 
+import dev.paxoskv.client.internal.input.Hosts;
 import dev.paxoskv.client.internal.wire.Alarm;
 import dev.paxoskv.client.internal.wire.MemberStatus;
+import dev.paxoskv.client.internal.wire.Placed;
 import dev.paxoskv.node.input.Times;
+import dev.paxoskv.node.paxos.model.Member;
+import dev.paxoskv.node.paxos.model.MemberId;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The alarms about what does not disturb a cluster yet: TLS files that expire, open access, and the archive. */
+/** The alarms about what does not disturb a cluster yet: TLS files that expire, open access, placement, and the archive. */
 final class Dangers {
     // the limits of the alerts for Prometheus
     private static final Duration CERTIFICATE_NOTICE = Duration.ofDays(7);
@@ -63,6 +69,38 @@ final class Dangers {
                         "open_access",
                         "Anyone who can connect to " + String.join(", ", open) + " can read and change all data.",
                         "Enable authentication, or use TLS with --client-cert-auth."));
+    }
+
+    /** A host or a zone whose loss leaves no quorum. Nobody expects more of a single voter. */
+    static Stream<Alarm> ofPlacement(List<Member> voters, Map<MemberId, Placed> placements) {
+        Function<Member, Placed> placed = voter -> placements.getOrDefault(voter.id(), Placed.NOWHERE);
+        return voters.size() < 2
+                ? Stream.empty()
+                : Stream.concat(
+                        ofPlace("host", voters, voter -> hostOf(voter, placed.apply(voter))),
+                        ofPlace("zone", voters, placed.andThen(Placed::zone)));
+    }
+
+    /** A cluster on the loopback interface is on one host on purpose. */
+    private static String hostOf(Member member, Placed placed) {
+        String addressed = Hosts.of(member.peerAddress());
+        return placed.host().isEmpty() && !Hosts.isLoopback(addressed) ? addressed : placed.host();
+    }
+
+    private static Stream<Alarm> ofPlace(String kind, List<Member> voters, Function<Member, String> placeOf) {
+        return Placed.holdingQuorum(voters.stream().map(placeOf).toList()).stream()
+                .map(place -> {
+                    List<String> names = voters.stream()
+                            .filter(voter -> placeOf.apply(voter).equals(place))
+                            .map(Member::name)
+                            .toList();
+                    return Alarm.warning(
+                            kind + "_holds_quorum",
+                            "The loss of %s %s would leave no quorum: it has %d of %d voters (%s)."
+                                    .formatted(kind, place, names.size(), voters.size(), String.join(", ", names)),
+                            "Spread the voters over at least three " + kind
+                                    + "s, so that each has fewer than half of them.");
+                });
     }
 
     /** An archiver can change its member, so the newest report counts. */

@@ -1,9 +1,11 @@
 package dev.paxoskv.node.insight;
 
 import dev.paxoskv.client.internal.wire.MemberStatus;
+import dev.paxoskv.client.internal.wire.Placed;
 import dev.paxoskv.client.model.Cluster;
 import dev.paxoskv.node.paxos.model.Ballot;
 import dev.paxoskv.node.paxos.model.MemberId;
+import dev.paxoskv.node.paxos.model.Placement;
 import dev.paxoskv.node.replica.NodeStatus;
 import dev.paxoskv.node.replica.space.SpaceStatus;
 import java.util.List;
@@ -46,6 +48,8 @@ public final class Vitals {
     private volatile @Nullable Campaign campaign;
     private volatile Supplier<MemberStatus.Security> security = () -> MemberStatus.Security.UNKNOWN;
     private volatile @Nullable LongFunction<MemberStatus.Shares> shares;
+
+    private volatile Placed placement = Placed.NOWHERE;
 
     private record Campaign(long round, String reason, long time) {}
 
@@ -103,6 +107,15 @@ public final class Vitals {
         shares = divider;
     }
 
+    /** Sets this part of the report. */
+    public void place(Placement own) {
+        placement = new Placed(own.zone(), own.host(), Math.toIntExact(own.leaderPriority()));
+    }
+
+    public Placed placement() {
+        return placement;
+    }
+
     /** Returns the report of this node. */
     public MemberStatus report(NodeStatus node, String version, long watchers) {
         long now = nanoTime.getAsLong();
@@ -144,6 +157,7 @@ public final class Vitals {
                         : new MemberStatus.Election(
                                 last.round(), last.reason(), TimeUnit.NANOSECONDS.toMillis(now - last.time())),
                 security.get(),
+                placement,
                 counters());
     }
 

@@ -28,7 +28,11 @@ record CoreView(PaxosNode.Status protocol, boolean sessionOpen, int pendingWrite
                 .forEach((member, known) -> peers.put(
                         member,
                         new ClusterView.Progress(
-                                known.chosenUpTo(), known.durableUpTo(), known.heard(), known.version())));
+                                known.chosenUpTo(),
+                                known.durableUpTo(),
+                                known.heard(),
+                                known.version(),
+                                known.keepsUp())));
         return new ClusterView(node, Optional.of(protocol.latest()), protocol.settled(), peers);
     }
 }

@@ -109,6 +109,7 @@ public final class Server {
                 audit);
         metrics.reportTo(services.overview().connect(node::ask));
         metrics.vitals().watchSecurity(this::security);
+        metrics.vitals().place(config.placement());
         endpoint.serveReports(services.overview()::answer);
         watches.notifyBy(ProgressRule.of(config.progressInterval(), config.retention(), config.maxRevisions()));
         etcd = new EtcdServer(services, new RequestMetrics(registry), etcdMetrics, tls, audit, knownHosts);

@@ -48,6 +48,7 @@ public final class Overview {
     private final ClusterAdmin cluster;
     private final Watches watches;
     private final Chronicle chronicle;
+    private final Placements placements;
 
     /** Its own thread, because people need the status most when the others are overloaded. */
     private final ReadPool thread = new ReadPool("report-", 1);
@@ -91,6 +92,7 @@ public final class Overview {
         this.cluster = cluster;
         this.watches = watches;
         chronicle = new Chronicle(access.node(), this);
+        placements = new Placements(access, cluster);
     }
 
     /** Sets the way to other members. Returns where the node counts its own events. */
@@ -112,6 +114,10 @@ public final class Overview {
                 .thenApply(view -> Optional.of(history(view)))
                 .exceptionally(_ -> Optional.empty());
         return sharedStatus().thenCombine(history, (status, oldest) -> new Status(status, oldest.orElse(null)));
+    }
+
+    public Placements placements() {
+        return placements;
     }
 
     /** Where the node reports its events. */
@@ -165,20 +171,23 @@ public final class Overview {
         if (collecting == null || collecting.isDone()) {
             collecting = askAll(new Asked(null, false))
                     .thenApplyAsync(
-                            answers -> new ClusterStatus(
-                                    access.node().status(),
-                                    answers.entrySet().stream()
-                                            .map(each -> reported(each.getKey(), each.getValue()))
-                                            .toList()),
+                            answers -> statusOf(answers.entrySet().stream()
+                                    .map(each -> reported(each.getKey(), each.getValue()))
+                                    .toList()),
                             thread)
                     .thenApplyAsync(
                             status -> {
                                 chronicle.observe(status);
+                                placements.steer(status);
                                 return status;
                             },
                             thread);
         }
         return collecting;
+    }
+
+    private ClusterStatus statusOf(List<ClusterStatus.Reported> members) {
+        return new ClusterStatus(access.node().status(), members, placements.remember(members));
     }
 
     private static ClusterStatus.Reported reported(Member member, PeerReports.Answer answer) {

@@ -156,7 +156,7 @@ public final class LocalClusterAdmin implements ClusterAdmin, NodeAdmin {
         if (leader.equals(LocalKeyValueService.MEMBER)) {
             configuration.members().stream()
                     .filter(member -> !member.id().equals(leader))
-                    .forEach(member -> peers.put(member.id(), new Progress(1, 1, true, 2)));
+                    .forEach(member -> peers.put(member.id(), new Progress(1, 1, true, 2, true)));
         }
         return new ClusterView(
                 current, formed ? Optional.of(configuration) : Optional.empty(), unsettledViews-- <= 0, peers);

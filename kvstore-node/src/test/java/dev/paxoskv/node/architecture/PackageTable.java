@@ -24,6 +24,7 @@ final class PackageTable {
             entry("paxos.message", Set.of("paxos.model")),
             entry("paxos", Set.of("paxos.model", "paxos.message")),
             entry("paxos.formation", Set.of("paxos.model")),
+            entry("paxos.preference", Set.of("paxos.model")),
             entry("paxos.session", Set.of("paxos.model", "paxos.message", "paxos")),
             entry("statemachine", Set.of("packed")),
             // storage returns recovered data in a record of the core
@@ -99,6 +100,7 @@ final class PackageTable {
                     "service",
                     Set.of(
                             "fairness",
+                            "paxos.preference",
                             "scope",
                             "revert",
                             "replica.peers",
@@ -244,6 +246,7 @@ final class PackageTable {
             entry(
                     "dev.paxoskv.client.internal.input.",
                     Set.of(
+                            "insight",
                             "api.rest",
                             "api.sites",
                             "service.members",

@@ -210,6 +210,8 @@ class EveryCommandIT {
                     member add %s => n2
                     member promote n2 => n2
                     member update n2 --grpc localhost:%d => n2
+                    member place n2 --zone east --host rack-1 => east
+                    status --cluster -o json => zone_holds_quorum
                     member list => n2
                     status --cluster => n2
                     health --cluster

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.paxoskv.client.internal.wire.Alarm;
 import dev.paxoskv.client.internal.wire.MemberStatus;
+import dev.paxoskv.client.internal.wire.Placed;
 import dev.paxoskv.node.insight.ClusterStatus.Reported;
 import dev.paxoskv.node.paxos.Effect;
 import dev.paxoskv.node.paxos.model.Ballot;
@@ -14,8 +15,12 @@ import dev.paxoskv.node.paxos.model.Member;
 import dev.paxoskv.node.paxos.model.MemberId;
 import dev.paxoskv.node.replica.NodeStatus;
 import dev.paxoskv.node.replica.space.SpaceStatus;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -26,7 +31,7 @@ class ClusterStatusTest {
     private static final SpaceStatus FULL = new SpaceStatus(SpaceStatus.State.NO_SPACE, 0, 100, 100, 0, List.of());
 
     private static Member member(int id) {
-        return new Member(new MemberId(id), "n" + id, Member.Role.VOTER, "peer:" + id, "", "");
+        return new Member(new MemberId(id), "n" + id, Member.Role.VOTER, "localhost:" + id, "", "");
     }
 
     private static NodeStatus node(int id, int leader, long index, SpaceStatus space) {
@@ -67,7 +72,7 @@ class ClusterStatusTest {
     }
 
     static ClusterStatus status(Reported... members) {
-        return new ClusterStatus(node(1, 2, 1, SpaceStatus.UNLIMITED), List.of(members));
+        return new ClusterStatus(node(1, 2, 1, SpaceStatus.UNLIMITED), List.of(members), Map.of());
     }
 
     static Reported up(int id, int leader) {
@@ -96,7 +101,7 @@ class ClusterStatusTest {
     void aRemovedNodeDoesNotReportALostQuorum() {
         NodeStatus removed = node(1, 0, 1, SpaceStatus.UNLIMITED, NodeStatus.State.REMOVED);
 
-        assertThat(new ClusterStatus(removed, List.of(down(2), down(3))).alarms())
+        assertThat(new ClusterStatus(removed, List.of(down(2), down(3)), Map.of()).alarms())
                 .extracting(Alarm::code)
                 .containsExactly("removed");
     }
@@ -166,5 +171,44 @@ class ClusterStatusTest {
 
         assertThat(SpaceAdvice.of(new MemberStatus.Space("no_space", 0, 0, 0, 0, shares)))
                 .contains(advice);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "a b c, false",
+        "a a b, true",
+        "a a a, true",
+        "a, false",
+        "a b, true",
+        "a a b c, true",
+        "a a b b c, false",
+        "a - -, false",
+        "- a a, true"
+    })
+    void warnsIfTheLossOfOnePlaceLeavesNoQuorum(String places, boolean warns) {
+        List<Reported> members =
+                new ArrayList<>(List.of(new Reported(member(9).as(Member.Role.LEARNER), true, null, "")));
+        Map<MemberId, Placed> placed = new HashMap<>(Map.of(new MemberId(9), new Placed("a", "a", 0)));
+        for (String place : places.replace("-", "").split(" ", -1)) {
+            placed.put(new MemberId(members.size()), new Placed(place, place, 0));
+            members.add(up(members.size(), 1));
+        }
+        ClusterStatus status = new ClusterStatus(status().node(), members, placed);
+
+        assertThat(status.notices().stream().map(Alarm::code).toList())
+                .isEqualTo(warns ? List.of("host_holds_quorum", "zone_holds_quorum") : List.of());
+        assertThat(status.health()).isEqualTo("ok");
+    }
+
+    @Test
+    void theHostFollowsFromThePeerAddress() {
+        Reported[] members = Stream.of(1, 2, 3)
+                .map(id -> new Member(new MemberId(id), "n" + id, Member.Role.VOTER, "h" + id / 2 + ":" + id, "", ""))
+                .map(member -> new Reported(member, true, null, "older"))
+                .toArray(Reported[]::new);
+
+        assertThat(status(members).notices())
+                .extracting(Alarm::problem)
+                .containsExactly("The loss of host h1 would leave no quorum: it has 2 of 3 voters (n2, n3).");
     }
 }

@@ -502,6 +502,13 @@ public final class PaxosNode {
      * @param heard whether it responded within an election timeout
      * @param caughtUp whether it is reachable, has loaded its state, and is within one window of the leader
      * @param version the newest protocol version that both support; 0 if unknown
+     * @param goodDisk false if its disk is much slower than the leader's
      */
-    public record Progress(long chosenUpTo, long durableUpTo, boolean heard, boolean caughtUp, int version) {}
+    public record Progress(
+            long chosenUpTo, long durableUpTo, boolean heard, boolean caughtUp, int version, boolean goodDisk) {
+        /** Whether it would serve clients as well as the leader does. */
+        public boolean keepsUp() {
+            return caughtUp && goodDisk;
+        }
+    }
 }

@@ -32,17 +32,23 @@ final class SlowDiskDetector {
         this.progress = progress;
     }
 
+    /** Whether a disk is good enough for a leader, compared with another one. An unknown speed is 0. */
+    static boolean isGood(long micros, long otherMicros) {
+        return otherMicros == 0 || micros < GOOD_MICROS || micros < GOOD_FACTOR * otherMicros;
+    }
+
     /** Whether the time until a transfer is running. */
     boolean isSlow() {
         return slowSince != NEVER;
     }
 
     /** Returns the voter that should lead instead; null if there is none. */
-    @Nullable MemberId successor(Collection<MemberId> voters, long now) {
+    @Nullable
+    MemberId successor(Collection<MemberId> voters, long now) {
         MemberId fastest = progress.fastest(voters, now);
         long own = disk.usualMicros();
         long best = fastest == null ? 0 : progress.writeMicros(fastest);
-        if (best == 0 || own < GOOD_MICROS || own < GOOD_FACTOR * best) {
+        if (isGood(own, best)) {
             slowSince = NEVER;
         } else if (slowSince == NEVER && own >= SLOW_FACTOR * best) {
             slowSince = now;

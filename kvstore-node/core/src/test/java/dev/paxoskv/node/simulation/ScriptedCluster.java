@@ -1,6 +1,7 @@
 package dev.paxoskv.node.simulation;
 
 import dev.paxoskv.node.paxos.Input;
+import dev.paxoskv.node.paxos.PaxosNode;
 import dev.paxoskv.node.paxos.Tuning;
 import dev.paxoskv.node.paxos.message.Envelope;
 import dev.paxoskv.node.paxos.model.Change;
@@ -366,6 +367,11 @@ public final class ScriptedCluster {
             }
         }
         return MembershipOracle.isMajority(world.oracles().membership().latest(), followers);
+    }
+
+    /** The status of a running node. */
+    public PaxosNode.Status status(int node) {
+        return process(node).status();
     }
 
     /** Whether the node believes that it leads. */

@@ -3,6 +3,7 @@ package dev.paxoskv.node.cli.common;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 
 /** Aligns rows in columns, separated by two spaces. Not thread-safe. */
@@ -26,6 +27,19 @@ public final class TextTable {
             throw new IllegalArgumentException(cells.length + " cells in a table of " + columns() + " columns");
         }
         rows.add(List.of(cells));
+    }
+
+    /** Appends a column, whose cells follow from those of another one. Short rows stay as they are. */
+    public void derive(String name, String source, UnaryOperator<String> cell) {
+        int from = rows.getFirst().indexOf(source);
+        int whole = columns();
+        for (int i = 0; i < rows.size(); i++) {
+            List<String> row = new ArrayList<>(rows.get(i));
+            if (row.size() == whole) {
+                row.add(i == 0 ? name : cell.apply(row.get(from)));
+                rows.set(i, row);
+            }
+        }
     }
 
     private int columns() {

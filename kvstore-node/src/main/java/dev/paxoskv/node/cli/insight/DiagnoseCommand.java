@@ -10,6 +10,7 @@ import dev.paxoskv.client.internal.wire.TimelineReport;
 import dev.paxoskv.client.internal.wire.TimelineReport.Deleted;
 import dev.paxoskv.client.internal.wire.TimelineReport.Happened;
 import dev.paxoskv.node.cli.client.ClientCommand;
+import dev.paxoskv.node.cli.client.PlacementReport;
 import dev.paxoskv.node.cli.client.Received;
 import dev.paxoskv.node.cli.client.RestPaths;
 import dev.paxoskv.node.cli.common.CommandFailure;
@@ -55,7 +56,7 @@ public final class DiagnoseCommand extends ClientCommand {
         try (RestClient client = endpoints.connect()) {
             Received<StatusReport> answer = Received.of(client.send(STATUS), StatusReport.class);
             StatusReport status = answer.value();
-            output.print(console, table(status), answer::json);
+            output.print(console, PlacementReport.of(status).addTo(table(status)), answer::json);
             if (output.isText()) {
                 console.out().println();
                 console.out().println(summary(status));

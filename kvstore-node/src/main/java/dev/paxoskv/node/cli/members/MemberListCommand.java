@@ -1,14 +1,18 @@
 package dev.paxoskv.node.cli.members;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.paxoskv.client.internal.http.Answer;
 import dev.paxoskv.client.internal.http.RestClient;
 import dev.paxoskv.client.model.MemberInfo;
 import dev.paxoskv.node.cli.client.ClientCommand;
 import dev.paxoskv.node.cli.client.OutputJson;
+import dev.paxoskv.node.cli.client.PlacementReport;
 import dev.paxoskv.node.cli.common.Console;
 import dev.paxoskv.node.cli.common.ExitCode;
 import dev.paxoskv.node.cli.common.Output;
 import dev.paxoskv.node.cli.common.TextTable;
+import java.util.ArrayList;
+import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
@@ -36,9 +40,12 @@ public final class MemberListCommand extends ClientCommand {
 
     @Override
     public Integer call() {
-        try (RestClient client = endpoints.connect()) {
+        List<Answer> answers = new ArrayList<>();
+        try (RestClient client = endpoints.connect().observed(answers::add)) {
             ClusterInfo cluster = new Leadership(client, endpoints).view();
-            output.print(console, table(cluster), () -> json(cluster));
+            PlacementReport placements =
+                    PlacementReport.ask(endpoints, answers.getLast().endpoint());
+            output.print(console, placements.addTo(table(cluster)), () -> json(cluster, placements));
             if (output.isText()) {
                 console.out().println(summary(cluster));
             }
@@ -73,8 +80,8 @@ public final class MemberListCommand extends ClientCommand {
                 + cluster.node().featureLevel();
     }
 
-    /** The output has these parts of the answer, unchanged. */
-    private static ObjectNode json(ClusterInfo cluster) {
+    /** The output has these parts of the answer, and the placements. */
+    private static ObjectNode json(ClusterInfo cluster, PlacementReport placements) {
         ObjectNode json = OutputJson.object();
         for (String field : new String[] {
             "cluster_id", "config_epoch", "config_committed", "settled", "feature_level", "leader", "members", "removed"
@@ -83,6 +90,9 @@ public final class MemberListCommand extends ClientCommand {
                 json.set(field, cluster.json().get(field));
             }
         }
+        json.path("members")
+                .forEach(member -> placements.addTo(
+                        (ObjectNode) member, member.path("member_id").asText()));
         return json;
     }
 }

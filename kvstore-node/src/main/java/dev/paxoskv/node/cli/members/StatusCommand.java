@@ -9,7 +9,9 @@ import dev.paxoskv.client.internal.wire.Wire;
 import dev.paxoskv.client.model.Cluster;
 import dev.paxoskv.client.model.MemberInfo;
 import dev.paxoskv.node.cli.client.ClientCommand;
+import dev.paxoskv.node.cli.client.OneLine;
 import dev.paxoskv.node.cli.client.OutputJson;
+import dev.paxoskv.node.cli.client.PlacementReport;
 import dev.paxoskv.node.cli.common.Causes;
 import dev.paxoskv.node.cli.common.CommandFailure;
 import dev.paxoskv.node.cli.common.Console;
@@ -21,6 +23,7 @@ import java.net.URI;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
@@ -59,10 +62,20 @@ public final class StatusCommand extends ClientCommand {
                     .toList();
         }
         List<EndpointStatus> shown = all;
-        output.print(console, table(shown), () -> array(shown));
+        Optional<EndpointStatus> asked = shown.stream()
+                .filter(status -> status.error().isEmpty())
+                .max(Comparator.comparing(EndpointStatus::isReady));
+        PlacementReport placements = asked.map(status -> PlacementReport.ask(endpoints, status.endpoint()))
+                .orElse(PlacementReport.NONE);
+        String cluster = asked.map(status -> status.cluster().clusterId()).orElse("");
+        output.print(console, placements.addTo(table(shown)), () -> array(shown, cluster, placements));
         if (output.isText()) {
             shown.forEach(this::explainIfNotReady);
             warnOfOpenAccess(shown);
+            placements
+                    .warnings()
+                    .forEach(each ->
+                            console.err().println("warning: " + OneLine.of(each.problem() + " " + each.action())));
         }
         return all.stream().allMatch(EndpointStatus::isReady) ? ExitCode.OK : ExitCode.UNAVAILABLE;
     }
@@ -161,9 +174,10 @@ public final class StatusCommand extends ClientCommand {
         return table;
     }
 
-    private static ArrayNode array(List<EndpointStatus> all) {
+    private static ArrayNode array(List<EndpointStatus> all, String cluster, PlacementReport placements) {
         ArrayNode array = OutputJson.object().arrayNode();
-        all.forEach(status -> array.add(status.toJson()));
+        all.forEach(status -> array.add(
+                status.toJson(status.cluster().clusterId().equals(cluster) ? placements : PlacementReport.NONE)));
         return array;
     }
 
@@ -227,11 +241,15 @@ public final class StatusCommand extends ClientCommand {
                     .toArray(String[]::new);
         }
 
-        ObjectNode toJson() {
+        ObjectNode toJson(PlacementReport placements) {
             ObjectNode json = OutputJson.object();
             json.put("endpoint", endpoint.toString());
             if (error.isEmpty()) {
                 json.set("cluster", info.json());
+                placements.addTo(json, cluster().memberId());
+                placements
+                        .warnings()
+                        .forEach(each -> json.withArrayProperty("warnings").add(Wire.tree(Wire.write(each))));
             } else {
                 json.put("error", error);
             }

@@ -84,6 +84,21 @@ public final class NodeCommand implements Callable<Integer> {
     @Option(names = "--name", paramLabel = "NAME", description = "The name of this node (default: n and its number).")
     private @Nullable String name;
 
+    @Option(names = "--member-zone", paramLabel = "ZONE", description = "The zone in which this node runs.")
+    private @Nullable String zone;
+
+    @Option(
+            names = "--member-host",
+            paramLabel = "HOST",
+            description = "The machine on which it runs (default: the host of its peer address).")
+    private @Nullable String host;
+
+    @Option(
+            names = "--leader-priority",
+            paramLabel = "N",
+            description = "0 (default) to 1000. The healthy voter with the highest priority leads.")
+    private @Nullable Integer leaderPriority;
+
     @Option(names = "--join", description = "Never form a new cluster: wait to be added to an existing one.")
     private boolean join;
 
@@ -161,6 +176,9 @@ public final class NodeCommand implements Callable<Integer> {
         set("addr", addr);
         set("peers", peers);
         set("name", name);
+        set("member-zone", zone);
+        set("member-host", host);
+        set("leader-priority", leaderPriority);
         set("cluster.mode", join ? "join" : null);
         set("cluster.seeds", seeds);
         set("data", data);

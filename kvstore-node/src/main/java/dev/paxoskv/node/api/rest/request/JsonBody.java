@@ -22,7 +22,7 @@ import java.util.Map;
 /**
  * Reads the body of a resource into its record. It checks the fields before it binds them, so that errors name a field
  * and no class. A component is a {@code long}, a {@code boolean} or a {@code String}. A missing string is empty, or null if
- * the component is nullable.
+ * the component is nullable. A {@code Long} is optional.
  */
 @Provider
 @Consumes(MediaType.APPLICATION_JSON)
@@ -59,7 +59,7 @@ public final class JsonBody implements MessageBodyReader<Record> {
         ObjectNode checked = JsonNodeFactory.instance.objectNode();
         fields.forEach(field -> {
             String name = field.name();
-            if (field.type() == long.class) {
+            if (field.type() == long.class || (field.type() == Long.class && json.has(name))) {
                 checked.put(name, json.number(name));
             } else if (field.type() == boolean.class) {
                 checked.put(name, json.flag(name));

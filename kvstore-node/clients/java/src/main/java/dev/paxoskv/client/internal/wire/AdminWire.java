@@ -34,7 +34,15 @@ public final class AdminWire {
             String grpcAddress,
             @JsonUnwrapped MemberList configuration,
             int featureLevel,
-            String version) {}
+            String version,
+            @Nullable Placed placement) {}
+
+    /** A missing field keeps its value. With an id, only that member accepts the request. */
+    public record Place(
+            @Nullable String memberId,
+            @Nullable String zone,
+            @Nullable String host,
+            @Nullable Long leaderPriority) {}
 
     @Texts
     public record Bootstrap(String clusterId, String memberId) {}

@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param archiver null unless an archiver has read its log
  * @param election the last one that it has seen, with the reason from its own view
  * @param security null from an older version
+ * @param placement null from an older version
  */
 public record MemberStatus(
         String role,
@@ -34,6 +35,7 @@ public record MemberStatus(
         @Nullable Archiver archiver,
         @Nullable Election election,
         @Nullable Security security,
+        @Nullable Placed placement,
         Counters counters) {
 
     public record Space(

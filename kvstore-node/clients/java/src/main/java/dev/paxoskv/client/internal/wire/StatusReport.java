@@ -32,6 +32,7 @@ public record StatusReport(
             String grpcAddress,
             boolean reachable,
             @Nullable String error,
+            @Nullable Placed placement,
             @Nullable Own status) {}
 
     public record Own(@JsonUnwrapped MemberStatus report, long lag) {}

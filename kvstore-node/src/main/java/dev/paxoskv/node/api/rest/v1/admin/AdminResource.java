@@ -2,6 +2,7 @@ package dev.paxoskv.node.api.rest.v1.admin;
 
 import static dev.paxoskv.node.api.rest.request.Exchange.context;
 
+import dev.paxoskv.client.internal.wire.AdminWire;
 import dev.paxoskv.client.internal.wire.AdminWire.Bootstrap;
 import dev.paxoskv.client.internal.wire.AdminWire.Compacted;
 import dev.paxoskv.client.internal.wire.AdminWire.Compaction;
@@ -9,6 +10,7 @@ import dev.paxoskv.client.internal.wire.AdminWire.Formed;
 import dev.paxoskv.client.internal.wire.AdminWire.Hash;
 import dev.paxoskv.client.internal.wire.AdminWire.Scrub;
 import dev.paxoskv.client.internal.wire.AdminWire.Status;
+import dev.paxoskv.client.internal.wire.Placed;
 import dev.paxoskv.node.api.rest.request.Exchange;
 import dev.paxoskv.node.api.rest.request.Measured;
 import dev.paxoskv.node.api.rest.request.Parameters;
@@ -27,6 +29,7 @@ import io.vertx.ext.web.RoutingContext;
 import jakarta.inject.Singleton;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.GET;
+import jakarta.ws.rs.PATCH;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.Produces;
@@ -78,7 +81,8 @@ public class AdminResource {
                 identity.grpcAddress(),
                 ClusterJson.members(view),
                 view.featureLevel(),
-                version);
+                version,
+                services.overview().placements().own());
     }
 
     /** Returns this node's role in the newest configuration that it knows, unless it has learned of its removal. */
@@ -108,6 +112,17 @@ public class AdminResource {
             case NodeAdmin.Bootstrap.Rejected(String text) ->
                 throw new ProblemException(Problem.bootstrapRejected(text));
         };
+    }
+
+    /** Changes the zone, the host or the leader priority of this node, until it restarts. */
+    @PATCH
+    @Path("/placement")
+    @Consumes(MediaType.APPLICATION_JSON)
+    public Placed place(RoutingContext http, AdminWire.Place body) {
+        String id = body.memberId();
+        return services.overview()
+                .placements()
+                .place(context(http), () -> id == null ? MemberId.NONE : Parameters.memberId("member_id", id), body);
     }
 
     /** Starts to read all stored data of this node, to find damage. */

@@ -76,6 +76,7 @@ public class StatusResource {
                 member.grpcAddress(),
                 reported.reachable(),
                 reported.error(),
+                all.placements().get(member.id()),
                 status == null ? null : new StatusReport.Own(status, all.lag(status)));
     }
 }
