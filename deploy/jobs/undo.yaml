@@ -1,4 +1,5 @@
-# A pod in which you read the archive of a cluster and undo a mistake, with the memory for a replay:
+# A pod in which you read the archive of a cluster and undo a mistake, with the memory for a replay.
+# While the cluster has spec.archive, deploy/undo does this in one command.
 #
 #   kubectl exec -it job/orders-undo -- paxoskv archive log /backups --from -1h
 #

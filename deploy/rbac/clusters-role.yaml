@@ -71,6 +71,10 @@ rules:
   # Jobs write backups, restore them, and recover the volume of a surviving member after quorum loss.
   - apiGroups: [batch]
     resources: [jobs]
+    verbs: [get, list, create, patch, delete]
+  # Only used to verify archives.
+  - apiGroups: [batch]
+    resources: [cronjobs]
     verbs: [get, create, patch, delete]
   - apiGroups: [""]
     resources: [events]

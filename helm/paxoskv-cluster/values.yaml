@@ -39,9 +39,12 @@ spec:
   #   - {name: batch, prefixes: [jobs/], weight: 1, maxBytesPerSecond: 10Mi}
   # networkPolicy:
   #   clients: {matchLabels: {app: shop}}
+  #   egress: {rules: [{ports: [{port: 443}]}]}    # DNS and the members, and these destinations
+  # commonMetadata: {labels: {team: shop}} # of all pods, jobs, claims and other objects
   # archive:                               # archives each write
   #   destination: {s3: {bucket: backups, region: eu-central-1, credentialsSecret: s3}, directory: archive}
   #   retention: 7d
+  #   verification: {schedule: "0 3 * * 0"}
   # bootstrap:                             # a new cluster starts from a time in an archive
   #   archive: {source: {claimName: archive}, time: "2026-01-31T10:41:00Z"}
 

@@ -101,6 +101,9 @@ networkPolicy:
   enabled: true
   # The allowed clients of this port, as in "from" of a NetworkPolicy. The default is all pods.
   from: []
+  # Rules as in "egress" of a NetworkPolicy; [{}] allows all. The operator needs DNS, the API server, and the ports 4000 and
+  # 9090 of the pods of clusters.
+  egress: []
 
 # The ServiceMonitor and the alerts need the resource definitions of the Prometheus operator.
 serviceMonitor:

@@ -10,7 +10,13 @@ spec:
   podSelector:
     matchLabels:
       {{- include "paxoskv-operator.selector" . | nindent 6 }}
+  {{- with .Values.networkPolicy.egress }}
+  policyTypes: [Ingress, Egress]
+  egress:
+    {{- toYaml . | nindent 4 }}
+  {{- else }}
   policyTypes: [Ingress]
+  {{- end }}
   ingress:
     - ports:
         - protocol: TCP

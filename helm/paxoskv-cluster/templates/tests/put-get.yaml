@@ -2,6 +2,7 @@
 {{- $key := printf "helm-test/%s/%s" .Release.Namespace .Release.Name }}
 {{- $clients := (default dict (default dict .Values.spec.networkPolicy).clients).matchLabels }}
 {{- $template := default dict .Values.spec.podTemplate }}
+{{- $common := default dict .Values.spec.commonMetadata }}
 {{- $tls := ne (include "paxoskv-cluster.tls" .) "" }}
 apiVersion: v1
 kind: Pod
@@ -9,10 +10,13 @@ metadata:
   name: {{ include "paxoskv-cluster.name" . }}-test
   namespace: {{ .Release.Namespace }}
   labels:
-    {{- mergeOverwrite (dict "app.kubernetes.io/name" "paxoskv-cluster-test" "app.kubernetes.io/instance" .Release.Name) (deepCopy (default dict $clients)) (deepCopy .Values.tests.labels) | toYaml | nindent 4 }}
+    {{- mergeOverwrite (dict "app.kubernetes.io/name" "paxoskv-cluster-test" "app.kubernetes.io/instance" .Release.Name) (deepCopy (default dict $common.labels)) (deepCopy (default dict $clients)) (deepCopy .Values.tests.labels) | toYaml | nindent 4 }}
   annotations:
     helm.sh/hook: test
     helm.sh/hook-delete-policy: before-hook-creation,hook-succeeded
+    {{- with $common.annotations }}
+    {{- toYaml . | nindent 4 }}
+    {{- end }}
 spec:
   # The cluster may not be ready yet.
   restartPolicy: OnFailure
@@ -29,9 +33,13 @@ spec:
     - name: {{ . }}
     {{- end }}
   {{- end }}
-  {{- with $template.tolerations }}
-  tolerations:
-    {{- toYaml . | nindent 4 }}
+  {{- with pick $template "tolerations" "nodeSelector" "priorityClassName" }}
+  {{- toYaml . | nindent 2 }}
+  {{- end }}
+  {{- with (default dict $template.affinity).nodeAffinity }}
+  affinity:
+    nodeAffinity:
+      {{- toYaml . | nindent 6 }}
   {{- end }}
   initContainers:
     {{- include "paxoskv-cluster.command" (dict "root" . "tls" $tls "name" "put" "args" (list "put" $key "written by helm test")) | nindent 4 }}

@@ -13,6 +13,7 @@ import dev.paxoskv.operator.dependent.Archiver;
 import dev.paxoskv.operator.dependent.MemberSet;
 import dev.paxoskv.operator.dependent.Monitor;
 import dev.paxoskv.operator.dependent.ObjectKeeper;
+import dev.paxoskv.operator.dependent.Verifier;
 import dev.paxoskv.operator.metrics.OperatorMetrics;
 import dev.paxoskv.operator.observe.Observer;
 import dev.paxoskv.operator.status.Events;
@@ -107,7 +108,7 @@ public final class OperatorUnderTest implements AutoCloseable {
                         new Monitor(client),
                         new UserKeeper(client, nodes),
                         new ClassKeeper(nodes),
-                        new ArchiveKeeper(new Archiver(client, applier), nodes, clock),
+                        new ArchiveKeeper(new Archiver(client, applier), new Verifier(client, applier), nodes, clock),
                         metrics,
                         clock),
                 overrider -> overrider.settingNamespaces(namespaces));

@@ -2,6 +2,7 @@ package dev.paxoskv.operator.act;
 
 import dev.paxoskv.operator.Names;
 import dev.paxoskv.operator.api.v1alpha1.PaxosKVCluster;
+import dev.paxoskv.operator.dependent.CommonMetadata;
 import dev.paxoskv.operator.dependent.ForeignObjectException;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
@@ -44,6 +45,7 @@ final class FormingRecord {
                 .withData(more)
                 .addToData("clusterId", clusterId)
                 .build();
+        CommonMetadata.of(cluster).applyTo(record.getMetadata());
         var _ = client.configMaps().inNamespace(namespace).resource(record).create();
         return Outcome.done(clusterId);
     }

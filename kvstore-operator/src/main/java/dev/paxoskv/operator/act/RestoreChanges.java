@@ -98,7 +98,7 @@ final class RestoreChanges {
                 CommandJob.KEPT_SECONDS,
                 true);
         Job object = job.build();
-        object.getMetadata().setAnnotations(Map.of(Names.RESTORED, change.clusterId()));
+        object.getMetadata().getAnnotations().put(Names.RESTORED, change.clusterId());
         client.batch().v1().jobs().inNamespace(namespace).resource(object).create();
         return Outcome.done();
     }

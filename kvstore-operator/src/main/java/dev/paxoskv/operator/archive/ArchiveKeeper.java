@@ -1,7 +1,5 @@
 package dev.paxoskv.operator.archive;
 
-import dev.paxoskv.client.internal.wire.ArchiverStatus;
-import dev.paxoskv.operator.Names;
 import dev.paxoskv.operator.Rejection;
 import dev.paxoskv.operator.admin.ClusterTrust;
 import dev.paxoskv.operator.admin.NodeAdmin;
@@ -12,19 +10,18 @@ import dev.paxoskv.operator.api.v1alpha1.PaxosKVClusterStatus;
 import dev.paxoskv.operator.archive.ArchiveState.Reason;
 import dev.paxoskv.operator.dependent.Archiver;
 import dev.paxoskv.operator.dependent.ForeignObjectException;
+import dev.paxoskv.operator.dependent.Verifier;
 import dev.paxoskv.operator.job.PodDefaults;
-import dev.paxoskv.operator.observe.PodTrouble;
+import dev.paxoskv.operator.job.PodImage;
 import dev.paxoskv.operator.plan.ClusterObservation;
 import dev.paxoskv.operator.plan.TlsStage;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
-import io.fabric8.kubernetes.api.model.apps.DeploymentCondition;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
 import java.time.Clock;
-import java.time.Instant;
-import java.util.Comparator;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -40,14 +37,14 @@ import org.jspecify.annotations.Nullable;
 public final class ArchiveKeeper {
 
     private final Archiver archiver;
-    private final NodeAdmin admin;
-    private final Clock clock;
+    private final Verifier verifier;
+    private final ArchiverObserver observer;
 
     @Inject
-    public ArchiveKeeper(Archiver archiver, NodeAdmin admin, Clock clock) {
+    public ArchiveKeeper(Archiver archiver, Verifier verifier, NodeAdmin admin, Clock clock) {
         this.archiver = archiver;
-        this.admin = admin;
-        this.clock = clock;
+        this.verifier = verifier;
+        this.observer = new ArchiverObserver(admin, clock);
     }
 
     /**
@@ -69,6 +66,7 @@ public final class ArchiveKeeper {
         try {
             if (applies && spec == null) {
                 archiver.delete(cluster);
+                verifier.delete(cluster);
                 return Optional.empty();
             }
             if (clusterId == null) {
@@ -79,9 +77,17 @@ public final class ArchiveKeeper {
                 boolean stopped = seen.intent().hibernate() && seen.pods().isEmpty();
                 archiver.apply(cluster, spec, defaults, certificates(seen, trust), stopped);
             }
-            return Optional.of(archiver.find(cluster)
-                    .map(deployment -> observe(cluster, deployment, clusterId, old.archive()))
-                    .orElseGet(ArchiveKeeper::notCreated));
+            Deployment deployment = archiver.find(cluster).orElse(null);
+            if (deployment == null) {
+                return Optional.of(notCreated());
+            }
+            List<Pod> pods = archiver.pods(cluster);
+            ArchiveState state = observer.observe(deployment, pods, clusterId, old.archive());
+            return Optional.of(
+                    spec == null
+                            ? state
+                            : state.with(verify(
+                                    cluster, target(spec, clusterId, deployment, pods, state), defaults, applies)));
         } catch (KubernetesClientException | ForeignObjectException e) {
             return Optional.of(new ArchiveState(Reason.ArchiverRejected, Rejection.text(e), old.archive()));
         }
@@ -111,60 +117,31 @@ public final class ArchiveKeeper {
         return trust == null ? "" : trust.certificates();
     }
 
-    private ArchiveState observe(
-            PaxosKVCluster cluster, Deployment deployment, String clusterId, @Nullable ArchiveStatus before) {
-        String location = Archiver.location(deployment.getSpec().getTemplate().getMetadata());
-        ArchiveStatus known = before != null && before.location().equals(location) ? before : null;
-        if (Objects.equals(deployment.getSpec().getReplicas(), 0)) {
-            return new ArchiveState(Reason.Hibernating, "the archiver is stopped with the members", known);
+    /** The schedule waits for the first restorable point, because the verification of an empty archive fails. */
+    private static Verifier.Target target(
+            ArchiveSpec spec, String clusterId, Deployment deployment, List<Pod> pods, ArchiveState state) {
+        ArchiveStatus window = state.window();
+        return new Verifier.Target(
+                spec,
+                clusterId,
+                PodImage.of(deployment.getSpec().getTemplate()),
+                pods.stream()
+                        .anyMatch(pod ->
+                                ArchiverObserver.isAlive(pod) && pod.getSpec().getNodeName() != null),
+                window != null && window.clusterId().equals(clusterId) && state.reason() != Reason.Hibernating);
+    }
+
+    private @Nullable Verification verify(
+            PaxosKVCluster cluster, Verifier.Target target, PodDefaults defaults, boolean applies) {
+        try {
+            if (applies) {
+                verifier.apply(cluster, target, defaults);
+            }
+            return target.verification().schedule() == null
+                    ? null
+                    : Verification.of(verifier.jobs(cluster, target), verifier::progress);
+        } catch (KubernetesClientException | ForeignObjectException e) {
+            return new Verification(Verification.Reason.VerificationRejected, Rejection.text(e));
         }
-        Pod pod = archiver.pods(cluster).stream()
-                .filter(any -> any.getMetadata().getDeletionTimestamp() == null)
-                .filter(any -> Archiver.location(any.getMetadata()).equals(location))
-                .max(Comparator.comparing(ArchiveKeeper::created))
-                .orElse(null);
-        if (pod == null) {
-            return failure(deployment)
-                    .map(text -> new ArchiveState(Reason.ArchiverDown, "the archiver has no pod: " + text, known))
-                    .orElseGet(() -> new ArchiveState(Reason.ArchiverStarting, "waiting for the pod", known));
-        }
-        return ask(pod).map(report -> ArchiveState.of(report, location, clusterId, known, clock.instant()))
-                .orElseGet(() -> silent(pod, known));
-    }
-
-    private Optional<ArchiverStatus> ask(Pod pod) {
-        String address = pod.getStatus() == null ? null : pod.getStatus().getPodIP();
-        return address == null || address.isEmpty() ? Optional.empty() : admin.archiver(address);
-    }
-
-    /** Why Kubernetes creates no pod, for example because of a quota or a missing service account. */
-    private static Optional<String> failure(Deployment deployment) {
-        return deployment.getStatus() == null
-                ? Optional.empty()
-                : deployment.getStatus().getConditions().stream()
-                        .filter(condition -> "ReplicaFailure".equals(condition.getType())
-                                || ("Progressing".equals(condition.getType()) && "False".equals(condition.getStatus())))
-                        .map(DeploymentCondition::getMessage)
-                        .filter(Objects::nonNull)
-                        .findFirst();
-    }
-
-    private ArchiveState silent(Pod pod, @Nullable ArchiveStatus known) {
-        String name = "the pod " + pod.getMetadata().getName();
-        String trouble = PodTrouble.of(pod, false);
-        if (trouble != null) {
-            return new ArchiveState(Reason.ArchiverDown, name + " does not run: " + trouble, known);
-        }
-        return created(pod).plus(ArchiveState.TOLERATED).isAfter(clock.instant())
-                ? new ArchiveState(Reason.ArchiverStarting, name + " starts", known)
-                : new ArchiveState(
-                        Reason.ArchiverDown,
-                        name + " does not answer on port " + Names.ARCHIVER_PORT
-                                + ": check its events, and the network between the operator and it",
-                        known);
-    }
-
-    private static Instant created(Pod pod) {
-        return Instant.parse(pod.getMetadata().getCreationTimestamp());
     }
 }

@@ -12,9 +12,13 @@ import org.jspecify.annotations.Nullable;
  *
  * @param text the message of the condition; it names no current time, because each change of it writes the status
  * @param window the last known window; null if none is known
+ * @param verification null if none is scheduled
  */
 public record ArchiveState(
-        Reason reason, String text, @Nullable ArchiveStatus window) {
+        Reason reason,
+        String text,
+        @Nullable ArchiveStatus window,
+        @Nullable Verification verification) {
 
     /** The type of the condition. */
     public static final String CONDITION = "Archived";
@@ -23,6 +27,20 @@ public record ArchiveState(
     static final Duration TOLERATED = Duration.ofMinutes(2);
 
     private static final int LONGEST_ERROR = 500;
+
+    ArchiveState(Reason reason, String text, @Nullable ArchiveStatus window) {
+        this(reason, text, window, null);
+    }
+
+    ArchiveState with(@Nullable Verification result) {
+        return new ArchiveState(reason, text, window, result);
+    }
+
+    /** Adds a problem of the pods to what an archiver reports. */
+    ArchiveState despite(String problem) {
+        return new ArchiveState(
+                reason.isArchived() ? Reason.UpToDateWithErrors : reason, text + "; " + problem, window);
+    }
 
     /** The reasons of the condition. */
     public enum Reason {

@@ -7,6 +7,7 @@ import dev.paxoskv.operator.api.v1alpha1.PaxosKVCluster;
 import dev.paxoskv.operator.dependent.MemberPod;
 import dev.paxoskv.operator.job.CommandJob;
 import dev.paxoskv.operator.job.PodDefaults;
+import dev.paxoskv.operator.job.PodImage;
 import dev.paxoskv.operator.job.Runner;
 import io.fabric8.kubernetes.api.model.DeletionPropagation;
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
@@ -127,8 +128,18 @@ public final class BackupActor {
 
     /** The pod settings of the cluster. If the cluster is gone, these are the ones in the status of the backup. */
     Runner runner(PaxosKVBackup backup, BackupLook look) {
-        return look.cluster() != null
-                ? new MemberPod(look.cluster(), defaults).runner()
-                : NotedRunner.of(backup.getStatus(), defaults);
+        PaxosKVCluster cluster = look.cluster();
+        if (cluster == null) {
+            return NotedRunner.of(backup.getStatus(), defaults);
+        }
+        Runner wanted = new MemberPod(cluster, defaults).runner();
+        boolean noted = backup.getStatus() != null && backup.getStatus().image() != null;
+        if (noted && !backup.isMarkedForDeletion()) {
+            return wanted; // saves a request for each backup that only waits for its expiry
+        }
+        return PodImage.ofReadyMembers(client, cluster).stream()
+                .findFirst()
+                .map(wanted::with)
+                .orElse(wanted);
     }
 }

@@ -6,6 +6,7 @@ import dev.paxoskv.operator.api.v1alpha1.PaxosKVBackup;
 import dev.paxoskv.operator.dependent.SnapshotStore;
 import dev.paxoskv.operator.job.Access;
 import dev.paxoskv.operator.job.CommandJob;
+import dev.paxoskv.operator.job.CommandPod;
 import dev.paxoskv.operator.job.Runner;
 import io.fabric8.kubernetes.api.model.OwnerReference;
 import io.fabric8.kubernetes.api.model.OwnerReferenceBuilder;
@@ -83,7 +84,7 @@ public final class BackupJobs {
                 "save",
                 store.location(file()),
                 "--endpoints",
-                Names.endpoint(cluster, backup.getMetadata().getNamespace(), Names.HTTP_PORT, tls),
+                CommandPod.endpoint(cluster, tls),
                 "--timeout",
                 STALL_SECONDS,
                 "--parents",

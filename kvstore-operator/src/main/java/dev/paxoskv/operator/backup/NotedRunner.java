@@ -28,7 +28,9 @@ final class NotedRunner {
                         .toList()),
                 runner.nodeSelector().isEmpty() ? null : runner.nodeSelector(),
                 runner.nodes(),
-                orNull(runner.tolerations()));
+                orNull(runner.tolerations()),
+                runner.labels().isEmpty() ? null : runner.labels(),
+                runner.annotations().isEmpty() ? null : runner.annotations());
     }
 
     /** Replaces an empty list with null, because the API server omits empty lists too. */
@@ -47,7 +49,16 @@ final class NotedRunner {
         BackupPodsStatus pods = status == null ? null : status.pods();
         if (pods == null) {
             return new Runner(
-                    image, PullPolicy.IfNotPresent.name(), List.of(), security, Map.of(), null, List.of(), null);
+                    image,
+                    PullPolicy.IfNotPresent.name(),
+                    List.of(),
+                    security,
+                    Map.of(),
+                    null,
+                    List.of(),
+                    null,
+                    Map.of(),
+                    Map.of());
         }
         return new Runner(
                 image,
@@ -60,6 +71,8 @@ final class NotedRunner {
                 Objects.requireNonNullElse(pods.nodeSelector(), Map.of()),
                 pods.nodeAffinity(),
                 Objects.requireNonNullElse(pods.tolerations(), List.<Toleration>of()),
-                null);
+                null,
+                Objects.requireNonNullElse(pods.labels(), Map.of()),
+                Objects.requireNonNullElse(pods.annotations(), Map.of()));
     }
 }

@@ -6,9 +6,13 @@ import dev.paxoskv.operator.api.v1alpha1.PaxosKVCluster;
 import dev.paxoskv.operator.job.Access;
 import dev.paxoskv.operator.job.CommandPod;
 import dev.paxoskv.operator.job.PodDefaults;
+import dev.paxoskv.operator.job.PodImage;
+import dev.paxoskv.operator.job.PodRestrictions;
+import dev.paxoskv.operator.job.Runner;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.ContainerPortBuilder;
 import io.fabric8.kubernetes.api.model.DeletionPropagation;
+import io.fabric8.kubernetes.api.model.IntOrString;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
@@ -16,8 +20,12 @@ import io.fabric8.kubernetes.api.model.ProbeBuilder;
 import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.ResourceRequirements;
 import io.fabric8.kubernetes.api.model.ResourceRequirementsBuilder;
+import io.fabric8.kubernetes.api.model.Toleration;
+import io.fabric8.kubernetes.api.model.TolerationBuilder;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.api.model.apps.DeploymentBuilder;
+import io.fabric8.kubernetes.api.model.apps.DeploymentStrategy;
+import io.fabric8.kubernetes.api.model.apps.DeploymentStrategyBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
@@ -26,6 +34,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -43,10 +53,16 @@ public final class Archiver {
     private static final String COMPONENT = "archiver";
 
     /** Annotation of the pods: where they write. */
-    private static final String LOCATION = "paxoskv.dev/archive";
+    static final String LOCATION = "paxoskv.dev/archive";
 
     /** Annotation of the pods: a digest of their certificates. The archiver reads them once, so a renewal restarts it. */
     private static final String CERTIFICATES = "paxoskv.dev/certificates";
+
+    /** How long a new pod must run before the old one stops. One with a wrong option ends sooner. */
+    private static final int PROVEN_SECONDS = 30;
+
+    /** How long a pod stays on a lost node. In the default five minutes, the members may discard entries that it needs. */
+    private static final long LOST_NODE_SECONDS = 20;
 
     private final KubernetesClient client;
     private final Applier applier;
@@ -99,10 +115,45 @@ public final class Archiver {
             PodDefaults defaults,
             @Nullable String certificates,
             boolean stopped) {
+        Deployment old = find(cluster).orElse(null);
+        Runner wanted = new MemberPod(cluster, defaults).runner();
+        Runner runner = image(cluster, old).map(wanted::with).orElse(wanted);
         boolean _ = applier.apply(
-                cluster,
-                find(cluster).orElse(null),
-                render(cluster, template(cluster, spec, defaults, certificates), stopped));
+                cluster, old, render(cluster, template(cluster, spec, runner, certificates), strategy(spec), stopped));
+    }
+
+    /** The archiver keeps its image until all ready members run another one. So a wrong version never reaches it. */
+    private Optional<PodImage> image(PaxosKVCluster cluster, @Nullable Deployment old) {
+        List<PodImage> proven = PodImage.ofReadyMembers(client, cluster);
+        return Optional.ofNullable(old)
+                .map(deployment -> PodImage.of(deployment.getSpec().getTemplate()))
+                .filter(current -> proven.isEmpty() || proven.contains(current))
+                .or(() -> proven.stream().findFirst());
+    }
+
+    /** With a volume that only one Kubernetes node can mount, a second pod might wait forever. */
+    private static DeploymentStrategy strategy(ArchiveSpec spec) {
+        return spec.destination().s3() == null
+                ? new DeploymentStrategyBuilder().withType("Recreate").build()
+                : new DeploymentStrategyBuilder()
+                        .withType("RollingUpdate")
+                        .withNewRollingUpdate()
+                        .withMaxSurge(new IntOrString(1))
+                        .withMaxUnavailable(new IntOrString(0))
+                        .endRollingUpdate()
+                        .build();
+    }
+
+    /** Kubernetes uses the first toleration that matches a taint, so those of the members come last. */
+    private static List<Toleration> tolerations(Runner runner) {
+        Stream<Toleration> brief = Stream.of("not-ready", "unreachable")
+                .map(state -> new TolerationBuilder()
+                        .withKey("node.kubernetes.io/" + state)
+                        .withOperator("Exists")
+                        .withEffect("NoExecute")
+                        .withTolerationSeconds(LOST_NODE_SECONDS)
+                        .build());
+        return Stream.concat(brief, runner.tolerations().stream()).toList();
     }
 
     /** Deletes the Deployment and its pods. The archive stays. */
@@ -113,7 +164,8 @@ public final class Archiver {
                         .delete());
     }
 
-    private static Deployment render(PaxosKVCluster cluster, PodTemplateSpec template, boolean stopped) {
+    private static Deployment render(
+            PaxosKVCluster cluster, PodTemplateSpec template, DeploymentStrategy strategy, boolean stopped) {
         String name = cluster.getMetadata().getName();
         Deployment deployment = new DeploymentBuilder()
                 .withNewMetadata()
@@ -121,10 +173,8 @@ public final class Archiver {
                 .withNewSpec()
                 .withReplicas(stopped ? 0 : 1)
                 .withRevisionHistoryLimit(1)
-                // A second pod might wait forever for a volume that only one Kubernetes node can mount.
-                .withNewStrategy()
-                .withType("Recreate")
-                .endStrategy()
+                .withStrategy(strategy)
+                .withMinReadySeconds(PROVEN_SECONDS)
                 .withNewSelector()
                 .withMatchLabels(selector(name))
                 .endSelector()
@@ -136,37 +186,38 @@ public final class Archiver {
     }
 
     private static PodTemplateSpec template(
-            PaxosKVCluster cluster, ArchiveSpec spec, PodDefaults defaults, @Nullable String certificates) {
+            PaxosKVCluster cluster, ArchiveSpec spec, Runner runner, @Nullable String certificates) {
         String name = cluster.getMetadata().getName();
         SnapshotStore store = SnapshotStore.of(spec.destination());
         boolean tls = certificates != null;
         PodTemplateSpec template = new CommandPod(
                         COMPONENT,
                         name,
-                        new MemberPod(cluster, defaults).runner(),
+                        runner,
                         Objects.requireNonNullElseGet(spec.resources(), Archiver::defaultResources),
                         command(cluster, spec, store, tls),
                         store.mounts(),
                         tls ? store.access().withLogin(Names.rootTls(name)) : store.access())
                 .template("Always");
-        String location = store.describe(spec.destination().directory());
-        template.getMetadata()
-                .setAnnotations(
-                        certificates == null
-                                ? Map.of(LOCATION, location)
-                                : Map.of(LOCATION, location, CERTIFICATES, Applier.digestOf(certificates)));
+        Map<String, String> annotations = new TreeMap<>(PodRestrictions.EVICTABLE);
+        annotations.putAll(runner.annotations());
+        annotations.put(LOCATION, store.describe(spec.destination().directory()));
+        if (certificates != null) {
+            annotations.put(CERTIFICATES, Applier.digestOf(certificates));
+        }
+        template.getMetadata().setAnnotations(annotations);
+        template.getSpec().setTolerations(tolerations(runner));
         addPort(template.getSpec().getContainers().getFirst());
         return template;
     }
 
     private static List<String> command(PaxosKVCluster cluster, ArchiveSpec spec, SnapshotStore store, boolean tls) {
-        ObjectMeta metadata = cluster.getMetadata();
         List<String> command = new ArrayList<>(List.of(
                 "archive",
                 "run",
                 store.location(spec.destination().directory()),
                 "--endpoints",
-                Names.endpoint(metadata.getName(), metadata.getNamespace(), Names.HTTP_PORT, tls),
+                CommandPod.endpoint(cluster.getMetadata().getName(), tls),
                 "--metrics-addr",
                 "0.0.0.0:" + Names.ARCHIVER_PORT));
         if (spec.retention() != null) {

@@ -35,7 +35,7 @@ final class ArchiverService extends OwnedObject<Service> {
                 .withNewSpec()
                 .withClusterIP("None")
                 .withSelector(Archiver.selector(cluster.getMetadata().getName()))
-                .withPorts(ClientService.port(Archiver.PORT, Names.ARCHIVER_PORT))
+                .withPorts(ClientService.port(Archiver.PORT, Names.ARCHIVER_PORT, "http"))
                 .endSpec()
                 .build();
     }

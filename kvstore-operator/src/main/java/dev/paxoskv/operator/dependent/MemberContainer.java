@@ -60,6 +60,7 @@ final class MemberContainer {
                 .withImage(image)
                 .withImagePullPolicy(pullPolicy)
                 .withArgs("node")
+                .withTerminationMessagePolicy("FallbackToLogsOnError")
                 .withPorts(port("peer", Names.PEER_PORT), port("http", Names.HTTP_PORT), port("grpc", Names.GRPC_PORT))
                 .withEnv(environment.variables())
                 .withResources(resources)

@@ -45,6 +45,7 @@ public final class MemberPod {
     private final String name;
     private final PaxosKVClusterSpec spec;
     private final PodTemplateSpec extra;
+    private final CommonMetadata common;
     private final String image;
     private final PodSecurityContext securityContext;
     private final MemberContainer container;
@@ -64,6 +65,7 @@ public final class MemberPod {
         this.name = cluster.getMetadata().getName();
         this.spec = cluster.getSpec();
         this.options = options;
+        this.common = CommonMetadata.of(cluster);
         this.extra = Objects.requireNonNullElse(spec.podTemplate(), PodTemplateSpec.NONE);
         this.image = image(spec, defaults.image());
         this.securityContext = extra.securityContext() == null
@@ -73,9 +75,12 @@ public final class MemberPod {
     }
 
     io.fabric8.kubernetes.api.model.PodTemplateSpec template() {
-        Map<String, String> labels = new HashMap<>(orEmpty(extra.labels()));
+        Map<String, String> labels = new HashMap<>(common.labels());
+        labels.putAll(orEmpty(extra.labels()));
         labels.putAll(Names.labels(name));
-        Map<String, String> annotations = new HashMap<>(orEmpty(extra.annotations()));
+        Map<String, String> annotations = new HashMap<>(PodRestrictions.EVICTABLE);
+        annotations.putAll(common.annotations());
+        annotations.putAll(orEmpty(extra.annotations()));
         if (spec.restartedAt() != null) {
             annotations.put("paxoskv.dev/restarted-at", spec.restartedAt());
         }
@@ -121,7 +126,9 @@ public final class MemberPod {
                 orEmpty(extra.nodeSelector()),
                 extra.affinity() == null ? null : extra.affinity().getNodeAffinity(),
                 orEmpty(extra.tolerations()),
-                extra.priorityClassName());
+                extra.priorityClassName(),
+                common.labels(),
+                common.annotations());
     }
 
     private static String image(PaxosKVClusterSpec spec, String defaultImage) {

@@ -32,11 +32,11 @@ import org.jspecify.annotations.Nullable;
 public final class MemberSet {
 
     /** Increase this when {@link MemberPod} renders the same spec differently. */
-    private static final String RENDERING = "5";
+    private static final String RENDERING = "6";
 
     /** The fields of the spec that the template depends on. In addition, {@link #podSpec} adds whether TLS is enabled. */
-    private static final List<String> POD_FIELDS =
-            List.of("version", "image", "restartedAt", "resources", "jvmOptions", "config", "podTemplate");
+    private static final List<String> POD_FIELDS = List.of(
+            "version", "image", "restartedAt", "resources", "jvmOptions", "config", "podTemplate", "commonMetadata");
 
     /**
      * A resource version that no StatefulSet has. With it, the API server only creates an object. If another operator has
@@ -128,7 +128,7 @@ public final class MemberSet {
         return annotations == null ? "" : annotations.getOrDefault(name, "");
     }
 
-    /** Keeps the size of an existing template, which is immutable. To change it, the planner recreates the StatefulSet. */
+    /** Keeps an existing template, which is immutable. To change its size, the planner recreates the StatefulSet. */
     private static PersistentVolumeClaim claim(PaxosKVCluster cluster, @Nullable StatefulSet old) {
         Quantity size = old == null
                 ? new Quantity(cluster.getSpec().storage().size())
@@ -139,7 +139,12 @@ public final class MemberSet {
                         .getResources()
                         .getRequests()
                         .get("storage"));
-        return claim(cluster, new ObjectMetaBuilder().withName("data").build(), size);
+        PersistentVolumeClaim claim =
+                claim(cluster, new ObjectMetaBuilder().withName("data").build(), size);
+        if (old != null) {
+            claim.setMetadata(old.getSpec().getVolumeClaimTemplates().getFirst().getMetadata());
+        }
+        return claim;
     }
 
     /** The volume claim of a pod, as the StatefulSet controller would create it. */
@@ -154,6 +159,7 @@ public final class MemberSet {
 
     private static PersistentVolumeClaim claim(PaxosKVCluster cluster, ObjectMeta metadata, Quantity size) {
         metadata.setLabels(Names.labels(cluster.getMetadata().getName()));
+        CommonMetadata.of(cluster).forClaims().applyTo(metadata);
         return new PersistentVolumeClaimBuilder()
                 .withMetadata(metadata)
                 .withNewSpec()

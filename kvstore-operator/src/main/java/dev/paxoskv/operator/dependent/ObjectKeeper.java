@@ -4,6 +4,7 @@ import dev.paxoskv.operator.Names;
 import dev.paxoskv.operator.Rejection;
 import dev.paxoskv.operator.api.v1alpha1.PaxosKVCluster;
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
@@ -24,6 +25,7 @@ public final class ObjectKeeper {
             new ClientService(),
             new DisruptionBudget(),
             new PeerPolicy(),
+            new EgressPolicy(),
             new ArchiverService(),
             new ArchiverPolicy());
 
@@ -53,10 +55,14 @@ public final class ObjectKeeper {
         if (authorities != null) {
             objects.add(new TrustedAuthorities(authorities));
         }
+        List<Runnable> steps = new ArrayList<>();
+        objects.forEach(object -> steps.add(() -> keep(object, cluster, context)));
+        context.getSecondaryResourcesAsStream(PersistentVolumeClaim.class)
+                .forEach(claim -> steps.add(() -> ClaimMetadata.keep(client, cluster, claim)));
         List<String> rejected = new ArrayList<>();
-        for (OwnedObject<?> object : objects) {
+        for (Runnable step : steps) {
             try {
-                keep(object, cluster, context);
+                step.run();
             } catch (KubernetesClientException | ForeignObjectException e) {
                 rejected.add(Rejection.text(e));
             }

@@ -7,7 +7,6 @@ import io.fabric8.kubernetes.api.model.GenericKubernetesResourceBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.dsl.Resource;
 import io.fabric8.kubernetes.client.dsl.base.ResourceDefinitionContext;
-import java.util.HashMap;
 import java.util.Map;
 
 /**
@@ -48,19 +47,15 @@ public final class OptionalKind {
 
     private GenericKubernetesResource desired(
             PaxosKVCluster cluster, String name, Map<String, String> moreLabels, Map<String, Object> spec) {
-        Map<String, String> labels = new HashMap<>(moreLabels);
-        labels.putAll(Names.labels(cluster.getMetadata().getName()));
         GenericKubernetesResource desired = new GenericKubernetesResourceBuilder()
                 .withApiVersion(type.getGroup() + "/" + type.getVersion())
                 .withKind(type.getKind())
                 .withNewMetadata()
-                .withName(name)
-                .withNamespace(cluster.getMetadata().getNamespace())
-                .withLabels(labels)
-                .withOwnerReferences(Names.owner(cluster))
+                .withLabels(moreLabels)
                 .endMetadata()
                 .build();
         desired.setAdditionalProperty("spec", spec);
+        OwnedObject.complete(desired, name, cluster);
         Applier.stamp(desired);
         return desired;
     }

@@ -39,7 +39,7 @@ abstract class OwnedObject<R extends HasMetadata> {
         return object;
     }
 
-    /** Sets the name, the labels and the owner. */
+    /** Sets the name, the labels, the common annotations and the owner. */
     static void complete(HasMetadata object, String name, PaxosKVCluster cluster) {
         ObjectMeta metadata = object.getMetadata();
         metadata.setName(name);
@@ -47,6 +47,7 @@ abstract class OwnedObject<R extends HasMetadata> {
         Map<String, String> labels = new HashMap<>(Objects.requireNonNullElse(metadata.getLabels(), Map.of()));
         labels.putAll(Names.labels(cluster.getMetadata().getName()));
         metadata.setLabels(labels);
+        CommonMetadata.of(cluster).applyTo(metadata);
         metadata.setOwnerReferences(List.of(Names.owner(cluster)));
     }
 }

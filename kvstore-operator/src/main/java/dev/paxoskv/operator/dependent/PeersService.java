@@ -30,10 +30,8 @@ final class PeersService extends OwnedObject<Service> {
                 .withClusterIP("None")
                 .withPublishNotReadyAddresses(true)
                 .withSelector(Names.selector(cluster.getMetadata().getName()))
-                .withPorts(
-                        ClientService.port("peer", Names.PEER_PORT),
-                        ClientService.port("http", Names.HTTP_PORT),
-                        ClientService.port("grpc", Names.GRPC_PORT))
+                .withPorts(ClientService.port("peer", Names.PEER_PORT, "tcp"))
+                .addAllToPorts(ClientService.ports(cluster))
                 .endSpec()
                 .build();
     }

@@ -64,6 +64,7 @@ public record CommandJob(
                 .withName(name)
                 .withNamespace(namespace)
                 .withLabels(template.getMetadata().getLabels())
+                .withAnnotations(runner.annotations())
                 .withOwnerReferences(owner)
                 .endMetadata()
                 .withNewSpec()

@@ -10,6 +10,7 @@ import io.fabric8.kubernetes.api.model.EmptyDirVolumeSource;
 import io.fabric8.kubernetes.api.model.EnvFromSource;
 import io.fabric8.kubernetes.api.model.EnvFromSourceBuilder;
 import io.fabric8.kubernetes.api.model.EnvVar;
+import io.fabric8.kubernetes.api.model.EnvVarBuilder;
 import io.fabric8.kubernetes.api.model.KeyToPath;
 import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.api.model.PodSpecBuilder;
@@ -61,10 +62,17 @@ public record CommandPod(
         return Map.of(CommandJob.CLIENT_OF, cluster, COMPONENT, component);
     }
 
+    /** The URL of the cluster in the arguments. A copy of the pod in another namespace must not reach the original. */
+    public static String endpoint(String cluster, boolean tls) {
+        return Names.endpoint(cluster, "$(POD_NAMESPACE)", Names.HTTP_PORT, tls);
+    }
+
     /** Renders the template, with a restart policy of Kubernetes. */
     public PodTemplateSpec template(String restartPolicy) {
         return new PodTemplateSpecBuilder()
                 .withNewMetadata()
+                .addToLabels(runner.labels())
+                .addToAnnotations(runner.annotations())
                 .addToLabels("app.kubernetes.io/name", "paxoskv")
                 .addToLabels("app.kubernetes.io/instance", cluster)
                 .addToLabels("app.kubernetes.io/managed-by", Names.MANAGER)
@@ -137,6 +145,12 @@ public record CommandPod(
         if (access.bucketCa() != null) {
             environment.add(new EnvVar("AWS_CA_BUNDLE", BUCKET_CA_PATH + "/" + CA_FILE, null));
         }
+        environment.add(new EnvVarBuilder()
+                .withName("POD_NAMESPACE")
+                .withNewValueFrom()
+                .withNewFieldRef("v1", "metadata.namespace")
+                .endValueFrom()
+                .build());
         return environment;
     }
 

@@ -4,6 +4,7 @@ import io.fabric8.kubernetes.api.model.PodSecurityContext;
 import io.fabric8.kubernetes.api.model.PodSecurityContextBuilder;
 import io.fabric8.kubernetes.api.model.SecurityContext;
 import io.fabric8.kubernetes.api.model.SecurityContextBuilder;
+import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -12,6 +13,13 @@ public final class PodRestrictions {
 
     /** The user and group that the image runs as. They own the volume. */
     private static final long USER = 10_001;
+
+    /**
+     * The annotation without which Cluster Autoscaler never removes the Kubernetes node of a pod with a temporary directory.
+     * Jobs do not have it: they end by themselves, and would lose their work.
+     */
+    public static final Map<String, String> EVICTABLE =
+            Map.of("cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes", "tmp");
 
     private PodRestrictions() {}
 

@@ -9,7 +9,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The settings that the pod of a job shares with the members: the image, and where it may run.
+ * The settings that the pod of a job shares with the members: the image, where it may run, and the common metadata.
  *
  * @param nodeSelector the labels that a Kubernetes node needs
  * @param nodes the Kubernetes nodes that the pod may run on; null for all
@@ -23,11 +23,30 @@ public record Runner(
         Map<String, String> nodeSelector,
         @Nullable NodeAffinity nodes,
         List<Toleration> tolerations,
-        @Nullable String priorityClassName) {
+        @Nullable String priorityClassName,
+        Map<String, String> labels,
+        Map<String, String> annotations) {
 
     public Runner {
         pullSecrets = List.copyOf(pullSecrets);
         nodeSelector = Map.copyOf(nodeSelector);
         tolerations = List.copyOf(tolerations);
+        labels = Map.copyOf(labels);
+        annotations = Map.copyOf(annotations);
+    }
+
+    /** The same settings with another image. */
+    public Runner with(PodImage other) {
+        return new Runner(
+                other.name(),
+                other.pullPolicy(),
+                other.pullSecrets(),
+                securityContext,
+                nodeSelector,
+                nodes,
+                tolerations,
+                priorityClassName,
+                labels,
+                annotations);
     }
 }

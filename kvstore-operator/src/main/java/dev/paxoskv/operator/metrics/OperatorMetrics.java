@@ -3,6 +3,7 @@ package dev.paxoskv.operator.metrics;
 import dev.paxoskv.operator.act.Outcome;
 import dev.paxoskv.operator.api.v1alpha1.ArchiveStatus;
 import dev.paxoskv.operator.archive.ArchiveState;
+import dev.paxoskv.operator.archive.Verification;
 import dev.paxoskv.operator.plan.Action;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -124,7 +125,14 @@ public final class OperatorMetrics implements Metrics {
 
     /** Reports the conditions of a cluster. */
     public void cluster(ResourceID cluster, List<Condition> conditions) {
-        conditions.forEach(condition -> set(
+        // The alert must not take an archive that awaits its first verification for a damaged one.
+        List<Condition> reported = conditions.stream()
+                .filter(condition -> !Verification.Reason.NotVerifiedYet.name().equals(condition.getReason()))
+                .toList();
+        if (reported.stream().noneMatch(condition -> condition.getType().equals(Verification.CONDITION))) {
+            remove(new Owner(CLUSTERS, cluster), Verification.CONDITION);
+        }
+        reported.forEach(condition -> set(
                 new Owner(CLUSTERS, cluster),
                 condition.getType(),
                 "True".equals(condition.getStatus()) ? 1 : 0,

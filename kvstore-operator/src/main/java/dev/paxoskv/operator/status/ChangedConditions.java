@@ -2,6 +2,7 @@ package dev.paxoskv.operator.status;
 
 import dev.paxoskv.operator.api.v1alpha1.PaxosKVClusterStatus;
 import dev.paxoskv.operator.archive.ArchiveState;
+import dev.paxoskv.operator.archive.Verification;
 import io.fabric8.kubernetes.api.model.Condition;
 import java.util.List;
 import java.util.Objects;
@@ -35,7 +36,7 @@ public final class ChangedConditions {
         }
         String reported = switch (condition.getType()) {
             case "Degraded" -> condition.getReason().equals("ActionRejected") ? "" : "True";
-            case "SpecAccepted", "Monitored", "UsersApplied", "ClassesApplied" -> "False";
+            case "SpecAccepted", "Monitored", "UsersApplied", "ClassesApplied", Verification.CONDITION -> "False";
             case "Ready" -> "True";
             default -> "";
         };

@@ -45,7 +45,7 @@ public final class ConditionList {
         Condition _ = set(type, "Unknown", reason, message);
     }
 
-    private Condition set(String type, String status, String reason, String message) {
+    Condition set(String type, String status, String reason, String message) {
         Condition old = conditions.stream()
                 .filter(condition -> condition.getType().equals(type))
                 .findFirst()

@@ -4,6 +4,7 @@ import dev.paxoskv.operator.Names;
 import dev.paxoskv.operator.act.Outcome;
 import dev.paxoskv.operator.api.v1alpha1.PaxosKVClusterStatus;
 import dev.paxoskv.operator.archive.ArchiveState;
+import dev.paxoskv.operator.archive.Verification;
 import dev.paxoskv.operator.dependent.Monitor;
 import dev.paxoskv.operator.observe.SpecReading.Rejection;
 import dev.paxoskv.operator.plan.Action;
@@ -53,7 +54,7 @@ public final class Conditions {
         return Stream.concat(
                         Stream.of(
                                 available(), ready(), progressing(), degraded(), encrypted(), paused(), specAccepted()),
-                        Stream.of(monitored(), usersApplied(), classesApplied(), archived())
+                        Stream.of(monitored(), usersApplied(), classesApplied(), archived(), archiveVerified())
                                 .flatMap(Optional::stream))
                 .toList();
     }
@@ -274,6 +275,13 @@ public final class Conditions {
                         state.reason().isArchived(),
                         state.reason().name(),
                         state.text()));
+    }
+
+    private Optional<Condition> archiveVerified() {
+        return Optional.ofNullable(found.archive())
+                .map(ArchiveState::verification)
+                .map(result -> conditions.set(
+                        Verification.CONDITION, result.status(), result.reason().name(), result.text()));
     }
 
     private String loginText(boolean listed) {

@@ -99,11 +99,14 @@ public final class CertificateKeeper {
         ClientChecks checks;
         boolean pending;
 
-        @Nullable Authority authority;
+        @Nullable
+        Authority authority;
 
-        @Nullable Rollover members;
+        @Nullable
+        Rollover members;
 
-        @Nullable ClientCertificate login;
+        @Nullable
+        ClientCertificate login;
 
         Progress(ClientChecks checks) {
             this.checks = checks;
@@ -180,7 +183,8 @@ public final class CertificateKeeper {
                 ClientFiles.trustsIssuer(spec, cluster.getStatus(), template),
                 spec.clientCaSecret(),
                 spec.clientCertAuth(),
-                spec.crlSecret());
+                spec.crlSecret(),
+                spec.clusterDomain());
     }
 
     /** A cluster that was created before TLS was the default stays without it, because its clients do not use it. */

@@ -29,13 +29,14 @@ final class Hosts {
         String name = cluster.getMetadata().getName();
         String namespace = cluster.getMetadata().getNamespace();
         String service = name + "." + namespace;
+        String domain = Objects.requireNonNullElse(tls.clusterDomain(), "cluster.local");
         List<String> hosts = new ArrayList<>(List.of(
                 "*." + Names.domain(name, namespace),
-                "*." + Names.domain(name, namespace) + ".cluster.local",
+                "*." + Names.domain(name, namespace) + "." + domain,
                 name,
                 service,
                 service + ".svc",
-                service + ".svc.cluster.local",
+                service + ".svc." + domain,
                 "localhost",
                 "127.0.0.1"));
         if (!shortNames) {

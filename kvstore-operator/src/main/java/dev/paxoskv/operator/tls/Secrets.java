@@ -5,6 +5,7 @@ import dev.paxoskv.operator.admin.ClientCertificate;
 import dev.paxoskv.operator.api.v1alpha1.PaxosKVCluster;
 import dev.paxoskv.operator.api.v1alpha1.TlsSpec;
 import dev.paxoskv.operator.api.v1alpha1.TlsSpec.Mode;
+import dev.paxoskv.operator.dependent.CommonMetadata;
 import dev.paxoskv.operator.dependent.ForeignObjectException;
 import dev.paxoskv.operator.dependent.OptionalKind;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
@@ -63,7 +64,8 @@ final class Secrets {
     }
 
     /** The current credentials of the members. Null if there are no usable ones. */
-    @Nullable Rollover held() {
+    @Nullable
+    Rollover held() {
         members = get(Names.nodeTls(name)).orElse(null);
         if (members == null) {
             return null;
@@ -124,7 +126,8 @@ final class Secrets {
     }
 
     /** The certificate with which the operator logs in. Null if there is no usable one. */
-    @Nullable ClientCertificate login() {
+    @Nullable
+    ClientCertificate login() {
         root = get(Names.rootTls(name)).orElse(null);
         Credentials stored = credentials(root);
         try {
@@ -150,7 +153,8 @@ final class Secrets {
     }
 
     /** The credentials in a Secret of this cluster. Null if there is no Secret, or if a key is missing. */
-    @Nullable Credentials credentials(@Nullable Secret secret) {
+    @Nullable
+    Credentials credentials(@Nullable Secret secret) {
         if (secret == null) {
             return null;
         }
@@ -188,7 +192,10 @@ final class Secrets {
     }
 
     private GenericKubernetesResource request(TlsSpec tls) throws UnusableException {
-        Map<String, Object> spec = CertificateRequest.spec(cluster, tls);
+        Map<String, Object> spec = new HashMap<>(CertificateRequest.spec(cluster, tls));
+        if (cluster.getSpec().commonMetadata() != null) {
+            spec.put("secretTemplate", cluster.getSpec().commonMetadata());
+        }
         try {
             return new OptionalKind(client, CERTIFICATE).apply(cluster, Names.requested(name), Map.of(), spec);
         } catch (KubernetesClientException e) {
@@ -237,6 +244,7 @@ final class Secrets {
                 .endMetadata()
                 .addToData(encoded)
                 .build();
+        CommonMetadata.of(cluster).applyTo(next.getMetadata());
         var _ = old == null
                 ? client.resource(next).create()
                 : client.resource(next).update();

@@ -9,8 +9,13 @@ import dev.paxoskv.operator.dependent.Monitor;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.PodBuilder;
 import io.fabric8.kubernetes.api.model.PodStatusBuilder;
+import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.Service;
+import io.fabric8.kubernetes.api.model.Toleration;
+import io.fabric8.kubernetes.api.model.batch.v1.CronJob;
+import io.fabric8.kubernetes.api.model.batch.v1.JobBuilder;
 import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicy;
 import java.time.Duration;
 import java.time.Instant;
@@ -104,6 +109,7 @@ class ArchiveScenarioTest {
                 "no archiver",
                 () -> world.condition("Archived").isEmpty() && service() == null && policy("demo-archiver") == null);
         assertThat(archiver.deployment()).isNull();
+        assertThat(cronJob()).isNull();
         assertThat(window()).isNull();
         assertThat(world.latestRestorable()).isEmpty();
         assertThat(archiver.created).isOne();
@@ -114,7 +120,7 @@ class ArchiveScenarioTest {
         Container container = pod.getSpec().getContainers().getFirst();
         assertThat(container.getArgs())
                 .startsWith("archive", "run", "s3://safe/demo")
-                .containsSequence("--endpoints", "https://demo." + world.namespace + ".svc:4000")
+                .containsSequence("--endpoints", "https://demo.$(POD_NAMESPACE).svc:4000")
                 .containsSequence("--retention", "30d", "--snapshot-interval", "1h")
                 .containsSequence("--cert", "/etc/paxoskv/tls/tls.crt");
         assertThat(container.getEnvFrom().getFirst().getSecretRef().getName()).isEqualTo("keys");
@@ -135,6 +141,142 @@ class ArchiveScenarioTest {
                         .getFirst()
                         .getPodSelector()
                         .getMatchLabels());
+    }
+
+    private CronJob cronJob() {
+        return world.client
+                .batch()
+                .v1()
+                .cronjobs()
+                .inNamespace(world.namespace)
+                .withName("demo-verify")
+                .get();
+    }
+
+    private String strategy() {
+        return Objects.requireNonNull(archiver.deployment())
+                .getSpec()
+                .getStrategy()
+                .getType();
+    }
+
+    private String image() {
+        return archiver.pod().getSpec().getContainers().getFirst().getImage();
+    }
+
+    @Test
+    void takesNewVersionAfterTheMembers() {
+        world.apply(ARCHIVED + "updateStrategy: {type: Manual}\n");
+        Instant _ = catchUp();
+        world.patch("{\"spec\":{\"version\":\"1.0.1\",\"archive\":{\"retention\":\"9d\"}}}");
+        archiver.until("the new retention", () -> arguments().contains("9d"));
+        assertThat(image()).endsWith(":1.0.0");
+        world.patch("{\"spec\":{\"updateStrategy\":null}}");
+        archiver.until("the new version", () -> image().endsWith(":1.0.1"));
+    }
+
+    @Test
+    void overlapsPodsOnlyForBucketAndReportsStuckSuccessor() {
+        world.apply(ONE + "archive: {destination: {s3: {bucket: safe}}}\n");
+        Instant _ = catchUp();
+        assertThat(strategy()).isEqualTo("RollingUpdate");
+        assertThat(archiver.pod().getSpec().getTolerations())
+                .extracting(Toleration::getTolerationSeconds)
+                .containsExactly(20L, 20L);
+
+        Instant first = Instant.parse(archiver.pod().getMetadata().getCreationTimestamp());
+        archiver.until("a later creation time", () -> Instant.now().isAfter(first.plusSeconds(1)));
+        Pod _ = world.client.resource(another("successor").build()).create();
+        world.clock.advance(Duration.ofMinutes(3));
+        until("True", "UpToDateWithErrors");
+        assertThat(message()).contains("its update is stuck: the pod successor");
+
+        world.patch("{\"spec\":{\"archive\":{\"destination\":{\"s3\":null,\"claimName\":\"archive\"}}}}");
+        archiver.until("one pod at a time", () -> strategy().equals("Recreate"));
+    }
+
+    private PodBuilder another(String name) {
+        return new PodBuilder()
+                .withNewMetadata()
+                .withName(name)
+                .withNamespace(world.namespace)
+                .withLabels(archiver.pod().getMetadata().getLabels())
+                .withAnnotations(archiver.pod().getMetadata().getAnnotations())
+                .endMetadata()
+                .withSpec(archiver.pod().getSpec());
+    }
+
+    @Test
+    void verifiesBesideArchiverAndNamesPodThatHoldsTheVolume() {
+        world.apply(ARCHIVED);
+        Instant _ = catchUp();
+        Pod lost = world.client
+                .resource(another("lost")
+                        .editMetadata()
+                        .withFinalizers("example.org/node")
+                        .endMetadata()
+                        .editSpec()
+                        .withNodeName("worker-2")
+                        .endSpec()
+                        .build())
+                .create();
+        archiver.until(
+                "an affinity",
+                () -> cronJob()
+                                .getSpec()
+                                .getJobTemplate()
+                                .getSpec()
+                                .getTemplate()
+                                .getSpec()
+                                .getAffinity()
+                        != null);
+        var _ = world.client.resource(lost).delete();
+        world.nodes.archiver = null;
+        world.clock.advance(Duration.ofMinutes(1));
+        archiver.until("the pod", () -> message().contains("the pod lost does not stop"));
+        assertThat(message()).contains("kubectl taint node worker-2");
+        assertThat(world.has("Archived", "False", "ArchiverDown")).isTrue();
+    }
+
+    @Test
+    void reportsLatestVerificationOfCurrentArchive() {
+        world.apply(
+                ARCHIVED.replace("claimName: archive", "s3: {bucket: safe}") + "resources: {limits: {memory: 3Gi}}\n");
+        Instant _ = catchUp();
+        assertThat(cronJob().getSpec().getSuspend()).isTrue();
+        assertThat(world.condition("ArchiveVerified")).isEmpty();
+
+        world.patch("{\"spec\":{\"archive\":{\"verification\":{\"schedule\":\"0 3 1 1 *\"}}}}");
+        archiver.until("the schedule", () -> world.has("ArchiveVerified", "Unknown", "NotVerifiedYet"));
+        assertThat(cronJob().getSpec().getSuspend()).isFalse();
+
+        world.jobs.failure = "the archive is damaged";
+        verify("run-1", "False", "VerificationFailed");
+        assertThat(world.condition("ArchiveVerified").orElseThrow().getMessage())
+                .contains("run-1", "is damaged");
+        world.jobs.failure = "";
+        verify("run-2", "True", "Verified");
+        Container container = world.jobs.pods.getLast().getContainers().getFirst();
+        assertThat(container.getArgs())
+                .containsExactly("archive", "verify", "s3://safe", "--from-cluster", clusterId());
+        assertThat(container.getResources().getLimits()).containsEntry("memory", new Quantity("6Gi"));
+
+        world.patch("{\"spec\":{\"archive\":{\"destination\":{\"directory\":\"other\"}}}}");
+        archiver.until("no result", () -> world.has("ArchiveVerified", "Unknown", "NotVerifiedYet"));
+    }
+
+    private void verify(String job, String status, String reason) {
+        var template = cronJob().getSpec().getJobTemplate();
+        world.client
+                .resource(new JobBuilder()
+                        .withNewMetadataLike(template.getMetadata())
+                        .withName(job)
+                        .withNamespace(world.namespace)
+                        .endMetadata()
+                        .withSpec(template.getSpec())
+                        .build())
+                .create();
+        archiver.until(reason, () -> world.has("ArchiveVerified", status, reason));
     }
 
     @Test
@@ -189,7 +331,7 @@ class ArchiveScenarioTest {
         world.apply(ARCHIVED + "tls: {mode: Disabled}\n");
         Instant _ = catchUp();
         assertThat(arguments())
-                .contains("http://demo." + world.namespace + ".svc:4000")
+                .contains("http://demo.$(POD_NAMESPACE).svc:4000")
                 .doesNotContain("--cert");
         world.patch("{\"spec\":{\"tls\":{\"mode\":\"SelfManaged\"}}}");
         archiver.until(

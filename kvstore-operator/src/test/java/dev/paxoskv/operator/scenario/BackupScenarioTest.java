@@ -135,7 +135,7 @@ class BackupScenarioTest {
                 .isEqualTo(600);
         assertThat(world.jobs.files("backups")).containsExactly("/backups/" + status().file());
         assertThat(world.jobs.commands.getFirst())
-                .contains("https://demo." + world.namespace + ".svc:4000", "--verify", "/dev/termination-log");
+                .contains("https://demo.$(POD_NAMESPACE).svc:4000", "--verify", "/dev/termination-log");
         delete();
         world.until("the deletion of the backup", () -> backup() == null);
         assertThat(world.jobs.files("backups")).as("the policy is Retain").hasSize(1);

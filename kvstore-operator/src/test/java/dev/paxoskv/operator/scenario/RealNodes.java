@@ -86,7 +86,8 @@ final class RealNodes implements NodeRuntime {
     final List<String> crashes = new ArrayList<>();
 
     /** The client that reads the Secrets and ConfigMaps that pods mount. */
-    @Nullable KubernetesClient kubernetes;
+    @Nullable
+    KubernetesClient kubernetes;
 
     private int addresses;
     private int disks;
@@ -134,7 +135,7 @@ final class RealNodes implements NodeRuntime {
         Map<String, Path> mounted = files(name, pod.getMetadata().getNamespace(), pod.getSpec());
         claims.forEach((volume, claim) -> mounted.put(RealProgram.mountPath(container, volume), disk(claim)));
         try {
-            archivers.put(host, RealProgram.start(container, name, mounted, serviceNames(name), log(pod)));
+            archivers.put(host, RealProgram.start(container, pod.getMetadata(), mounted, serviceNames(name), log(pod)));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -148,7 +149,7 @@ final class RealNodes implements NodeRuntime {
         mounted.put(RealProgram.mountPath(container, "data"), disk);
         return RealProgram.start(
                 container,
-                pod.getMetadata().getName(),
+                pod.getMetadata(),
                 mounted,
                 Map.of("PAXOSKV_LISTEN", host, "PAXOSKV_JAVA_OPTS", "-Djdk.net.hosts.file=" + hosts()),
                 log(pod));
@@ -382,7 +383,8 @@ final class RealNodes implements NodeRuntime {
         mounted.put(container.getTerminationMessagePath(), messageFile);
         claims.forEach((volume, claim) -> mounted.put(RealProgram.mountPath(container, volume), disk(claim)));
         try {
-            boolean succeeded = ended(name, RealProgram.start(container, name, mounted, serviceNames(name), log)) == 0;
+            boolean succeeded =
+                    ended(name, RealProgram.start(container, job.getMetadata(), mounted, serviceNames(name), log)) == 0;
             return Optional.of(new JobEnd(succeeded, message(messageFile, succeeded, log)));
         } catch (IOException e) {
             throw new UncheckedIOException(e);

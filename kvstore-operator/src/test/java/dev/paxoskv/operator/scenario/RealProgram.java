@@ -2,6 +2,7 @@ package dev.paxoskv.operator.scenario;
 
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.EnvVar;
+import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.VolumeMount;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -48,18 +49,18 @@ final class RealProgram {
     /**
      * Starts the program of a container.
      *
-     * @param pod the name of the pod, for references in the environment
+     * @param pod the metadata of the pod or its job, for references in the environment
      * @param mounted the directories and files that replace the mounts, by their paths in the container
      * @param more additional variables that replace the address and the DNS of a pod
      */
     static Process start(
-            Container container, String pod, Map<String, Path> mounted, Map<String, String> more, Path log) {
+            Container container, ObjectMeta pod, Map<String, Path> mounted, Map<String, String> more, Path log) {
         Map<String, String> environment = environment(container, pod);
         environment.replaceAll((_, value) -> toHostPath(value, mounted));
         environment.remove("PAXOSKV_READY_FILE"); // all processes of this machine would share it
         more.forEach((name, value) -> environment.merge(name, value, (given, added) -> given + " " + added));
         List<String> command = new ArrayList<>(List.of(launcher().toString()));
-        container.getArgs().forEach(argument -> command.add(toHostPath(argument, mounted)));
+        container.getArgs().forEach(argument -> command.add(toHostPath(expand(argument, environment), mounted)));
         ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
         builder.redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()));
         builder.environment().keySet().retainAll(Set.of("PATH", "HOME", "TMPDIR", "NATIVE_PAXOSKV"));
@@ -94,27 +95,30 @@ final class RealProgram {
     }
 
     /** The environment of a container. As in Kubernetes, variables can refer only to earlier ones. */
-    private static Map<String, String> environment(Container container, String pod) {
+    private static Map<String, String> environment(Container container, ObjectMeta pod) {
         Map<String, String> environment = new HashMap<>();
         for (EnvVar variable : container.getEnv()) {
             String value = variable.getValueFrom() == null
                     ? Objects.requireNonNullElse(variable.getValue(), "")
                     : field(variable, pod);
-            environment.put(
-                    variable.getName(),
-                    REFERENCE
-                            .matcher(value)
-                            .replaceAll(reference -> Matcher.quoteReplacement(
-                                    environment.getOrDefault(reference.group(1), reference.group()))));
+            environment.put(variable.getName(), expand(value, environment));
         }
         return environment;
     }
 
-    private static String field(EnvVar variable, String pod) {
+    private static String expand(String text, Map<String, String> environment) {
+        return REFERENCE
+                .matcher(text)
+                .replaceAll(reference ->
+                        Matcher.quoteReplacement(environment.getOrDefault(reference.group(1), reference.group())));
+    }
+
+    private static String field(EnvVar variable, ObjectMeta pod) {
         String path = variable.getValueFrom().getFieldRef().getFieldPath();
-        if (!path.equals("metadata.name")) {
-            throw new IllegalStateException("unsupported field: " + path);
-        }
-        return pod;
+        return switch (path) {
+            case "metadata.name" -> pod.getName();
+            case "metadata.namespace" -> pod.getNamespace();
+            default -> throw new IllegalArgumentException("unknown field " + path);
+        };
     }
 }

@@ -191,6 +191,7 @@ final class SimulatedJobs {
         return switch (String.join(" ", command.subList(0, 2))) {
             case "snapshot save" -> save(job, command.get(2));
             case "snapshot delete" -> delete(job, command.get(2));
+            case "archive verify" -> "";
             default -> throw new AssertionError("no such command: " + command);
         };
     }

@@ -3,6 +3,7 @@ package dev.paxoskv.operator.status;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.paxoskv.operator.archive.ArchiveState;
+import dev.paxoskv.operator.archive.Verification;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -69,6 +70,7 @@ class ReasonsAreDocumentedTest {
     private static Set<String> reasons() throws IOException {
         Set<String> reasons = new TreeSet<>(words(WORD, "status/Conditions.java"));
         reasons.addAll(words(WORD, "status/Sentences.java"));
+        Stream.of(Verification.Reason.values()).forEach(reason -> reasons.add(reason.name()));
         Stream.of(ArchiveState.Reason.values()).forEach(reason -> reasons.add(reason.name()));
         reasons.addAll(words(REJECTION, "observe/SpecReading.java"));
         reasons.addAll(words(REJECTION, "observe/VersionSkew.java"));

@@ -39,6 +39,18 @@ class CertificateRequestTest {
     }
 
     @Test
+    void usesTheDomainOfKubernetes() throws UnusableException {
+        assertThat(spec("clusterDomain: k8s.example\nrequest: {shortNames: false}"))
+                .containsEntry(
+                        "dnsNames",
+                        List.of(
+                                "*.demo-peers.shop.svc",
+                                "*.demo-peers.shop.svc.k8s.example",
+                                "demo.shop.svc",
+                                "demo.shop.svc.k8s.example"));
+    }
+
+    @Test
     void requestsShortNamesAndEllipticKeyByDefault() throws UnusableException {
         assertThat(spec(""))
                 .containsOnlyKeys("secretName", "dnsNames", "ipAddresses", "usages", "privateKey", "issuerRef")

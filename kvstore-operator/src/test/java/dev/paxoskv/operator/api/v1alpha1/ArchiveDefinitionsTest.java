@@ -65,6 +65,7 @@ class ArchiveDefinitionsTest {
         archive: {destination: {claimName: a}, retention: 0d}                         | retention: does not match
         archive: {destination: {claimName: a}, snapshotInterval: 59s}                 | must be from 1m to 9999d
         archive: {destination: {claimName: a}, retention: 99999d}                     | must be from 1m to 9999d
+        archive: {destination: {claimName: a}, verification: {schedule: daily}}       | schedule: does not match
         bootstrap: {archive: {}}                                                      | source: is required
         bootstrap: {archive: {source: {claimName: a}, time: '-5m'}}                   | time: does not match
         bootstrap: {archive: {source: {claimName: a}, time: '2026-01-31T10:41:00'}}   | time: does not match

@@ -1,0 +1,102 @@
+package dev.paxoskv.operator.trial;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.paxoskv.operator.manifests.Golden;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Tests {@code deploy/undo} with a stub of kubectl, for a cluster with TLS and an encrypted archive. */
+class UndoScriptTest {
+
+    private static final String KUBECTL = """
+        #!/bin/sh
+        echo "$*" >>calls
+        case $* in
+          *paxoskvcluster/*) echo shop true ;;
+          *"get cronjob/"*) echo archive verify s3://safe --from-cluster c1 --encryption-key-file /keys ;;
+          *"get job/"*) echo demo-undo- ;;
+          *"-f -"*) cat >/dev/null; echo demo-undo-x ;;
+          *"--timeout 1s") exit 1 ;;
+          *" interrupted") touch plan; exit 3 ;;
+          *" conflict") exit 4 ;;
+          *--resume*) rm plan ;;
+          *"sh -c"*) [ ! -e plan ] || echo /tmp/1.plan ;;
+        esac
+        """;
+
+    @TempDir
+    Path directory;
+
+    private Run undo(String arguments) throws IOException, InterruptedException {
+        Path calls = Files.writeString(directory.resolve("calls"), "");
+        assertThat(Files.writeString(directory.resolve("kubectl"), KUBECTL)
+                        .toFile()
+                        .setExecutable(true))
+                .isTrue();
+        ProcessBuilder builder = new ProcessBuilder(
+                "sh", "-c", "\"$0\" " + arguments, Golden.path("deploy/undo").toString());
+        builder.environment().put("PATH", directory + ":" + System.getenv("PATH"));
+        Process process =
+                builder.directory(directory.toFile()).redirectErrorStream(true).start();
+        String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        return new Run(process.waitFor(), output, Files.readAllLines(calls), "");
+    }
+
+    @Test
+    void readsArchiveWithoutTheRightsOfRoot() throws Exception {
+        Run run = undo("demo log --from -1h");
+        assertThat(run.exitCode()).isZero();
+        assertThat(run.callsWith(
+                        "paxoskv archive log s3://safe --from-cluster c1 --encryption-key-file /keys --from -1h"))
+                .hasSize(1);
+        assertThat(run.callsWith("root-tls")).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"demo verify, 0", "demo revert conflict, 4", "--wait 1s demo log, 1"})
+    void deletesJobAndKeepsExitCode(String arguments, int code) throws Exception {
+        Run run = undo(arguments);
+        assertThat(run.exitCode()).isEqualTo(code);
+        assertThat(run.calls().getLast()).contains("--namespace shop delete job/demo-undo-x");
+    }
+
+    @Test
+    void keepsPlanOfInterruptedRevert() throws Exception {
+        String resume = "-n shop --job demo-undo-x demo revert --resume /tmp/1.plan";
+        Run first = undo("demo revert interrupted");
+        assertThat(first.output()).contains(resume);
+        assertThat(first.callsWith("delete")).isEmpty();
+
+        Run second = undo(resume);
+        assertThat(second.callsWith("paxoskv revert"))
+                .singleElement()
+                .asString()
+                .contains("https://demo.shop.svc:4000")
+                .doesNotContain("--archive");
+        assertThat(second.callsWith("create")).isEmpty();
+        assertThat(second.callsWith("delete")).hasSize(1);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "demo",
+        "demo put",
+        "-n",
+        "--all demo log",
+        "--memory 8 demo log",
+        "demo revert --resume a",
+        "--job j other log"
+    })
+    void rejectsWrongUse(String arguments) throws Exception {
+        Run run = undo(arguments);
+        assertThat(run.exitCode()).isEqualTo(2);
+        assertThat(run.calls()).allMatch(call -> call.contains("get "));
+    }
+}
