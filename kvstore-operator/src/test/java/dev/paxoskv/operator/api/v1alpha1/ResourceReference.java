@@ -8,7 +8,7 @@ import io.fabric8.kubernetes.api.model.apiextensions.v1.JSONSchemaProps;
 import io.fabric8.kubernetes.api.model.apiextensions.v1.ValidationRule;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.LinkedHashSet;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -22,6 +22,16 @@ import org.jspecify.annotations.Nullable;
 final class ResourceReference {
 
     private final StringBuilder page = new StringBuilder();
+
+    /** Where each set of fields is listed. Later objects with the same fields refer to that place. */
+    private final Map<Fields, String> listed = new HashMap<>();
+
+    private record Fields(Map<String, JSONSchemaProps> schemas, Set<String> required) {
+        static Fields of(JSONSchemaProps object) {
+            return new Fields(
+                    object.getProperties(), object.getRequired() == null ? Set.of() : Set.copyOf(object.getRequired()));
+        }
+    }
 
     private ResourceReference() {}
 
@@ -64,42 +74,45 @@ final class ResourceReference {
                 + ".");
         line("");
         rules("", root);
-        fields("spec", root);
-        fields("status", root);
+        fields(names.getKind(), "spec", root);
+        fields(names.getKind(), "status", root);
     }
 
-    private void fields(String name, JSONSchemaProps root) {
+    private void fields(String kind, String name, JSONSchemaProps root) {
         JSONSchemaProps part = Objects.requireNonNull(root.getProperties().get(name), name);
         line("### " + name.substring(0, 1).toUpperCase(Locale.ROOT) + name.substring(1));
         line("");
         rules("", part);
         line("| field | type | default | meaning |");
         line("|---|---|---|---|");
-        rows("", part);
+        String table = kind + "." + name;
+        listed.putIfAbsent(Fields.of(part), table);
+        rows(table, "", part);
         line("");
     }
 
-    private void rows(String path, JSONSchemaProps schema) {
-        Set<String> required = schema.getRequired() == null ? Set.of() : new LinkedHashSet<>(schema.getRequired());
+    private void rows(String table, String path, JSONSchemaProps schema) {
+        Set<String> required = Fields.of(schema).required();
         new TreeMap<>(schema.getProperties())
                 .entrySet().stream()
                         .sorted(Comparator.comparing(
                                 (Map.Entry<String, JSONSchemaProps> field) -> !required.contains(field.getKey())))
                         .forEach(field ->
-                                row(path + field.getKey(), field.getValue(), required.contains(field.getKey())));
+                                row(table, path + field.getKey(), field.getValue(), required.contains(field.getKey())));
     }
 
-    private void row(String path, JSONSchemaProps field, boolean required) {
+    private void row(String table, String path, JSONSchemaProps field, boolean required) {
         String fallback = field.getDefault() == null
                 ? required ? "**required**" : ""
                 : "`" + field.getDefault().asText() + "`";
-        line("| `" + path + "` | " + type(field) + " | " + fallback + " | " + cell(meaning(field)) + " |");
-        if (isOurs(field)) {
-            rows(path + ".", field);
-        }
         JSONSchemaProps items = items(field);
-        if (items != null && isOurs(items)) {
-            rows(path + "[].", items);
+        JSONSchemaProps object = items == null ? field : items;
+        String objectPath = items == null ? path : path + "[]";
+        String earlier = isOurs(object) ? listed.putIfAbsent(Fields.of(object), table + "." + objectPath) : null;
+        String meaning = meaning(field) + (earlier == null ? "" : " It has the fields of `" + earlier + "`.");
+        line("| `" + path + "` | " + type(field) + " | " + fallback + " | " + cell(meaning) + " |");
+        if (isOurs(object) && earlier == null) {
+            rows(table, objectPath + ".", object);
         }
     }
 
