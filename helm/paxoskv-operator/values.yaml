@@ -44,6 +44,9 @@ rbac:
   nodes: true
   # Adds the resources to the roles view, edit and admin that Kubernetes has.
   aggregate: true
+  # With watchNamespaces: keeps the finalizers of backups from blocking the deletion of such a namespace.
+  # It lets the operator read and patch PaxosKVBackups in all namespaces.
+  releaseBackups: false
 
 serviceAccount:
   create: true

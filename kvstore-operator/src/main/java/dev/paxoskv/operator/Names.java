@@ -27,6 +27,9 @@ public final class Names {
     /** Annotation of a claim: the namespace in which its member runs. A copy of the claim keeps it. */
     public static final String NAMESPACE = "paxoskv.dev/namespace";
 
+    /** Annotation of a claim: the bytes that the operator last requested for it. */
+    public static final String REQUESTED = "paxoskv.dev/requested-bytes";
+
     /** Annotation of a claim: the UID of the last known pod of this member. */
     public static final String POD_UID = "paxoskv.dev/pod-uid";
 

@@ -3,6 +3,7 @@ package dev.paxoskv.operator;
 import dev.paxoskv.operator.api.v1alpha1.PaxosKVBackup;
 import dev.paxoskv.operator.backup.BackupAction;
 import dev.paxoskv.operator.backup.BackupReconciliation;
+import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.javaoperatorsdk.operator.api.reconciler.Cleaner;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
 import io.javaoperatorsdk.operator.api.reconciler.ControllerConfiguration;
@@ -44,6 +45,7 @@ public class PaxosKVBackupReconciler implements Reconciler<PaxosKVBackup>, Clean
         if (!report(backup, done, context)) {
             return control.rescheduleAfter(settings.afterChange());
         }
+        reconciliation.record(backup, done);
         return isEnded(done.action()) ? control : control.rescheduleAfter(settings.busyInterval());
     }
 
@@ -67,7 +69,15 @@ public class PaxosKVBackupReconciler implements Reconciler<PaxosKVBackup>, Clean
 
     @Override
     public DeleteControl cleanup(PaxosKVBackup backup, Context<PaxosKVBackup> context) {
-        BackupReconciliation.Done done = reconciliation.run(backup);
+        BackupReconciliation.Done done;
+        try {
+            done = reconciliation.run(backup);
+        } catch (KubernetesClientException e) {
+            if (reconciliation.abandons(backup, e)) {
+                return DeleteControl.defaultDelete();
+            }
+            throw e;
+        }
         if (done.action() instanceof BackupAction.Release) {
             reconciliation.publish(backup, done);
             return DeleteControl.defaultDelete();

@@ -96,7 +96,7 @@ public class PaxosKVClusterReconciler implements Reconciler<PaxosKVCluster> {
     /** The latest rejections of larger volumes. The operator retries later, so that other changes can continue. */
     private final Map<ResourceID, GrowthRejection> growthRejections = new ConcurrentHashMap<>();
 
-    private record GrowthRejection(Instant at, String text) {}
+    private record GrowthRejection(Instant at, String size, String text) {}
 
     @Inject
     PaxosKVClusterReconciler(
@@ -242,7 +242,11 @@ public class PaxosKVClusterReconciler implements Reconciler<PaxosKVCluster> {
     /** Why the storage recently rejected larger volumes. Null if the operator may try to grow them. */
     private @Nullable String growthRejection(PaxosKVCluster cluster) {
         GrowthRejection last = growthRejections.get(ResourceID.fromResource(cluster));
-        return last == null || last.at().plus(settings.growthRetry()).isBefore(clock.instant()) ? null : last.text();
+        return last == null
+                        || !last.size().equals(cluster.getSpec().storage().size())
+                        || last.at().plus(settings.growthRetry()).isBefore(clock.instant())
+                ? null
+                : last.text();
     }
 
     private static @Nullable String authorities(TlsState tls) {
@@ -275,7 +279,10 @@ public class PaxosKVClusterReconciler implements Reconciler<PaxosKVCluster> {
         events.publish(cluster, seen.observation(), action, outcome);
         ResourceID id = ResourceID.fromResource(cluster);
         if (action instanceof Action.GrowClaim && outcome.result() == Outcome.Result.REJECTED) {
-            growthRejections.put(id, new GrowthRejection(clock.instant(), outcome.text()));
+            growthRejections.put(
+                    id,
+                    new GrowthRejection(
+                            clock.instant(), cluster.getSpec().storage().size(), outcome.text()));
         } else if (action instanceof Action.GrowClaim) {
             growthRejections.remove(id);
         }

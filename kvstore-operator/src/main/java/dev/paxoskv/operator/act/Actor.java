@@ -81,7 +81,7 @@ public final class Actor {
                 case Action.TransferLeader change -> new MemberChanges(admin, cluster, seen).transfer(change);
                 case Action.RecreateSet change -> new ObjectChanges(client, cluster).orphan(change);
                 case Action.RecordBootstrap change -> new ObjectChanges(client, cluster).record(change, ids.next());
-                case Action.MarkClaim change -> new ObjectChanges(client, cluster).mark(change);
+                case Action.MarkClaim change -> new ObjectChanges(client, cluster).mark(change, seen);
                 case Action.RestartPod change -> new ObjectChanges(client, cluster).restart(change);
                 case Action.DeleteClaim change -> new ObjectChanges(client, cluster).delete(change);
                 case Action.GrowClaim change -> new ObjectChanges(client, cluster).grow(change);

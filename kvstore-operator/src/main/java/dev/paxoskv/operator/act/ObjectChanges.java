@@ -2,6 +2,8 @@ package dev.paxoskv.operator.act;
 
 import dev.paxoskv.operator.Names;
 import dev.paxoskv.operator.api.v1alpha1.PaxosKVCluster;
+import dev.paxoskv.operator.observe.ClaimMarks;
+import dev.paxoskv.operator.observe.Observed;
 import dev.paxoskv.operator.plan.Action;
 import io.fabric8.kubernetes.api.model.DeleteOptions;
 import io.fabric8.kubernetes.api.model.DeleteOptionsBuilder;
@@ -72,27 +74,17 @@ final class ObjectChanges {
                 client, cluster, Names.owner(cluster), clusterId, Map.of("memberId", change.memberId()));
     }
 
-    Outcome mark(Action.MarkClaim change) {
+    Outcome mark(Action.MarkClaim change, Observed seen) {
+        Map<String, String> marks = ClaimMarks.ofNode(cluster, seen.statuses().get(change.ordinal()));
+        marks.put(Names.MEMBER_ID, change.memberId());
+        marks.put(Names.POD_UID, change.podUid());
+        marks.put(Names.ARGO_SYNC_OPTIONS, "Prune=false,Delete=false");
         return patchClaim(
                 change.ordinal(),
                 change.uid(),
                 Map.of(
                         "metadata",
-                        Map.of(
-                                "resourceVersion",
-                                change.version(),
-                                "uid",
-                                change.uid(),
-                                "annotations",
-                                Map.of(
-                                        Names.MEMBER_ID,
-                                        change.memberId(),
-                                        Names.NAMESPACE,
-                                        namespace,
-                                        Names.POD_UID,
-                                        change.podUid(),
-                                        Names.ARGO_SYNC_OPTIONS,
-                                        "Prune=false,Delete=false"))));
+                        Map.of("resourceVersion", change.version(), "uid", change.uid(), "annotations", marks)));
     }
 
     private Outcome patchClaim(int ordinal, String uid, Map<String, Object> patch) {
@@ -114,8 +106,11 @@ final class ObjectChanges {
                 change.ordinal(),
                 change.uid(),
                 Map.of(
+                        "metadata", Map.of("annotations", Map.of(Names.REQUESTED, Long.toString(change.bytes()))),
                         "spec",
-                        Map.of("resources", Map.of("requests", Map.of("storage", Long.toString(change.bytes()))))));
+                                Map.of(
+                                        "resources",
+                                        Map.of("requests", Map.of("storage", Long.toString(change.bytes()))))));
     }
 
     Outcome setOwner(Action.SetClaimOwner change) {

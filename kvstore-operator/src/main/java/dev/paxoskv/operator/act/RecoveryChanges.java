@@ -71,8 +71,12 @@ final class RecoveryChanges {
                 List.of("recover", "--data-dir", MemberPod.DATA, "--dry-run", "--result-file", CommandJob.RESULT_FILE));
     }
 
-    /** Passes the id of the new cluster, so that a pod that runs again after a success changes nothing. */
+    /**
+     * Passes the id of the new cluster, so that a pod that runs again after a success changes nothing, and the addresses,
+     * because a copied volume has those of another namespace.
+     */
     Outcome convert(Action.RunRecovery change, PodDefaults defaults) {
+        String host = Names.host(name, change.survivor(), namespace);
         return create(
                 Names.recovery(name, change.newClusterId()),
                 change.survivor(),
@@ -82,6 +86,12 @@ final class RecoveryChanges {
                         "recover",
                         "--data-dir",
                         MemberPod.DATA,
+                        "--peer",
+                        host + ":" + Names.PEER_PORT,
+                        "--http",
+                        host + ":" + Names.HTTP_PORT,
+                        "--grpc",
+                        host + ":" + Names.GRPC_PORT,
                         "--acknowledge-data-loss",
                         change.oldClusterId(),
                         "--cluster-id",

@@ -8,6 +8,7 @@ import dev.paxoskv.operator.dependent.SnapshotStore;
 import dev.paxoskv.operator.job.CommandJob;
 import dev.paxoskv.operator.job.CommandJob.Mount;
 import dev.paxoskv.operator.job.PodDefaults;
+import dev.paxoskv.operator.observe.ClaimMarks;
 import dev.paxoskv.operator.plan.Action;
 import io.fabric8.kubernetes.api.model.DeletionPropagation;
 import io.fabric8.kubernetes.api.model.OwnerReference;
@@ -138,6 +139,8 @@ final class RestoreChanges {
         }
         List<OwnerReference> owners =
                 change.owned() ? List.of(owner.edit().withController(null).build()) : List.of();
+        Map<String, String> marks = ClaimMarks.ofCluster(cluster, change.clusterId());
+        marks.put(Names.RESTORED, change.clusterId());
         claim.patch(
                 PatchContext.of(PatchType.JSON_MERGE),
                 Serialization.asJson(Map.of(
@@ -148,7 +151,7 @@ final class RestoreChanges {
                                 "uid",
                                 change.uid(),
                                 "annotations",
-                                Map.of(Names.RESTORED, change.clusterId()),
+                                marks,
                                 "ownerReferences",
                                 owners))));
         client.batch()

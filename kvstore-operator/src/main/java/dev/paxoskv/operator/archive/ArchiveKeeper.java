@@ -69,6 +69,12 @@ public final class ArchiveKeeper {
                 verifier.delete(cluster);
                 return Optional.empty();
             }
+            if (seen.isCopy() && !seen.intent().paused()) {
+                // It has the cluster id of the original, and would write into its archive.
+                verifier.delete(cluster);
+                archiver.delete(cluster);
+                return Optional.of(notCreated());
+            }
             if (clusterId == null) {
                 return Optional.of(notCreated());
             }

@@ -17,6 +17,9 @@ public sealed interface BackupAction {
     /** Records that the file is complete. Its properties are null if the pod of the job is gone. */
     record Conclude(@Nullable SavedFile saved) implements BackupAction {}
 
+    /** Takes the result of an earlier resource from the annotations. */
+    record Adopt() implements BackupAction {}
+
     /** Records that the backup has failed. */
     record Fail(String reason, String text) implements BackupAction {}
 

@@ -10,6 +10,7 @@ import dev.paxoskv.operator.job.PodDefaults;
 import dev.paxoskv.operator.job.PodImage;
 import dev.paxoskv.operator.job.Runner;
 import io.fabric8.kubernetes.api.model.DeletionPropagation;
+import io.fabric8.kubernetes.api.model.Namespace;
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
@@ -29,6 +30,7 @@ public final class BackupActor {
 
     private static final Logger LOG = Logger.getLogger(BackupActor.class);
     private static final int CONFLICT = 409;
+    private static final int FORBIDDEN = 403;
 
     private final KubernetesClient client;
     private final PodDefaults defaults;
@@ -56,6 +58,7 @@ public final class BackupActor {
                             backup,
                             new BackupJobs(backup).save(runner(backup, look), acceptsTls(look.cluster()), seconds));
                 case BackupAction.StartDelete _ -> create(backup, new BackupJobs(backup).delete(runner(backup, look)));
+                case BackupAction.Adopt _ -> stopRestoredSave(backup);
                 case BackupAction.StopSave _ -> stopSave(backup);
                 case BackupAction.Conclude _, BackupAction.Fail _ -> expireSave(backup, look);
                 case BackupAction.Idle _, BackupAction.Wait _, BackupAction.Stuck _, BackupAction.Release _ -> {}
@@ -66,6 +69,47 @@ public final class BackupActor {
                 return new Outcome(release(backup), null);
             }
             return new Outcome(action, e.getCode() == CONFLICT ? null : Rejection.text(e));
+        }
+    }
+
+    void annotate(PaxosKVBackup backup, Map<String, String> annotations) {
+        client.resources(PaxosKVBackup.class)
+                .inNamespace(backup.getMetadata().getNamespace())
+                .withName(backup.getMetadata().getName())
+                .patch(
+                        PatchContext.of(PatchType.JSON_MERGE),
+                        Serialization.asJson(Map.of(
+                                "metadata", Map.of("uid", backup.getMetadata().getUid(), "annotations", annotations))));
+    }
+
+    boolean abandons(PaxosKVBackup backup, KubernetesClientException failure) {
+        if (failure.getCode() != FORBIDDEN) {
+            return false;
+        }
+        try {
+            Namespace namespace = client.namespaces()
+                    .withName(backup.getMetadata().getNamespace())
+                    .get();
+            if (namespace != null && namespace.isMarkedForDeletion()) {
+                var _ = release(backup);
+                return true;
+            }
+        } catch (KubernetesClientException e) {
+            failure.addSuppressed(e);
+        }
+        return false;
+    }
+
+    /** A job that came back with the resource would replace the file with a snapshot of the present. */
+    private void stopRestoredSave(PaxosKVBackup backup) {
+        Job job = client.batch()
+                .v1()
+                .jobs()
+                .inNamespace(backup.getMetadata().getNamespace())
+                .withName(new BackupJobs(backup).saveName())
+                .get();
+        if (job != null && job.getMetadata().getLabels().containsKey(CommandJob.CLIENT_OF)) {
+            stopSave(backup);
         }
     }
 
@@ -93,7 +137,10 @@ public final class BackupActor {
                 .create();
     }
 
-    /** Shortens the life of the finished job, because its pod keeps the claim of the destination in use. */
+    /**
+     * Shortens the life of the finished job, because its pod keeps the claim of the destination in use. Suspends it, so that it
+     * does not run again if it is restored without its status.
+     */
     private void expireSave(PaxosKVBackup backup, BackupLook look) {
         if (!look.observation().hasSave()) {
             return;
@@ -106,8 +153,9 @@ public final class BackupActor {
                     .withName(new BackupJobs(backup).saveName())
                     .patch(
                             PatchContext.of(PatchType.JSON_MERGE),
-                            Serialization.asJson(
-                                    Map.of("spec", Map.of("ttlSecondsAfterFinished", CommandJob.KEPT_SECONDS))));
+                            Serialization.asJson(Map.of(
+                                    "spec",
+                                    Map.of("ttlSecondsAfterFinished", CommandJob.KEPT_SECONDS, "suspend", true))));
         } catch (KubernetesClientException e) {
             LOG.warnf(
                     "cannot change the job of the backup %s: %s",

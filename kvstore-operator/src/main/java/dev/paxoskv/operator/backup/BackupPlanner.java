@@ -39,6 +39,17 @@ public final class BackupPlanner {
         return seen.save() == null ? begin(seen) : follow(seen, seen.save());
     }
 
+    /**
+     * Decides for a resource that was restored. It runs no job: a new snapshot would be of another time, and the original may
+     * still need the file, even if it has the same namespace in another Kubernetes cluster.
+     */
+    static BackupAction decideRestored(BackupObservation seen) {
+        if (seen.terminating()) {
+            return new Release("kept the file: this resource is a restored copy of the one that wrote it");
+        }
+        return seen.ended() == Ended.NOT_YET ? new BackupAction.Adopt() : new Idle();
+    }
+
     private static BackupAction begin(BackupObservation seen) {
         return switch (seen.cluster()) {
             case MISSING -> blocked(seen, "ClusterMissing", "the PaxosKVCluster in clusterName does not exist");

@@ -4,6 +4,7 @@ import dev.paxoskv.operator.api.v1alpha1.PaxosKVBackup;
 import dev.paxoskv.operator.api.v1alpha1.PaxosKVBackupStatus;
 import dev.paxoskv.operator.metrics.OperatorMetrics;
 import dev.paxoskv.operator.status.Events;
+import io.fabric8.kubernetes.client.KubernetesClientException;
 import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
 import java.time.Clock;
@@ -46,12 +47,27 @@ public final class BackupReconciliation {
     /** Reconciles. */
     public Done run(PaxosKVBackup backup) {
         BackupLook look = observer.look(backup);
-        BackupActor.Outcome outcome = actor.perform(backup, look, BackupPlanner.decide(look.observation()));
+        BackupActor.Outcome outcome = actor.perform(
+                backup,
+                look,
+                BackupRecord.isRestored(backup)
+                        ? BackupPlanner.decideRestored(look.observation())
+                        : BackupPlanner.decide(look.observation()));
         BackupAction action = outcome.action();
         String rejected = outcome.rejected();
         PaxosKVBackupStatus status =
                 new BackupStatuses(backup, clock.instant()).after(look, action, actor.runner(backup, look), rejected);
         return new Done(action, status, !Objects.equals(backup.getStatus(), status), rejected);
+    }
+
+    /** Copies a written status to the annotations. */
+    public void record(PaxosKVBackup backup, Done done) {
+        BackupRecord.update(backup, done.status()).ifPresent(annotations -> actor.annotate(backup, annotations));
+    }
+
+    /** Gives up the file if the deletion of the namespace has taken the permissions of the operator. */
+    public boolean abandons(PaxosKVBackup backup, KubernetesClientException failure) {
+        return actor.abandons(backup, failure);
     }
 
     /** Publishes a new result as an event, and counts an ended backup. */
@@ -75,6 +91,8 @@ public final class BackupReconciliation {
                 events.tell(backup, false, "Saved", "the backup is complete: " + status.file());
                 metrics.backup(true);
             }
+            case BackupAction.Adopt _ ->
+                events.tell(backup, false, "Adopted", "this resource was restored, so its backup does not run again");
             case BackupAction.Fail fail -> {
                 events.tell(backup, true, fail.reason(), fail.text());
                 metrics.backup(false);

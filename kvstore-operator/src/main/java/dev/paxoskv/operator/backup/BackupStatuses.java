@@ -24,7 +24,9 @@ final class BackupStatuses {
 
     BackupStatuses(PaxosKVBackup backup, Instant now) {
         this.backup = backup;
-        this.old = Objects.requireNonNullElse(backup.getStatus(), NONE);
+        this.old = BackupRecord.isRestored(backup) && BackupObserver.ended(backup.getStatus()) == Ended.NOT_YET
+                ? BackupRecord.read(backup)
+                : Objects.requireNonNullElse(backup.getStatus(), NONE);
         this.conditions =
                 new ConditionList(old.conditions(), backup.getMetadata().getGeneration(), now);
         this.now = now.truncatedTo(ChronoUnit.SECONDS).toString();
@@ -37,11 +39,12 @@ final class BackupStatuses {
      * @param rejected why the action failed; null if it succeeded
      */
     PaxosKVBackupStatus after(BackupLook look, BackupAction action, Runner runner, @Nullable String rejected) {
-        if (rejected != null) {
+        if (rejected != null && !(action instanceof BackupAction.Adopt)) {
             return waiting("ActionRejected", rejected);
         }
         return switch (action) {
             case BackupAction.Idle _ -> unchanged();
+            case BackupAction.Adopt _ -> adopted();
             case BackupAction.Wait wait ->
                 look.observation().hasSave()
                         ? started(runner, wait.reason(), wait.text())
@@ -63,6 +66,16 @@ final class BackupStatuses {
         conditions.set("Failed", failed, failed ? reason : "NotFailed", failed ? text : "the backup has not failed");
         conditions.setOnlyIf(ended == Ended.NOT_YET, "Reconciling", reason, text);
         conditions.setOnlyIf(failed, "Stalled", reason, text);
+    }
+
+    private PaxosKVBackupStatus adopted() {
+        if (BackupObserver.ended(old) == Ended.NOT_YET) {
+            report(
+                    Ended.FAILED,
+                    "Interrupted",
+                    "this resource was restored without a result: check the file with 'paxoskv snapshot status'");
+        }
+        return unchanged();
     }
 
     private PaxosKVBackupStatus waiting(String reason, String text) {

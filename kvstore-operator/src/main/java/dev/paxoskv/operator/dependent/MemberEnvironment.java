@@ -6,6 +6,7 @@ import dev.paxoskv.operator.api.v1alpha1.PaxosKVClusterSpec;
 import dev.paxoskv.operator.plan.TlsStage;
 import io.fabric8.kubernetes.api.model.EnvVar;
 import io.fabric8.kubernetes.api.model.EnvVarBuilder;
+import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -18,9 +19,11 @@ import java.util.stream.IntStream;
 /** The environment variables of a member. They contain its name, but not its membership: only the volume stores that. */
 final class MemberEnvironment {
 
+    /** The pod's own namespace. With a fixed one, a pod that is restored elsewhere would pass for its original. */
+    private static final String NAMESPACE = "$(POD_NAMESPACE)";
+
     private final PaxosKVClusterSpec spec;
     private final String name;
-    private final String namespace;
     private final String domain;
     private final String data;
     private final TlsStage tls;
@@ -33,22 +36,15 @@ final class MemberEnvironment {
         this.headroom = options.headroom();
         this.spec = cluster.getSpec();
         this.name = cluster.getMetadata().getName();
-        this.namespace = cluster.getMetadata().getNamespace();
-        this.domain = Names.domain(name, namespace);
+        this.domain = Names.domain(name, NAMESPACE);
         this.data = data;
     }
 
     /** The variables in a fixed order, because another order would change the pod template. */
     List<EnvVar> variables() {
         List<EnvVar> variables = new ArrayList<>();
-        variables.add(new EnvVarBuilder()
-                .withName("POD_NAME")
-                .withNewValueFrom()
-                .withNewFieldRef()
-                .withFieldPath("metadata.name")
-                .endFieldRef()
-                .endValueFrom()
-                .build());
+        variables.add(field("POD_NAME", "metadata.name"));
+        variables.add(field("POD_NAMESPACE", "metadata.namespace"));
         variables.add(variable("PAXOSKV_CLUSTER_MODE", "managed"));
         variables.add(variable("PAXOSKV_CLUSTER_SEEDS", seeds()));
         variables.add(variable("PAXOSKV_NAME", "$(POD_NAME)"));
@@ -76,7 +72,7 @@ final class MemberEnvironment {
         Map<String, String> config = new TreeMap<>(Objects.requireNonNullElse(spec.config(), Map.<String, String>of()));
         if (tls == TlsStage.OFF) {
             String key = config.containsKey("allowed.hosts") ? "allowed.hosts" : "allowed-hosts";
-            config.merge(key, name + "." + namespace, (given, own) -> given.isBlank() ? own : given + "," + own);
+            config.merge(key, name + "." + NAMESPACE, (given, own) -> given.isBlank() ? own : given + "," + own);
         }
         return config;
     }
@@ -132,6 +128,30 @@ final class MemberEnvironment {
 
     private String address(int port) {
         return "$(POD_NAME)." + domain + ":" + port;
+    }
+
+    /** Whether a StatefulSet has the template of an older operator, and was restored from another namespace. */
+    static boolean namesOtherNamespace(StatefulSet set) {
+        String name = set.getMetadata().getName();
+        return set.getSpec().getTemplate().getSpec().getContainers().getFirst().getEnv().stream()
+                .filter(variable -> variable.getName().equals("PAXOSKV_PEER_ADDR"))
+                .limit(1)
+                .map(EnvVar::getValue)
+                .anyMatch(address -> address != null
+                        && !address.contains(NAMESPACE)
+                        && !address.contains(
+                                Names.domain(name, set.getMetadata().getNamespace())));
+    }
+
+    private static EnvVar field(String name, String path) {
+        return new EnvVarBuilder()
+                .withName(name)
+                .withNewValueFrom()
+                .withNewFieldRef()
+                .withFieldPath(path)
+                .endFieldRef()
+                .endValueFrom()
+                .build();
     }
 
     private static EnvVar variable(String name, String value) {

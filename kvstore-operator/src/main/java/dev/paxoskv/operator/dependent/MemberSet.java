@@ -73,6 +73,7 @@ public final class MemberSet {
         String podSpec = podSpec(cluster.getSpec());
         String rendering = RENDERING + " " + change.defaults();
         boolean unchanged = old != null
+                && !MemberEnvironment.namesOtherNamespace(old)
                 && podSpec.equals(annotation(old, Names.POD_SPEC))
                 && !rendering.equals(annotation(old, Names.RENDERING));
         boolean sameOptions = old != null

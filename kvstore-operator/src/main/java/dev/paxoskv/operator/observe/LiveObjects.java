@@ -4,12 +4,9 @@ import dev.paxoskv.operator.Names;
 import dev.paxoskv.operator.api.v1alpha1.PaxosKVCluster;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.HasMetadata;
-import io.fabric8.kubernetes.api.model.NodeSelectorRequirement;
-import io.fabric8.kubernetes.api.model.NodeSelectorTerm;
 import io.fabric8.kubernetes.api.model.PersistentVolume;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Pod;
-import io.fabric8.kubernetes.api.model.VolumeNodeAffinity;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -19,8 +16,6 @@ import java.util.Optional;
 
 /** Reads the current objects from the API server. */
 public final class LiveObjects implements ClusterObjects {
-
-    private static final String HOSTNAME = "kubernetes.io/hostname";
 
     private final PaxosKVCluster resource;
     private final KubernetesClient client;
@@ -105,26 +100,13 @@ public final class LiveObjects implements ClusterObjects {
             return false;
         }
         PersistentVolume bound = client.persistentVolumes().withName(volume).get();
-        List<String> hosts = bound == null ? List.of() : hosts(bound.getSpec().getNodeAffinity());
-        return !hosts.isEmpty()
-                && hosts.stream()
-                        .allMatch(host -> client.nodes()
-                                .withLabel(HOSTNAME, host)
-                                .list()
-                                .getItems()
-                                .isEmpty());
+        return bound != null && VolumeNodes.areGone(bound.getSpec().getNodeAffinity(), this::hasNode);
     }
 
-    private static List<String> hosts(VolumeNodeAffinity affinity) {
-        if (affinity == null || affinity.getRequired() == null) {
-            return List.of();
-        }
-        return affinity.getRequired().getNodeSelectorTerms().stream()
-                .map(NodeSelectorTerm::getMatchExpressions)
-                .flatMap(List::stream)
-                .filter(requirement -> HOSTNAME.equals(requirement.getKey()) && "In".equals(requirement.getOperator()))
-                .map(NodeSelectorRequirement::getValues)
-                .flatMap(List::stream)
-                .toList();
+    private boolean hasNode(String key, String value) {
+        var nodes = VolumeNodes.NAME.equals(key)
+                ? client.nodes().withField(key, value)
+                : client.nodes().withLabel(key, value);
+        return !nodes.list().getItems().isEmpty();
     }
 }

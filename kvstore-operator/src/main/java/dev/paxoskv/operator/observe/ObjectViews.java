@@ -1,5 +1,6 @@
 package dev.paxoskv.operator.observe;
 
+import dev.paxoskv.client.internal.wire.AdminWire;
 import dev.paxoskv.operator.Names;
 import dev.paxoskv.operator.api.v1alpha1.MemberStatus;
 import dev.paxoskv.operator.api.v1alpha1.PaxosKVCluster;
@@ -8,7 +9,6 @@ import dev.paxoskv.operator.api.v1alpha1.RecoveryStatus;
 import dev.paxoskv.operator.job.JobProgress;
 import dev.paxoskv.operator.plan.BootstrapRecord;
 import dev.paxoskv.operator.plan.ClaimView;
-import dev.paxoskv.operator.plan.ClaimView.Restoration;
 import dev.paxoskv.operator.plan.FormingRecord;
 import dev.paxoskv.operator.plan.Memory;
 import dev.paxoskv.operator.plan.RestoreJob;
@@ -121,7 +121,12 @@ final class ObjectViews {
         return cluster.equals(labels.get(Names.CLUSTER));
     }
 
-    static ClaimView claim(PaxosKVCluster resource, PersistentVolumeClaim claim, int ordinal, boolean nodeGone) {
+    static ClaimView claim(
+            PaxosKVCluster resource,
+            PersistentVolumeClaim claim,
+            int ordinal,
+            boolean nodeGone,
+            AdminWire.@Nullable Status node) {
         Map<String, String> annotations =
                 Objects.requireNonNullElse(claim.getMetadata().getAnnotations(), Map.of());
         List<OwnerReference> owners =
@@ -131,31 +136,15 @@ final class ObjectViews {
                 ordinal,
                 claim.getMetadata().getUid(),
                 claim.getMetadata().getResourceVersion(),
-                requested(claim),
-                VolumeResize.of(claim, requested(claim)),
+                VolumeResize.of(claim, requested(claim), annotations),
                 claim.getMetadata().getDeletionTimestamp() != null,
                 owners.stream().anyMatch(owner -> owner.getUid().equals(uid)),
                 nodeGone,
                 annotations.get(Names.MEMBER_ID),
+                annotations.get(ClaimMarks.CLUSTER_ID),
                 annotations.get(Names.POD_UID),
-                restoration(annotations, uid),
-                origin(annotations.get(Names.NAMESPACE), resource));
-    }
-
-    private static ClaimView.Origin origin(@Nullable String recorded, PaxosKVCluster resource) {
-        if (recorded == null) {
-            return ClaimView.Origin.UNRECORDED;
-        }
-        return recorded.equals(resource.getMetadata().getNamespace())
-                ? ClaimView.Origin.THIS_NAMESPACE
-                : ClaimView.Origin.OTHER_NAMESPACE;
-    }
-
-    private static Restoration restoration(Map<String, String> annotations, String uid) {
-        if (!uid.equals(annotations.get(Names.RESTORE_OF))) {
-            return Restoration.NONE;
-        }
-        return annotations.containsKey(Names.RESTORED) ? Restoration.RESTORED : Restoration.PREPARED;
+                ClaimMarks.restoration(resource, annotations),
+                ClaimMarks.origin(resource, annotations, node));
     }
 
     /** Whether the controller of a StatefulSet has seen its latest change. */

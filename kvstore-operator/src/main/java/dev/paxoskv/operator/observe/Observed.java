@@ -27,9 +27,9 @@ public record Observed(
         hosts = Map.copyOf(hosts);
     }
 
-    /** A member that serves requests while there is a quorum. */
+    /** A member that serves requests while there is a quorum. That of a copy could pass them to the original cluster. */
     public Optional<NodeAddress> readyMember() {
-        return observation.membership() == null
+        return observation.membership() == null || observation.isCopy()
                 ? Optional.empty()
                 : statuses.entrySet().stream()
                         .filter(status -> status.getValue().ready())

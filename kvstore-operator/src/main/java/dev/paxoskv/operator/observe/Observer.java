@@ -84,13 +84,14 @@ public final class Observer {
         Map<Integer, NodeAddress> hosts = hosts(pods, trust);
         Optional<Cluster> report = confirmed(name, hosts, resource.getStatus());
         Map<Integer, AdminWire.Status> statuses = statuses(hosts);
+        List<ClaimView> claimViews = claimViews(resource, claims, nodes, statuses);
         ClusterObservation observation = new ClusterObservation(
                 intent,
                 formed,
                 restoreJob(resource, formed, objects),
-                memory,
+                memory.orOfClaims(intent, formed, claimViews),
                 set == null ? null : setView(set),
-                claimViews(resource, claims, nodes),
+                claimViews,
                 podViews(resource, set, pods, statuses, nodes),
                 report.map(found -> NodeViews.membership(name, found)).orElse(null),
                 List.of());
@@ -216,10 +217,17 @@ public final class Observer {
     }
 
     private static List<ClaimView> claimViews(
-            PaxosKVCluster resource, Map<Integer, PersistentVolumeClaim> claims, LostNodes.Found nodes) {
+            PaxosKVCluster resource,
+            Map<Integer, PersistentVolumeClaim> claims,
+            LostNodes.Found nodes,
+            Map<Integer, AdminWire.Status> statuses) {
         return claims.entrySet().stream()
                 .map(claim -> ObjectViews.claim(
-                        resource, claim.getValue(), claim.getKey(), nodes.lost().contains(claim.getKey())))
+                        resource,
+                        claim.getValue(),
+                        claim.getKey(),
+                        nodes.lost().contains(claim.getKey()),
+                        statuses.get(claim.getKey())))
                 .toList();
     }
 

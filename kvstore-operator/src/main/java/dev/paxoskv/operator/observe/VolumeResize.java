@@ -1,15 +1,17 @@
 package dev.paxoskv.operator.observe;
 
-import dev.paxoskv.operator.plan.ClaimView.Resize;
+import dev.paxoskv.operator.Names;
+import dev.paxoskv.operator.plan.ClaimSize;
+import dev.paxoskv.operator.plan.ClaimSize.Resize;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaimCondition;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaimSpec;
 import io.fabric8.kubernetes.api.model.Quantity;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 
 /** Reads whether the storage has grown a volume to the size that its claim requests. */
 final class VolumeResize {
@@ -19,14 +21,30 @@ final class VolumeResize {
 
     private VolumeResize() {}
 
-    /** Why a volume is smaller than requested. Null if it is not, or if the storage does not report its size. */
-    static @Nullable Resize of(PersistentVolumeClaim claim, long requestedBytes) {
+    static ClaimSize of(PersistentVolumeClaim claim, long requestedBytes, Map<String, String> annotations) {
         Map<String, Quantity> capacity =
                 claim.getStatus() == null ? null : claim.getStatus().getCapacity();
         Quantity size = capacity == null ? null : capacity.get("storage");
-        if (size == null || size.getNumericalAmount().longValue() >= requestedBytes) {
-            return null;
-        }
+        long bytes = size == null ? 0 : size.getNumericalAmount().longValue();
+        return new ClaimSize(
+                requestedBytes,
+                bytes,
+                size == null && isBlank(claim),
+                Long.toString(requestedBytes).equals(annotations.get(Names.REQUESTED)),
+                size == null || bytes >= requestedBytes ? null : resize(claim, size));
+    }
+
+    private static boolean isBlank(PersistentVolumeClaim claim) {
+        PersistentVolumeClaimSpec spec = claim.getSpec();
+        return claim.getStatus() != null
+                && "Pending".equals(claim.getStatus().getPhase())
+                && spec.getVolumeName() == null
+                && spec.getSelector() == null
+                && spec.getDataSource() == null
+                && spec.getDataSourceRef() == null;
+    }
+
+    private static Resize resize(PersistentVolumeClaim claim, Quantity size) {
         Optional<PersistentVolumeClaimCondition> condition = conditions(claim).stream()
                 .filter(reported -> "True".equals(reported.getStatus()))
                 .max(Comparator.comparing(VolumeResize::isError));

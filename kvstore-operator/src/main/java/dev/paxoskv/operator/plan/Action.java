@@ -33,7 +33,7 @@ public sealed interface Action {
     /** Changes the number of pods, if the StatefulSet has not changed since the observation. */
     record SetReplicas(int replicas, String version) implements PodChange {}
 
-    /** Deletes the StatefulSet but not its pods. The next reconciliation creates it again with larger volumes. */
+    /** Deletes the StatefulSet but not its pods. The next reconciliation creates it again with another volume size. */
     record RecreateSet(String uid) implements Change {}
 
     /** Records the member that forms the cluster, if nothing is recorded yet. */
@@ -83,7 +83,7 @@ public sealed interface Action {
     /** Deletes a claim with its data. */
     record DeleteClaim(int ordinal, String uid, String version, String text) implements Change {}
 
-    /** Requests a larger volume. */
+    /** Requests a larger volume, or less growth than before. */
     record GrowClaim(int ordinal, String uid, long bytes) implements Change {}
 
     /** Sets whether a claim is deleted with the resource. */

@@ -47,6 +47,12 @@ public record ClusterObservation(
                 && (claims.isEmpty() || (forming instanceof RestoreRecord && claims.size() == 1));
     }
 
+    /** Whether the cluster is a copy of one in another namespace: it has copied claims, and none of its own. */
+    public boolean isCopy() {
+        return claims.stream().anyMatch(ClaimView::isCopy)
+                && claims.stream().noneMatch(claim -> claim.origin() == ClaimView.Origin.THIS_NAMESPACE);
+    }
+
     /** Returns a copy with the given foreign claims. */
     public ClusterObservation withForeignClaims(List<Integer> found) {
         return new ClusterObservation(intent, forming, restoreJob, memory, set, claims, pods, membership, found);

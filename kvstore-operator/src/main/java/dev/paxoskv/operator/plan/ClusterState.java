@@ -34,11 +34,13 @@ final class ClusterState {
         return observation.memory();
     }
 
-    @Nullable FormingRecord formingRecord() {
+    @Nullable
+    FormingRecord formingRecord() {
         return observation.forming();
     }
 
-    @Nullable RestoreJob restoreJob() {
+    @Nullable
+    RestoreJob restoreJob() {
         return observation.restoreJob();
     }
 
@@ -47,7 +49,8 @@ final class ClusterState {
         return hasMembership() || reports().anyMatch(report -> report.clusterId() != null);
     }
 
-    @Nullable SetView set() {
+    @Nullable
+    SetView set() {
         return observation.set();
     }
 
@@ -68,6 +71,10 @@ final class ClusterState {
                     "there is no confirmed configuration, which an earlier rule should have seen");
         }
         return membership;
+    }
+
+    boolean isCopy() {
+        return observation.isCopy();
     }
 
     boolean hasMembership() {

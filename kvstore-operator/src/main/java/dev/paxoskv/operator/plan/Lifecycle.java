@@ -7,9 +7,9 @@ import dev.paxoskv.operator.plan.Action.Stop;
 import dev.paxoskv.operator.plan.Action.Trouble;
 import dev.paxoskv.operator.plan.Action.Wait;
 import dev.paxoskv.operator.plan.Action.Why;
-import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Rules for the whole cluster: pause, hibernation, the StatefulSet and the quorum. */
@@ -51,21 +51,13 @@ final class Lifecycle {
                                 + " pod, and the other members have no quorum without it"));
     }
 
-    /** Such volumes have the member ids and the addresses of the original cluster, so their pods would call it. */
-    static Optional<Action> copiedClaims(ClusterState now) {
-        List<String> copies = now.claims().stream()
-                .filter(claim -> claim.origin() == ClaimView.Origin.OTHER_NAMESPACE && !claim.deleting())
-                .map(claim -> now.name(claim.ordinal()))
-                .sorted()
-                .toList();
-        return copies.isEmpty()
-                ? Optional.empty()
-                : Optional.of(new Stop(
-                        Trouble.COPIED_CLAIM,
-                        "the claims of " + String.join(", ", copies)
-                                + " are copies from the namespace in their annotation"
-                                + " paxoskv.dev/namespace, and belong to the members there: use them only in that namespace."
-                                + " For a second cluster, create a resource with another name and spec.bootstrap"));
+    /** Stops all pods. A new StatefulSet without replicas stops those that have lost theirs. */
+    static Optional<Action> stopPods(ClusterState now) {
+        SetView set = now.set();
+        if (set == null) {
+            return now.pods().isEmpty() ? Optional.empty() : Optional.of(new CreateSet(0));
+        }
+        return set.replicas() > 0 ? Optional.of(new SetReplicas(0, set.version())) : Optional.empty();
     }
 
     static Optional<Action> splitBrain(ClusterState now) {
@@ -77,8 +69,18 @@ final class Lifecycle {
                 ? Optional.empty()
                 : Optional.of(new Stop(
                         Trouble.SPLIT_BRAIN,
-                        "the pods use volumes of different clusters: delete the claims that do not belong to this"
-                                + " cluster, and their pods"));
+                        "the pods use volumes of different clusters, and any of them may have the newest data: "
+                                + clustersOfPods(now)
+                                + (known == null ? "" : "; the resource last had cluster " + known)
+                                + ". Keep a copy of each volume before you give one up"));
+    }
+
+    private static String clustersOfPods(ClusterState now) {
+        return now.pods().stream()
+                .flatMap(pod -> Stream.ofNullable(pod.report())
+                        .filter(report -> report.clusterId() != null)
+                        .map(report -> now.name(pod) + " has cluster " + report.clusterId()))
+                .collect(Collectors.joining(", "));
     }
 
     /**
@@ -99,7 +101,7 @@ final class Lifecycle {
         return Optional.of(new CreateSet(Math.max(1, top + 1)));
     }
 
-    /** Without a quorum, the operator only restores missing pods, and restarts broken pods whose template has changed. */
+    /** Without a quorum, the operator changes no member. It only helps pods to start. */
     static Optional<Action> noQuorum(ClusterState now) {
         if (now.hasMembership()) {
             return Optional.empty();
@@ -110,7 +112,9 @@ final class Lifecycle {
         if (set.replicas() < wanted || set.first() > 0) {
             return Optional.of(new SetReplicas(Math.max(wanted, set.replicas()), set.version()));
         }
-        return restartBrokenPod(now).or(() -> Optional.of(withoutQuorum(now)));
+        return restartBrokenPod(now)
+                .or(() -> Storage.newClaimsWithoutQuorum(now))
+                .or(() -> Optional.of(withoutQuorum(now)));
     }
 
     /**

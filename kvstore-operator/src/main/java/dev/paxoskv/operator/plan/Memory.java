@@ -1,6 +1,7 @@
 package dev.paxoskv.operator.plan;
 
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,6 +20,25 @@ public record Memory(
 
     /** The memory of a cluster that has not run yet. */
     public static final Memory NONE = new Memory(null, 0, -1, null);
+
+    /**
+     * Lets a resource without a past adopt the cluster that its claims record, unless it asks for another backup. The status
+     * gets the id only from a quorum, so a user who deletes the claims instead gets a new cluster.
+     */
+    public Memory orOfClaims(Intent intent, @Nullable FormingRecord forming, List<ClaimView> claims) {
+        List<String> ids = claims.stream()
+                .filter(claim -> !claim.deleting())
+                .map(ClaimView::clusterId)
+                .filter(Objects::nonNull)
+                .distinct()
+                .toList();
+        boolean wanted = !intent.restores()
+                || claims.stream()
+                        .anyMatch(claim -> claim.isCopy() || claim.restoration() == ClaimView.Restoration.RESTORED);
+        return clusterId == null && forming == null && wanted && ids.size() == 1
+                ? new Memory(ids.getFirst(), epoch, topOrdinal, recovery)
+                : this;
+    }
 
     /**
      * A recorded recovery.

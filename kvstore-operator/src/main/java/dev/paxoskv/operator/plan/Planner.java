@@ -27,9 +27,10 @@ public final class Planner {
     /** The rules in their order. The first one that applies decides. */
     static final List<Rule> RULES = List.of(
             Lifecycle::paused,
+            Storage::urgent,
             Recovering::recovery,
             Lifecycle::hibernation,
-            Lifecycle::copiedClaims,
+            Copies::copiedClaims,
             Lifecycle::splitBrain,
             Restoring::restore,
             Lifecycle::missingSet,
@@ -44,7 +45,7 @@ public final class Planner {
             Lifecycle::frozen,
             Scaling::excessPods,
             Scaling::excessClaims,
-            Storage::storage,
+            Storage::newClaims,
             Storage::claimOwners,
             Rolling::roll,
             Scaling::missingPods,

@@ -8,7 +8,6 @@ import dev.paxoskv.operator.plan.Action.DeleteRecoveryJobs;
 import dev.paxoskv.operator.plan.Action.ReadVolume;
 import dev.paxoskv.operator.plan.Action.RecordRecovery;
 import dev.paxoskv.operator.plan.Action.RunRecovery;
-import dev.paxoskv.operator.plan.Action.SetReplicas;
 import dev.paxoskv.operator.plan.Action.StartSurvivor;
 import dev.paxoskv.operator.plan.Action.Stop;
 import dev.paxoskv.operator.plan.Action.Trouble;
@@ -28,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Members that the operator cannot reach are not lost. A member is ready only while there is a quorum, so one ready pod
  * is enough to reject the request. Otherwise, the operator stops all members and reads all volumes:
  * <ul>
- * <li>If the volumes of a majority are intact, it starts the members again.
+ * <li>If the volumes of a majority are intact, it starts the members again, unless they are {@link Copies copies}.
  * <li>Otherwise, the volume with the most data becomes a new cluster with one member, in its own pod. The operator deletes
  * the other volumes after this member has served clients, and only if the user requests it.
  * </ul>
@@ -60,7 +59,7 @@ final class Recovering {
         }
         if (!asked.clusterId().equals(known) || asked.epoch() != now.memory().epoch()) {
             return reject("it names cluster " + asked.clusterId() + " at configEpoch " + asked.epoch()
-                    + ", but status has " + known + " at " + now.memory().epoch());
+                    + ", but the resource has " + known + " at " + now.memory().epoch());
         }
         return evidenceOfQuorum(now)
                 .<Action>map(evidence -> reject(evidence))
@@ -112,13 +111,9 @@ final class Recovering {
                 return reject(evidence.get());
             }
         }
-        SetView set = now.set();
-        if (set == null && !now.pods().isEmpty()) {
-            // A StatefulSet with 0 replicas stops pods that have lost their StatefulSet.
-            return new CreateSet(0);
-        }
-        if (set != null && set.replicas() > 0) {
-            return new SetReplicas(0, set.version());
+        Optional<Action> stop = Lifecycle.stopPods(now);
+        if (stop.isPresent()) {
+            return stop.get();
         }
         if (!now.pods().isEmpty()) {
             return now.pods().stream().anyMatch(PodView::silent)
@@ -195,6 +190,10 @@ final class Recovering {
         if (!serves) {
             return Lifecycle.restartBrokenPod(now)
                     .orElse(new Wait(Why.RECOVERING, "waiting until " + now.name(survivor) + " is ready"));
+        }
+        Optional<Action> mark = Repair.unmarkedClaim(now);
+        if (mark.isPresent()) {
+            return mark.get();
         }
         return now.claims().stream()
                 .filter(claim -> claim.ordinal() != survivor)

@@ -4,6 +4,7 @@ import dev.paxoskv.operator.plan.Action.MarkClaim;
 import dev.paxoskv.operator.plan.Action.Remove;
 import dev.paxoskv.operator.plan.Action.TransferLeader;
 import dev.paxoskv.operator.plan.Membership.Member;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -47,20 +48,25 @@ final class Repair {
     }
 
     /**
-     * Marks each claim with its member and namespace. So the operator recognizes the volume of a removed member even if its pod does not
-     * start.
+     * Marks each claim with its member, cluster and namespace. So the operator recognizes a volume even if its pod does
+     * not start.
      */
     static Optional<Action> unmarkedClaim(ClusterState now) {
         return now.membership().members().stream()
                 .flatMap(member -> now.podOf(member).stream()
                         .flatMap(pod -> now.claim(member.ordinal()).stream()
-                                .filter(claim -> !claim.deleting()
-                                        && (!member.id().equals(claim.memberId())
-                                                || claim.origin() == ClaimView.Origin.UNRECORDED))
+                                .filter(claim -> !claim.deleting() && !isMarked(claim, pod))
                                 .map(claim -> new MarkClaim(
                                         claim.ordinal(), claim.uid(), claim.version(), member.id(), pod.uid()))))
                 .map(Action.class::cast)
                 .findFirst();
+    }
+
+    private static boolean isMarked(ClaimView claim, PodView pod) {
+        NodeReport report = Objects.requireNonNull(pod.report());
+        return report.memberId().equals(claim.memberId())
+                && claim.origin() == ClaimView.Origin.THIS_NAMESPACE
+                && (report.clusterId() == null || report.clusterId().equals(claim.clusterId()));
     }
 
     /**

@@ -30,7 +30,18 @@ import org.jspecify.annotations.Nullable;
  */
 final class Restoring {
 
+    private static final String CHOICES =
+            ", which may have newer data than the backup. To continue with that data, create"
+                    + " this resource again without spec.bootstrap. To restore the backup, use another name";
+
     private Restoring() {}
+
+    /** Whether the restore has no claim yet. Existing claims may then be those of another cluster. */
+    static boolean hasNotBegun(ClusterState now) {
+        return now.intent().restores()
+                && now.formingRecord() == null
+                && now.memory().clusterId() == null;
+    }
 
     static Optional<Action> restore(ClusterState now) {
         boolean ranBefore = now.memory().clusterId() != null || now.memory().recovery() != null;
@@ -64,18 +75,15 @@ final class Restoring {
         }
         if (now.set() != null || !now.pods().isEmpty() || now.isFormed()) {
             return Optional.of(new Stop(
-                    Trouble.RESTORE_REJECTED,
-                    "pods of another cluster with this name exist: delete that cluster,"
-                            + " or use another name for this one"));
+                    Trouble.RESTORE_REJECTED, "there are pods of an earlier cluster with this name" + CHOICES));
         }
         return now.claims().stream()
                 .filter(claim -> claim.ordinal() != 0 || claim.restoration() != Restoration.PREPARED)
                 .findFirst()
                 .map(claim -> new Stop(
                         Trouble.RESTORE_REJECTED,
-                        "the volume of " + now.name(claim.ordinal())
-                                + " belongs to an earlier cluster with this name: delete its claim if you do not"
-                                + " need the data, or use another name for this cluster"));
+                        "the volume of " + now.name(claim.ordinal()) + " belongs to an earlier cluster with this name"
+                                + CHOICES));
     }
 
     /** Other claims are created only after the first member has started. So if there are any, the restore was completed. */

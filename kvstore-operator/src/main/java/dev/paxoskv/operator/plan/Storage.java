@@ -1,54 +1,113 @@
 package dev.paxoskv.operator.plan;
 
+import dev.paxoskv.operator.plan.Action.DeleteClaim;
 import dev.paxoskv.operator.plan.Action.GrowClaim;
 import dev.paxoskv.operator.plan.Action.RecreateSet;
 import dev.paxoskv.operator.plan.Action.SetClaimOwner;
 import dev.paxoskv.operator.plan.Action.Wait;
 import dev.paxoskv.operator.plan.Action.Why;
+import dev.paxoskv.operator.plan.ClaimView.Restoration;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Rules for the size and the owners of volume claims. */
 final class Storage {
 
     private Storage() {}
 
-    static Optional<Action> storage(ClusterState now) {
-        return now.intent().growthRejection() == null ? growth(now) : Optional.empty();
+    /**
+     * The changes that wait for nothing. A full volume may be why there is no quorum, or why a restore or a recovery fails.
+     * And a user may choose the policy Retain in order to delete a resource that does not work.
+     */
+    static Optional<Action> urgent(ClusterState now) {
+        return ownerChange(
+                        now,
+                        now.claims().stream()
+                                .filter(claim -> claim.owned() && claim.restoration() != Restoration.PREPARED))
+                .or(() -> resize(now));
+    }
+
+    private static Optional<Action> resize(ClusterState now) {
+        if (now.intent().frozen() || now.intent().growthRejection() != null || Restoring.hasNotBegun(now)) {
+            return Optional.empty();
+        }
+        long wanted = now.intent().storageBytes();
+        return tooSmall(now)
+                .or(() -> needed(now)
+                        .filter(claim ->
+                                claim.size().request(wanted) != claim.size().requestedBytes())
+                        .findFirst())
+                .map(claim ->
+                        new GrowClaim(claim.ordinal(), claim.uid(), claim.size().request(wanted)));
+    }
+
+    private static Optional<ClaimView> tooSmall(ClusterState now) {
+        return needed(now)
+                .filter(claim -> claim.size().requestedBytes() < now.intent().storageBytes())
+                .findFirst();
+    }
+
+    /** The claims of members and of future members. Kubernetes resizes only those that have a volume. */
+    private static Stream<ClaimView> needed(ClusterState now) {
+        int count = Math.max(now.intent().replicas(), now.topKnownMember() + 1);
+        return now.claims().stream()
+                .filter(claim ->
+                        claim.ordinal() < count || now.pod(claim.ordinal()).isPresent())
+                .filter(claim -> !claim.deleting() && !claim.size().blank());
+    }
+
+    /**
+     * Gives new claims the size of the spec, even if the existing ones cannot have it. That size cannot change in a
+     * StatefulSet or in a claim without a volume, so both are created again. The pods stay.
+     */
+    static Optional<Action> newClaims(ClusterState now) {
+        long wanted = now.intent().storageBytes();
+        if (now.existingSet().storageBytes() != wanted) {
+            return Optional.of(new RecreateSet(now.existingSet().uid()));
+        }
+        return unprovided(now)
+                .map(claim -> new DeleteClaim(
+                        claim.ordinal(), claim.uid(), claim.version(), "it has another size, and never got a volume"));
+    }
+
+    /** A wrong size may be why the first member has no volume. */
+    static Optional<Action> newClaimsWithoutQuorum(ClusterState now) {
+        return unprovided(now).filter(_ -> !now.intent().frozen()).flatMap(_ -> newClaims(now));
+    }
+
+    private static Optional<ClaimView> unprovided(ClusterState now) {
+        return now.claims().stream()
+                .filter(claim -> claim.size().blank() && claim.memberId() == null && !claim.deleting())
+                .filter(claim -> claim.size().requestedBytes() != now.intent().storageBytes())
+                .filter(claim -> now.pod(claim.ordinal()).filter(PodView::stuck).isPresent())
+                .findFirst();
     }
 
     /** Reports that the volumes are too small. The operator tries again later. */
     static Optional<Action> rejectedGrowth(ClusterState now) {
         String rejection = now.intent().growthRejection();
-        return rejection == null ? Optional.empty() : growth(now).map(_ -> new Wait(Why.STORAGE_REJECTED, rejection));
-    }
-
-    /** Grows the claims, and then recreates the StatefulSet, because its volume size cannot change. The pods stay. */
-    private static Optional<Action> growth(ClusterState now) {
-        long wanted = now.intent().storageBytes();
-        SetView set = now.existingSet();
-        Optional<Action> grow = now.claims().stream()
-                .filter(claim -> claim.ordinal() < set.replicas() && !claim.deleting())
-                .filter(claim -> claim.requestedBytes() < wanted)
-                .findFirst()
-                .map(claim -> new GrowClaim(claim.ordinal(), claim.uid(), wanted));
-        return grow.or(() -> set.storageBytes() < wanted ? Optional.of(new RecreateSet(set.uid())) : Optional.empty());
+        return rejection == null ? Optional.empty() : tooSmall(now).map(_ -> new Wait(Why.STORAGE_REJECTED, rejection));
     }
 
     /** Waits for the storage, which grows a volume some time after its claim. */
     static Optional<Action> pendingGrowth(ClusterState now) {
-        return now.claims().stream()
-                .filter(claim -> claim.ordinal() < now.existingSet().replicas())
-                .map(ClaimView::resize)
+        return needed(now)
+                .map(ClaimView::size)
+                .filter(size -> size.capacityBytes() < now.intent().storageBytes())
+                .map(ClaimSize::resize)
                 .filter(Objects::nonNull)
                 .findFirst()
                 .map(resize -> new Wait(resize.failed() ? Why.STORAGE_REJECTED : Why.RESIZING, resize.text()));
     }
 
     static Optional<Action> claimOwners(ClusterState now) {
+        return ownerChange(now, now.claims().stream());
+    }
+
+    private static Optional<Action> ownerChange(ClusterState now, Stream<ClaimView> claims) {
         boolean owned = now.intent().deleteClaims();
-        return now.claims().stream()
-                .filter(claim -> claim.owned() != owned && !claim.deleting())
+        return claims.filter(claim -> claim.owned() != owned && !claim.deleting())
                 .findFirst()
                 .map(claim -> new SetClaimOwner(claim.ordinal(), claim.uid(), claim.version(), owned));
     }

@@ -43,7 +43,7 @@ final class VolumeComparison {
         long present = intact.stream()
                 .filter(volume -> voters.contains(volume.content().memberId()))
                 .count();
-        if (!intact.isEmpty() && present >= majority) {
+        if (!intact.isEmpty() && present >= majority && !now.isCopy()) {
             return Recovering.reject(
                     "the volumes of a majority of the members are whole, so nothing is lost: " + findings());
         }

@@ -166,6 +166,10 @@ public final class Conditions {
         if (seen.pods().stream().anyMatch(PodView::silent)) {
             return condition("Degraded", true, reason(Action.Trouble.NODE_UNREACHABLE), problems.silentPods());
         }
+        Optional<String> full = problems.fullVolumes();
+        if (full.isPresent() && seen.ordinalsOfDeletedClaims().isEmpty()) {
+            return condition("Degraded", true, "VolumeFull", full.get());
+        }
         if (found.trouble() != null) {
             return condition("Degraded", true, "ObjectRejected", found.trouble());
         }
@@ -338,6 +342,8 @@ public final class Conditions {
                                 found.cluster().getSpec(),
                                 found.seen().statuses().values())
                         .map(text -> condition("SpecAccepted", true, "MembersTooOld", text))
+                        .or(() -> problems.largerVolumes()
+                                .map(text -> condition("SpecAccepted", true, "VolumesLarger", text)))
                         .orElseGet(() -> condition("SpecAccepted", true, "Accepted", "the spec is valid"))
                 : condition("SpecAccepted", false, rejection.reason(), rejection.text());
     }

@@ -1,16 +1,23 @@
 package dev.paxoskv.operator.status;
 
 import dev.paxoskv.operator.Names;
+import dev.paxoskv.operator.plan.ClaimSize;
+import dev.paxoskv.operator.plan.ClaimView;
 import dev.paxoskv.operator.plan.ClusterObservation;
 import dev.paxoskv.operator.plan.Membership;
 import dev.paxoskv.operator.plan.PodView;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Describes what is wrong with the pods and claims of a cluster. */
 final class Problems {
+
+    /** The detail in the status of a node that cannot write its log. */
+    private static final String FULL = "the volume of this node is full";
 
     private final Findings found;
     private final ClusterObservation seen;
@@ -46,9 +53,44 @@ final class Problems {
                 .map(pod -> Names.pod(cluster, pod.ordinal()))
                 .toList();
         return "the nodes of these pods do not answer: " + String.join(", ", pods)
-                + ". When you are sure that the nodes are off, remove the pods: kubectl -n "
+                + ". When you are sure that a node is off, release its pods and volumes: kubectl taint node NODE"
+                + " node.kubernetes.io/out-of-service=nodeshutdown:NoExecute. Or remove only the pods: kubectl -n "
                 + found.cluster().getMetadata().getNamespace() + " delete pod " + String.join(" ", names)
                 + " --force --grace-period=0";
+    }
+
+    /** The volumes that stop their members, and why they do not grow. */
+    Optional<String> fullVolumes() {
+        List<Integer> full = found.seen().statuses().entrySet().stream()
+                .filter(node -> node.getValue().detail().contains(FULL))
+                .map(Map.Entry::getKey)
+                .sorted()
+                .toList();
+        String advice = seen.claims().stream()
+                .filter(claim -> full.contains(claim.ordinal()))
+                .map(claim -> claim.size().resize())
+                .filter(Objects::nonNull)
+                .map(ClaimSize.Resize::text)
+                .findFirst()
+                .orElse(Objects.requireNonNullElse(seen.intent().growthRejection(), "increase spec.storage.size"));
+        return full.isEmpty()
+                ? Optional.empty()
+                : Optional.of("the volumes of these claims are full: " + claims(full) + "; " + advice);
+    }
+
+    /** A warning if a member's successor would get a smaller volume. */
+    Optional<String> largerVolumes() {
+        List<Integer> larger = seen.claims().stream()
+                .filter(claim -> claim.ordinal() < seen.intent().replicas())
+                .filter(claim ->
+                        Math.min(claim.size().requestedBytes(), claim.size().capacityBytes())
+                                > seen.intent().storageBytes())
+                .map(ClaimView::ordinal)
+                .toList();
+        return larger.isEmpty()
+                ? Optional.empty()
+                : Optional.of("volumes cannot shrink, so only new members get spec.storage.size: check that their data"
+                        + " fits. These claims are larger: " + claims(larger));
     }
 
     String deletedClaims() {
@@ -63,8 +105,8 @@ final class Problems {
         String cluster = found.cluster().getMetadata().getName();
         return "claims without the label of this cluster have names that its pods need: "
                 + claims(seen.foreignClaims())
-                + "; delete them, or use another name for this cluster; if they have the data of this cluster, add the"
-                + " label " + Names.CLUSTER + "=" + cluster;
+                + "; if they have the data of this cluster, add the label " + Names.CLUSTER + "=" + cluster
+                + "; otherwise use another name for this cluster";
     }
 
     private String claims(List<Integer> ordinals) {

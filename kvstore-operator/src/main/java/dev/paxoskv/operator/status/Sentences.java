@@ -135,7 +135,10 @@ final class Sentences {
                 new Phrase("ReplacingMember", "delete", "deleted", claim(claim.ordinal()), claim.text());
             case Action.GrowClaim claim ->
                 new Phrase(
-                        "ResizingStorage", "grow", "grew", claim(claim.ordinal()) + " to " + claim.bytes() + " bytes");
+                        "ResizingStorage",
+                        "resize",
+                        "resized",
+                        claim(claim.ordinal()) + " to " + claim.bytes() + " bytes");
             case Action.SetClaimOwner claim ->
                 new Phrase(
                         "ResizingStorage",

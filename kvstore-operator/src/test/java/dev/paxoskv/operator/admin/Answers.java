@@ -18,7 +18,8 @@ public final class Answers {
             String memberId, @Nullable String clusterId, boolean ready, long applied, String version, int level) {
         MemberList none = new MemberList(0, false, List.of(), List.of());
         return new AdminWire.Status(
-                memberId, "", "", "", "", ready, applied, applied, 0, clusterId, "", "", "", "", none, level, version, null);
+                memberId, "", "", "", "", ready, applied, applied, 0, clusterId, "", "", "", "", none, level, version,
+                null);
     }
 
     /** The answer of the member with this id. */

@@ -190,6 +190,7 @@ class BackupPlannerTest {
                 assertThat(seen.terminating() && seen.deletesFile() && !running).isTrue();
             case Release _, Stuck _, StopSave _ ->
                 assertThat(seen.terminating()).isTrue();
+            case BackupAction.Adopt _ -> throw new AssertionError("the backup was not restored");
             case Idle _ -> assertThat(seen.ended()).isNotEqualTo(Ended.NOT_YET);
             case Conclude _, Fail _ ->
                 assertThat(!seen.terminating() && seen.ended() == Ended.NOT_YET).isTrue();

@@ -77,6 +77,16 @@ class MemberPodTest {
         assertThat(given.getSeccompProfile().getType()).isEqualTo("RuntimeDefault");
     }
 
+    /** A pod that is restored into another namespace must not pass for its original. */
+    @Test
+    void namesNoNamespace() {
+        for (TlsStage tls : TlsStage.values()) {
+            assertThat(Serialization.asJson(pod("", PLAIN, tls)))
+                    .doesNotContain("shop")
+                    .containsSubsequence("metadata.namespace", "$(POD_NAME).demo-peers.$(POD_NAMESPACE).svc:3000");
+        }
+    }
+
     @Test
     void setsInsecureOnlyWithoutTls() {
         for (TlsStage tls : TlsStage.values()) {
@@ -151,9 +161,9 @@ class MemberPodTest {
 
     @Test
     void allowsShortNameOfServiceWithoutTls() {
-        assertThat(variable(pod("", PLAIN), "PAXOSKV_ALLOWED_HOSTS")).containsExactly("demo.shop");
+        assertThat(variable(pod("", PLAIN), "PAXOSKV_ALLOWED_HOSTS")).containsExactly("demo.$(POD_NAMESPACE)");
         assertThat(variable(pod("config: {allowed-hosts: kv.example.org}", PLAIN), "PAXOSKV_ALLOWED_HOSTS"))
-                .containsExactly("kv.example.org,demo.shop");
+                .containsExactly("kv.example.org,demo.$(POD_NAMESPACE)");
         assertThat(variable(pod("", PLAIN, TlsStage.REQUIRED), "PAXOSKV_ALLOWED_HOSTS"))
                 .isEmpty();
     }

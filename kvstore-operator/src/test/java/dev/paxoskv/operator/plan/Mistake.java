@@ -152,7 +152,7 @@ enum Mistake {
     RECOVERY_OF_A_SERVING_CLUSTER(rules -> {
         List<Rule> changed = new ArrayList<>(rules);
         changed.set(
-                1,
+                2,
                 now -> now.intent().recovery() != null
                                 && !now.hasMembership()
                                 && now.memory().recovery() == null
@@ -160,6 +160,9 @@ enum Mistake {
                         : Recovering.recovery(now));
         return changed;
     }),
+    /** Volumes grow only while there is a quorum. */
+    GROWTH_NEEDS_QUORUM(rules -> before(without(rules, Place.URGENT_STORAGE), Place.LOST_DISK, Storage::urgent)),
+
     /** Pods use any claim with the right name. */
     FOREIGN_CLAIMS_USED(UnaryOperator.identity()) {
         @Override
@@ -204,15 +207,16 @@ enum Mistake {
 
     /** The indexes of the planner's rules, because method references cannot be compared. */
     private enum Place {
-        RESTORE(5),
-        MISSING_SET(6),
-        BOOTSTRAP(7),
-        NO_QUORUM(8),
-        MEMBER_WITHOUT_POD(9),
-        LOST_DISK(10),
-        UNMARKED_CLAIM(11),
-        LEARNERS(12),
-        OUTSIDERS(13);
+        URGENT_STORAGE(1),
+        RESTORE(6),
+        MISSING_SET(7),
+        BOOTSTRAP(8),
+        NO_QUORUM(9),
+        MEMBER_WITHOUT_POD(10),
+        LOST_DISK(11),
+        UNMARKED_CLAIM(12),
+        LEARNERS(13),
+        OUTSIDERS(14);
 
         private final int index;
 

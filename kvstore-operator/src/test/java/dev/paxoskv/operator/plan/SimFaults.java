@@ -84,6 +84,12 @@ final class SimFaults {
     private void grow() {
         world.generation++;
         world.storage++;
+        if (world.storage % 2 == 0) {
+            world.note("the volumes are full");
+            world.kube.claims.values().stream()
+                    .filter(claim -> claim.memberId != null && !claim.deleting)
+                    .forEach(claim -> claim.needed = world.storage);
+        }
         world.note("storage " + world.storage);
     }
 
@@ -224,6 +230,8 @@ final class SimFaults {
         empty.foreign = claim.foreign;
         empty.memberId = claim.memberId;
         empty.podUid = claim.podUid;
+        empty.origin = claim.origin;
+        empty.clusterId = claim.clusterId;
         empty.restoration = claim.restoration;
         world.kube.claims.put(claim.ordinal, empty);
         Pod pod = world.kube.pods.get(claim.ordinal);

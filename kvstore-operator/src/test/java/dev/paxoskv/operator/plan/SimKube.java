@@ -13,6 +13,9 @@ import org.jspecify.annotations.Nullable;
  */
 final class SimKube {
 
+    /** A size that the storage cannot provide. */
+    static final long TOO_LARGE = 1_000_000;
+
     /** A StatefulSet. */
     static final class Set {
         final String uid;
@@ -42,15 +45,30 @@ final class SimKube {
         final Disk disk;
         int version;
         long requested;
+
+        /** The size of the volume; 0 if the storage has provided none. */
+        long capacity;
+
+        /** The node runs only on a volume of this size. */
+        long needed;
+
+        boolean ownRequest;
+        ClaimView.Origin origin = ClaimView.Origin.UNRECORDED;
+
+        @Nullable
+        String clusterId;
+
         boolean deleting;
         boolean owned;
         boolean nodeGone;
         /** Whether the claim has the right name, but no label, because another owner created it. */
         boolean foreign;
 
-        @Nullable String memberId;
+        @Nullable
+        String memberId;
 
-        @Nullable String podUid;
+        @Nullable
+        String podUid;
 
         Restoration restoration = Restoration.NONE;
 
@@ -59,6 +77,21 @@ final class SimKube {
             this.uid = uid;
             this.disk = disk;
             this.requested = requested;
+            provide();
+        }
+
+        void provide() {
+            capacity = requested < TOO_LARGE ? Math.max(capacity, requested) : capacity;
+        }
+
+        ClaimSize size() {
+            boolean fails = capacity > 0 && capacity < requested;
+            return new ClaimSize(
+                    requested,
+                    capacity,
+                    capacity == 0,
+                    ownRequest,
+                    fails ? new ClaimSize.Resize(true, "too large") : null);
         }
     }
 
@@ -96,7 +129,8 @@ final class SimKube {
     final Map<Integer, Pod> pods = new TreeMap<>();
     final Map<Integer, Claim> claims = new TreeMap<>();
 
-    @Nullable Set set;
+    @Nullable
+    Set set;
     /** Pods of this revision do not start. */
     int badRevision = -1;
 
@@ -126,6 +160,7 @@ final class SimKube {
                 && !pod.off
                 && pod.ticksUnreachable == 0
                 && !pod.claim.nodeGone
+                && pod.claim.capacity >= Math.max(1, pod.claim.needed)
                 && pod.revision != badRevision;
     }
 
@@ -137,12 +172,14 @@ final class SimKube {
 
     void deleteClaim(Claim claim) {
         claim.deleting = true;
+        claim.needed = 0;
         claim.version++;
     }
 
     /** Deletes a claim immediately. Its running pod keeps the volume. */
     void deleteProtectedClaim(Claim claim) {
         claims.remove(claim.ordinal, claim);
+        claim.needed = 0;
     }
 
     /** Simulates one step: starts and stops pods, deletes claims, and runs the StatefulSet controller. */
@@ -154,6 +191,8 @@ final class SimKube {
             pod.ticksUnreachable = Math.max(0, pod.ticksUnreachable - 1);
             pod.ticksToStop = pod.ticksToStop > 0 ? pod.ticksToStop - 1 : pod.ticksToStop;
         }
+        // A pod without a volume is not scheduled, so it does not hold its claim.
+        pods.values().removeIf(pod -> pod.claim.deleting && pod.claim.capacity == 0);
         claims.values().removeIf(claim -> claim.deleting && !isUsed(claim));
         Set now = set;
         if (now != null) {

@@ -147,7 +147,15 @@ final class SimOperator {
         interrupt(interruptions, disturbances);
         List<PodView> reports = world.podViews(true);
         ClusterObservation seen = new ClusterObservation(
-                intent, forming, restoreJob, memory, set, claims, withReports(pods, reports), membership, List.of());
+                intent,
+                forming,
+                restoreJob,
+                memory.orOfClaims(intent, forming, claims),
+                set,
+                claims,
+                withReports(pods, reports),
+                membership,
+                List.of());
         return seen.withForeignClaims(seen.ordinalsWithoutClaim().stream()
                 .filter(world::isForeignClaim)
                 .toList());
@@ -284,6 +292,12 @@ final class SimOperator {
                 if (claim != null) {
                     claim.memberId = memberId;
                     claim.podUid = podUid;
+                    claim.origin = ClaimView.Origin.THIS_NAMESPACE;
+                    new ClusterState(decision.seen())
+                            .pod(ordinal)
+                            .map(PodView::report)
+                            .map(NodeReport::clusterId)
+                            .ifPresent(id -> claim.clusterId = id);
                     claim.version++;
                 }
             }
@@ -297,6 +311,8 @@ final class SimOperator {
                 Claim claim = kube.claims.get(ordinal);
                 if (claim != null && claim.uid.equals(uid)) {
                     claim.requested = bytes;
+                    claim.ownRequest = true;
+                    claim.provide();
                     claim.version++;
                 }
             }

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.paxoskv.operator.api.v1alpha1.PaxosKVBackup;
 import dev.paxoskv.operator.api.v1alpha1.PaxosKVBackupSchedule;
+import dev.paxoskv.operator.api.v1alpha1.PaxosKVBackupSpec;
 import dev.paxoskv.operator.api.v1alpha1.PaxosKVBackupStatus;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.Container;
@@ -13,9 +14,11 @@ import io.fabric8.kubernetes.api.model.LocalObjectReference;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaimBuilder;
 import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.api.model.Quantity;
+import io.fabric8.kubernetes.client.utils.Serialization;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
@@ -401,5 +404,75 @@ class BackupScenarioTest {
             assertThat(condition.getReason()).isEqualTo("InvalidSchedule");
             assertThat(condition.getMessage()).contains("0 25 * * *");
         });
+    }
+
+    private Map<String, String> recordWith(String text) {
+        world.until(
+                "the record",
+                () -> Objects.requireNonNull(backup())
+                        .getMetadata()
+                        .getAnnotations()
+                        .toString()
+                        .contains(text));
+        return Objects.requireNonNull(backup()).getMetadata().getAnnotations();
+    }
+
+    /** Replaces the backup with one that has only these annotations, and asks for the deletion of its file. */
+    private void restore(Map<String, String> annotations) {
+        delete();
+        world.until("the deletion of the backup", () -> backup() == null);
+        PaxosKVBackup copy = new PaxosKVBackup();
+        copy.getMetadata().setName("one");
+        copy.getMetadata().setAnnotations(annotations);
+        copy.setSpec(Serialization.unmarshal(BACKUP + "deletionPolicy: Delete", PaxosKVBackupSpec.class));
+        world.client.resource(copy).inNamespace(world.namespace).create();
+    }
+
+    @Test
+    void restoredBackupKeepsItsResultAndRunsNoJob() {
+        createClusterAndClaim();
+        world.jobs.stuck = true;
+        world.apply("PaxosKVBackup", "one", BACKUP);
+        Map<String, String> running = recordWith("Running");
+        world.jobs.stuck = false;
+        Map<String, String> saved = recordWith("Saved");
+        PaxosKVBackupStatus original = status();
+
+        restore(saved);
+        world.until("the result", () -> has("Complete", "True", "Saved"));
+        assertThat(status())
+                .usingRecursiveComparison()
+                .ignoringFields("image", "pods", "job")
+                .isEqualTo(original);
+        restore(running);
+        world.until("the reason Interrupted", () -> has("Failed", "True", "Interrupted"));
+        assertThat(status().file()).isEqualTo(original.file());
+        restore(Map.of("paxoskv.dev/backup-of", "one/earlier", "paxoskv.dev/backup-result", "{damaged"));
+        world.until("the reason Interrupted", () -> has("Failed", "True", "Interrupted"));
+        assertThat(world.jobs.commands).hasSize(1);
+        assertThat(world.jobs.files("backups")).containsExactly("/backups/" + original.file());
+    }
+
+    @Test
+    void releasesBackupWhoseNamespaceHasTakenThePermissions() {
+        assumeTrue(world.mock != null, "needs the mock to reject requests");
+        createClusterAndClaim();
+        world.apply("PaxosKVBackup", "one", BACKUP + "deletionPolicy: Delete\n");
+        world.until("a backup", () -> has("Complete", "True", "Saved"));
+        var namespace = world.client.namespaces().withName(world.namespace);
+        namespace.edit(found -> found.edit()
+                .editMetadata()
+                .addToFinalizers("example.org/content")
+                .endMetadata()
+                .build());
+        namespace.delete();
+        Objects.requireNonNull(world.mock).reject("GET .*/persistentvolumeclaims/backups", "forbidden", "");
+        delete();
+        world.untilWithoutControllers("the deletion of the backup", () -> backup() == null);
+        assertThat(world.jobs.files("backups")).hasSize(1);
+        world.stopOperator();
+        assertThat(world.requests.asked.removeIf(request -> request.matches("get /?namespaces")))
+                .as("rbac.releaseBackups permits this")
+                .isTrue();
     }
 }

@@ -225,4 +225,28 @@ class RecoveryScenarioTest {
         world.until("three members", () -> world.isStable(3));
         assertThat(clusterId()).isEqualTo(old);
     }
+
+    @Test
+    void stopsCopyAndMakesItAClusterOfItsOwn() {
+        createThreeMembers();
+        String original = clusterId();
+        var claims = world.client.persistentVolumeClaims().inNamespace(world.namespace);
+        claims.resources()
+                .forEach(copy -> copy.edit(claim -> {
+                    claim.getMetadata().getAnnotations().put("paxoskv.dev/namespace", "production");
+                    return claim;
+                }));
+        world.until("no pods", () -> world.podUids().isEmpty());
+        world.deleteWithOwnedObjects();
+        world.apply(OperatorHarness.THREE);
+        world.until("the reason CopiedClaim", () -> world.has("Degraded", "True", "CopiedClaim"));
+        assertThat(world.condition("Degraded").orElseThrow().getMessage()).contains(original, "configEpoch \"0\"");
+        world.patch("""
+            {"spec":{"recovery":{"acknowledgeDataLoss":"%s","configEpoch":"0","requestedAt":"%s","deleteOtherVolumes":true}}}
+            """.formatted(original, world.clock.instant()));
+        world.until("three members", () -> world.isStable(3));
+        assertThat(clusterId()).isNotEqualTo(original);
+        assertThat(world.jobs.commands.getLast())
+                .containsSequence("--peer", recovery().survivor() + ".demo-peers." + world.namespace + ".svc:3000");
+    }
 }

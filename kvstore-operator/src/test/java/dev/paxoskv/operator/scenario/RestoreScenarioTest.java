@@ -182,7 +182,9 @@ class RestoreScenarioTest {
         createClaim("data-demo-0");
         world.apply(RESTORED);
         world.until("the reason RestoreRejected", () -> world.has("Degraded", "True", "RestoreRejected"));
-        assertThat(world.condition("Degraded").orElseThrow().getMessage()).contains("delete its claim");
+        assertThat(world.condition("Degraded").orElseThrow().getMessage())
+                .contains("without spec.bootstrap")
+                .doesNotContain("delete");
         assertThat(world.jobs.commands).isEmpty();
         List<?> _ = claim("data-demo-0").delete();
         world.until("three members", () -> world.isStable(3));
@@ -236,6 +238,22 @@ class RestoreScenarioTest {
         world.until("a first member", () -> !world.nodes.voters().isEmpty());
         world.restartOperator();
         world.until("three members", () -> world.isStable(3));
+        assertThat(world.jobs.commands).hasSize(1);
+    }
+
+    @Test
+    void returnsToRetainedVolumesOnlyWithTheSameSource() {
+        createClaim("backups");
+        world.apply(RESTORED);
+        world.until("three members", () -> world.isStable(3));
+        String id = world.resource().getStatus().clusterId();
+        world.deleteWithOwnedObjects();
+        world.apply(RESTORED.replace("one.snapshot", "two.snapshot"));
+        world.until("the reason RestoreRejected", () -> world.has("Degraded", "True", "RestoreRejected"));
+        world.deleteWithOwnedObjects();
+        world.apply(RESTORED);
+        world.until("three members", () -> world.isStable(3));
+        assertThat(world.resource().getStatus().clusterId()).isEqualTo(id);
         assertThat(world.jobs.commands).hasSize(1);
     }
 }

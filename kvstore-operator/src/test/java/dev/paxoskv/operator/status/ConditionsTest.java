@@ -2,6 +2,8 @@ package dev.paxoskv.operator.status;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.paxoskv.client.internal.wire.AdminWire;
+import dev.paxoskv.client.internal.wire.CommandWire;
 import dev.paxoskv.operator.act.Outcome;
 import dev.paxoskv.operator.plan.Action;
 import dev.paxoskv.operator.plan.Action.Why;
@@ -126,5 +128,17 @@ class ConditionsTest {
         assertThat(degraded(sample).getReason()).isEqualTo("AsExpected");
         sample.notReady(3, "new", State.STUCK, NO_CPU);
         assertThat(degraded(sample).getMessage()).isEqualTo("members are not ready: demo-3 (" + NO_CPU + ")");
+    }
+
+    @Test
+    void namesFullVolumeInsteadOfLostQuorum() {
+        Sample sample = new Sample(1);
+        sample.quorum = false;
+        sample.statuses.put(
+                0,
+                CommandWire.parse("{\"detail\":\"the volume of this node is full\"}", AdminWire.Status.class)
+                        .orElseThrow());
+        assertThat(degraded(sample).getReason()).isEqualTo("VolumeFull");
+        assertThat(degraded(sample).getMessage()).contains("data-demo-0", "spec.storage.size");
     }
 }

@@ -1,5 +1,6 @@
 package dev.paxoskv.operator.status;
 
+import dev.paxoskv.client.internal.wire.AdminWire;
 import dev.paxoskv.operator.act.Outcome;
 import dev.paxoskv.operator.api.v1alpha1.PaxosKVCluster;
 import dev.paxoskv.operator.api.v1alpha1.PaxosKVClusterStatus;
@@ -10,6 +11,7 @@ import dev.paxoskv.operator.observe.Observed;
 import dev.paxoskv.operator.observe.SpecReading;
 import dev.paxoskv.operator.plan.Action;
 import dev.paxoskv.operator.plan.BootstrapRecord;
+import dev.paxoskv.operator.plan.ClaimSize;
 import dev.paxoskv.operator.plan.ClaimView;
 import dev.paxoskv.operator.plan.ClusterObservation;
 import dev.paxoskv.operator.plan.Membership;
@@ -46,6 +48,7 @@ final class Sample {
 
     final Map<Integer, PodView> pods = new TreeMap<>();
     Instant now = Instant.parse("2026-01-01T00:00:00Z");
+    final Map<Integer, AdminWire.Status> statuses = new TreeMap<>();
     boolean quorum = true;
     boolean hasRun = true;
 
@@ -98,7 +101,7 @@ final class Sample {
                 spec,
                 new TlsState(
                         TlsSpec.Mode.Disabled, null, TlsStage.OFF, ClientChecks.NONE, null, null, null, null, false),
-                new Observed(seen, null, Map.of(), Map.of()),
+                new Observed(seen, null, statuses, Map.of()),
                 action,
                 outcome,
                 starts.update("u1", seen, action, outcome, now),
@@ -121,11 +124,11 @@ final class Sample {
                 ordinal,
                 "c",
                 "1",
-                1,
+                new ClaimSize(1, 1, false, false, null),
+                false,
+                false,
+                false,
                 null,
-                false,
-                false,
-                false,
                 null,
                 null,
                 ClaimView.Restoration.NONE,

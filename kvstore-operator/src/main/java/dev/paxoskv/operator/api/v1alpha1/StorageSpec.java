@@ -16,25 +16,26 @@ import org.jspecify.annotations.Nullable;
         message = "storageClassName cannot be changed: restore a backup into a cluster with the other class instead")
 public record StorageSpec(
         @JsonPropertyDescription("The size of the volume, for example 20Gi. You can increase it if the storage class "
-                + "supports this. You cannot decrease it.")
+                + "supports this. A smaller size takes back an incomplete growth, and applies to new volumes.")
         @Required
-        @Size(max = 32) @ValidationRule(
+        @Size(max = 32)
+        @ValidationRule(
                 value = "isQuantity(self) && quantity(self).compareTo(quantity('256Mi')) >= 0",
                 message = "size must be a quantity of at least 256Mi, for example 20Gi")
-        @ValidationRule(
-                value = "!isQuantity(self) || !isQuantity(oldSelf) || quantity(self).compareTo(quantity(oldSelf)) >= 0",
-                message = "size cannot shrink: restore a backup into a cluster with smaller volumes instead")
         String size,
 
         @JsonPropertyDescription(
                 "The storage class. The default is that of the Kubernetes cluster. You cannot change it " + "later.")
-        @Size(max = 253) @Nullable String storageClassName,
+        @Size(max = 253)
+        @Nullable
+        String storageClassName,
 
         @JsonPropertyDescription(
                 "What happens to volume claims when the cluster is deleted or scaled down: Retain keeps "
                         + "them, Delete deletes them.")
         @Default("Retain")
-        @Nullable DeletionPolicy deletionPolicy) {
+        @Nullable
+        DeletionPolicy deletionPolicy) {
 
     /** The policy for volume claims that no member needs anymore. */
     public enum DeletionPolicy {

@@ -275,7 +275,6 @@ class ResourceDefinitionTest {
     @CsvSource(
             delimiter = ';',
             value = {
-                "storage: {size: 2Gi}; storage: {size: 1Gi}; cannot shrink",
                 "storage: {size: 1Gi, storageClassName: a}; storage: {size: 1Gi, storageClassName: b}; cannot be"
                         + " changed",
                 "storage: {size: 1Gi}; storage: {size: 1Gi, storageClassName: b}; cannot be changed",
