@@ -242,6 +242,30 @@ class LauncherTest {
         assertThat(inTheImage("", "snapshot", "status", "f")).contains("-jar").doesNotContain(options);
     }
 
+    @Test
+    void aTarballUsesItsOwnJavaAndCachesWhereverItIs() throws Exception {
+        executable("opt/java/bin/java", "echo \"own $CLASSPATH\"; for argument; do echo \"$argument\"; done");
+        for (String cache : List.of("node", "client")) {
+            file("opt/aot/" + cache + ".options", "");
+            file("opt/aot/" + cache + ".jars", "app/a.jar\nlib/b c.jar\n");
+        }
+        Path home = copy.resolve("opt");
+        String jars = home + "/app/a.jar:" + home + "/lib/b c.jar";
+
+        assertThat(inTheImage("", "node")).contains("own " + jars, "-XX:AOTCache=" + home + "/aot/node.aot");
+        assertThat(inTheImage("", "lock"))
+                .containsSequence("-XX:AOTCache=" + home + "/aot/client.aot", "-cp", jars)
+                .doesNotContain("own " + jars);
+    }
+
+    @Test
+    void aReleaseReplacesTheBuildOfTheWorkingCopy() throws Exception {
+        executable("release/bin/paxoskv", "echo released \"$@\"");
+        Map<String, String> environment = Map.of("RELEASED_PAXOSKV", "release", "NATIVE_PAXOSKV", "");
+
+        assertThat(launch(environment, copy.resolve(LOCAL), "status").lines()).containsExactly("released status");
+    }
+
     /** A node rejects properties that begin with "paxoskv." and are not settings. It would not start from a terminal. */
     @Test
     void setsNoPropertyThatANodeTakesForASetting() throws Exception {

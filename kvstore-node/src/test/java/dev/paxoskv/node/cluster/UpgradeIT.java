@@ -79,7 +79,7 @@ class UpgradeIT {
             try {
                 awaitWrites();
                 cluster.member(0).http().snapshot(oldSnapshot());
-                for (Member member : cluster.members()) {
+                for (Member member : leaderLast(cluster)) {
                     upgrade(cluster, member);
                     awaitWrites();
                 }
@@ -153,6 +153,15 @@ class UpgradeIT {
             threads.execute(new FailoverWriter(members, ledger, i, false));
         }
         threads.execute(new Reader(members, ledger, 0));
+    }
+
+    /** The order of the upgrade guide. */
+    private static List<Member> leaderLast(TestCluster cluster) {
+        Member leader = cluster.awaitLeader();
+        List<Member> order = new ArrayList<>(cluster.members());
+        order.remove(leader);
+        order.add(leader);
+        return order;
     }
 
     private static void upgrade(TestCluster cluster, Member member) {

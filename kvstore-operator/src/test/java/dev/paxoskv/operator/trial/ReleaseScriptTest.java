@@ -19,8 +19,11 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the files that {@code deploy/release} creates, with stubs for the build and for Helm. */
+@EnabledOnOs(OS.LINUX)
 class ReleaseScriptTest {
-
+    private static final String SCRIPT = "deploy/release";
+    private static final String TEAM = "registry.example/team";
+    private static final String CLIENT = "paxoskv-client-" + VERSION;
     private static final String JIB = "mvnw --quiet --batch-mode -f deploy/images/pom.xml com.google.cloud.tools";
 
     @TempDir
@@ -35,6 +38,17 @@ class ReleaseScriptTest {
                 .with("helm")
                 .with("LICENSE")
                 .with("kvstore-node/src/main/jib")
+                .withScript("bin/uname", "[ $1 = -m ] && echo x86_64 || echo Linux")
+                .withScript("deploy/images/make-runtime", "mkdir $1")
+                .withScript("kvstore-node/src/main/docker/aot-cache", """
+                    mkdir $1/aot
+                    for name in node client; do
+                      printf '%s\\n' -Dkept "-cp \\"$1/app/a.jar:$1/b.jar\\"" "-XX:AOTCache=$1" >$1/aot/$name.options
+                    done
+                    """)
+                .built("kvstore-node/clients/java/target/" + CLIENT + ".jar")
+                .built("kvstore-node/clients/java/target/" + CLIENT + "-sources.jar")
+                .built("kvstore-node/clients/java/target/.flattened-pom.xml")
                 .built("kvstore-node/target/bom.json")
                 .built("kvstore-operator/target/bom.json");
         for (String file : List.of("app/node.jar", "lib/main/lib.jar", "quarkus/code.jar", "quarkus-run.jar")) {
@@ -44,7 +58,12 @@ class ReleaseScriptTest {
             StubbedCopy _ = copy.built("deploy/images/target/" + image + "-amd64.tar")
                     .built("deploy/images/target/" + image + "-arm64.tar");
         }
+        setVersion(VERSION);
         return copy;
+    }
+
+    private void setVersion(String version) throws IOException {
+        Files.writeString(directory.resolve("pom.xml"), "  <version>" + version + "</version>\n");
     }
 
     /** Runs a tool in the directory of the release, and returns its output. */
@@ -60,14 +79,14 @@ class ReleaseScriptTest {
 
     @Test
     void createsAllFilesWithChecksums() throws IOException {
-        Run run = copy().runFile("deploy/release");
+        Run run = copy().runFile(SCRIPT);
 
         assertThat(run.exitCode()).as(run.output()).isZero();
         try (Stream<Path> files = Files.list(release())) {
             assertThat(files.map(file -> file.getFileName().toString()))
                     .containsExactlyInAnyOrder(
                             "SHA256SUMS",
-                            "install.yaml",
+                            "install.yaml", "undo.yaml", CLIENT + ".jar", CLIENT + "-sources.jar", CLIENT + ".pom", "paxoskv-" + VERSION + "-linux-amd64.tar.gz",
                             "paxoskv-" + VERSION + ".tar.gz",
                             "paxoskv-" + VERSION + ".cdx.json",
                             "paxoskv-" + VERSION + "-image-amd64.tar",
@@ -78,10 +97,11 @@ class ReleaseScriptTest {
                             "paxoskv-operator-" + VERSION + "-image-amd64.tar",
                             "paxoskv-operator-" + VERSION + "-image-arm64.tar");
         }
-        assertThat(output("sha256sum", "--check", "SHA256SUMS")).hasSize(10).allMatch(line -> line.endsWith(": OK"));
+        assertThat(output("sha256sum", "--check", "SHA256SUMS")).hasSize(15).allMatch(line -> line.endsWith(": OK"));
         assertThat(run.callsWith(JIB))
                 .hasSize(4)
-                .allMatch(call -> call.contains(":buildTar -P") && call.endsWith(" -Dtag=" + VERSION));
+                .allMatch(call -> call.contains(":buildTar -P") && call.contains(" -Dtag=" + VERSION));
+ assertThat(run.output()).contains("amd64 get no AOT cache", "the Python client is left out");
         assertThat(output("tar", "-tzf", "paxoskv-operator-" + VERSION + ".tgz"))
                 .contains("paxoskv-operator/Chart.yaml");
     }
@@ -89,18 +109,18 @@ class ReleaseScriptTest {
     @Test
     void baseImageFromFileNeedsItsArchitecture() throws IOException {
         StubbedCopy copy = copy();
-        Run without = copy.runFile("deploy/release", "--base", "tar:///base.tar");
+        Run without = copy.runFile(SCRIPT, "--base", "tar:///base.tar");
         assertThat(without.exitCode()).isEqualTo(2);
         assertThat(without.output()).contains("--arch");
 
-        Run run = copy.runFile("deploy/release", "--base", "tar:///base.tar", "--arch", "arm64");
+        Run run = copy.runFile(SCRIPT, "--base", "tar:///base.tar", "--arch", "arm64");
         assertThat(run.exitCode()).as(run.output()).isZero();
         assertThat(run.callsWith(JIB)).hasSize(2).allMatch(call -> call.contains("-Dplatform=arm64"));
     }
 
     @Test
     void archiveContainsProgramAndSystemdUnit() throws IOException {
-        Run run = copy().runFile("deploy/release", "--no-images");
+        Run run = copy().runFile(SCRIPT, "--no-images");
 
         assertThat(run.exitCode()).as(run.output()).isZero();
         assertThat(run.callsWith(JIB)).isEmpty();
@@ -119,14 +139,13 @@ class ReleaseScriptTest {
     }
 
     @Test
-    @EnabledOnOs(OS.LINUX)
     void nativeArchiveHasExecutableUnderBothNames() throws IOException {
         StubbedCopy copy = withExecutable();
-        Run without = copy.runFile("deploy/release", "--native", "--no-images");
+        Run without = copy.runFile(SCRIPT, "--native", "--no-images");
         assertThat(without.output()).contains("GRAALVM_HOME");
         assertThat(without.callsWith("mvnw")).isEmpty();
 
-        Run run = copy.withTools("native-image").runFile("deploy/release", "--native", "--no-images");
+        Run run = copy.withTools("native-image").runFile(SCRIPT, "--native", "--no-images");
 
         assertThat(run.exitCode()).as(run.output()).isZero();
         assertThat(run.callsWith("-Dnative")).hasSize(1);
@@ -160,7 +179,7 @@ class ReleaseScriptTest {
 
     @Test
     void pushesImagesAndChartsOnlyOnRequest() throws IOException {
-        Run run = copy().withTools("helm").runFile("deploy/release", "--push", "registry.example/team");
+        Run run = copy().withTools("helm").runFile(SCRIPT, "--push", "registry.example/team");
 
         assertThat(run.exitCode()).as(run.output()).isZero();
         assertThat(run.callsWith(":build -P"))
@@ -169,6 +188,76 @@ class ReleaseScriptTest {
         assertThat(run.callsWith("helm push"))
                 .hasSize(2)
                 .allMatch(call -> call.endsWith("-" + VERSION + ".tgz oci://registry.example/team/charts"));
+    }
+
+    @Test
+    void cachesOfTheBundleNameNoDirectoryOfTheBuild() throws IOException {
+        Run run = copy().runFile(SCRIPT, "--steps", "bundle");
+
+        assertThat(run.exitCode()).as(run.output()).isZero();
+        assertThat(run.callsWith("mvnw")).isEmpty();
+        assertThat(output("sh", "-c", "tar -xzOf *.tar.gz --wildcards '*/aot/node.*'"))
+                .containsExactly("app/a.jar", "b.jar", "-Dkept");
+    }
+
+    @Test
+    void chartsAndManifestsNameOnlyTheChosenRepository() throws IOException {
+        Run run = copy().runFile(SCRIPT, "--repository", TEAM, "--steps", "packages");
+
+        assertThat(run.exitCode()).as(run.output()).isZero();
+        for (String content : List.of("cat install.yaml", "cat undo.yaml", "tar -xzOf *-cluster-*.tgz", "tar -xzOf *-operator-*.tgz")) {
+            assertThat(output("sh", "-c", content))
+                    .anyMatch(line -> line.contains(TEAM + "/paxoskv"))
+                    .noneMatch(line -> line.contains("ghcr.io"));
+        }
+        assertThat(release().resolve("install.yaml"))
+                .content()
+                .containsPattern("name: PAXOSKV_OPERATOR_IMAGE\\s+value: " + TEAM + "/paxoskv\n");
+    }
+
+    @Test
+    void engineBuildsForThisMachineAndPushesBothArchitectures() throws IOException {
+        String node = TEAM + "/paxoskv:" + VERSION;
+        Run run = copy().withTools("helm", "engine")
+                .withScript("bin/docker", "engine \"$@\"; echo " + node + " " + TEAM + "/paxoskv-operator:" + VERSION)
+                .runFile(SCRIPT, "--push", TEAM);
+
+        assertThat(run.exitCode()).as(run.output()).isZero();
+        assertThat(run.callsWith("engine build ")).hasSize(2);
+        assertThat(run.callsWith(JIB)).hasSize(2).allMatch(call -> call.contains("-Dplatform=arm64"));
+        assertThat(run.callsWith(node))
+                .containsSubsequence(
+                        "engine push " + node + "-amd64",
+                        "engine push " + node + "-arm64",
+                        "engine buildx imagetools create --tag %1$s %1$s-amd64 %1$s-arm64".formatted(node));
+    }
+
+    @Test
+    void pushesNoSnapshotAndNoFilesThatAreChangedOrForAnotherRepository() throws IOException {
+        StubbedCopy copy = copy().withTools("helm");
+        assertThat(copy.runFile(SCRIPT, "--steps", "packages,checksums").exitCode()).isZero();
+        assertPushFails(copy, "another repository");
+        Files.writeString(release().resolve("undo.yaml"), "changed");
+        assertPushFails(copy, "do not match their checksums");
+        setVersion(VERSION + "-SNAPSHOT");
+        assertPushFails(copy, "is a snapshot");
+    }
+
+    private static void assertPushFails(StubbedCopy copy, String reason) throws IOException {
+        Run run = copy.runFile(SCRIPT, "--no-images", "--push", TEAM, "--steps", "push");
+
+        assertThat(run.exitCode()).isOne();
+        assertThat(run.output()).contains(reason);
+        assertThat(run.callsWith("helm")).isEmpty();
+    }
+
+    @Test
+    void invalidOptionsKeepTheLastRelease() throws IOException {
+        StubbedCopy copy = copy().built("target/release/SHA256SUMS");
+        for (String options : List.of("--steps image", "--steps push", "--steps ", "--repository https://a", "--repository a --push b")) {
+            assertThat(copy.runFile(SCRIPT, options.split(" ", -1)).exitCode()).as(options).isEqualTo(2);
+        }
+        assertThat(release().resolve("SHA256SUMS")).exists();
     }
 
     /** The script sets these properties and profiles of the build of the images. */

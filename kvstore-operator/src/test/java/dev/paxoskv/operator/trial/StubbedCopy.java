@@ -40,6 +40,8 @@ final class StubbedCopy {
             "sha256sum",
             "sleep",
             "tar",
+            "touch",
+            "tr",
             "uname");
 
     private final Path directory;
@@ -92,6 +94,13 @@ final class StubbedCopy {
         Path file = directory.resolve(path);
         Files.createDirectories(file.getParent());
         Files.writeString(file, path);
+        return this;
+    }
+
+    /** Replaces a script of this copy, or a tool in {@code bin}. */
+    StubbedCopy withScript(String path, String body) throws IOException {
+        StubbedCopy _ = built(path);
+        executable(directory.resolve(path), "#!/bin/sh\n" + body + "\n");
         return this;
     }
 
