@@ -15,6 +15,7 @@ COPY target/quarkus-app/quarkus-run.jar /opt/paxoskv/
 COPY target/quarkus-app/quarkus/ /opt/paxoskv/quarkus/
 COPY target/quarkus-app/app/ /opt/paxoskv/app/
 COPY src/main/docker/aot-cache /opt/paxoskv/bin/
+ARG AOT_OPERATIONS
 RUN sh /opt/paxoskv/bin/aot-cache && rm -rf /tmp/hsperfdata_*
 
 ARG VERSION=0.2.0

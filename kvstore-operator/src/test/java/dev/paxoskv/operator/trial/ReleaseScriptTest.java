@@ -86,7 +86,12 @@ class ReleaseScriptTest {
             assertThat(files.map(file -> file.getFileName().toString()))
                     .containsExactlyInAnyOrder(
                             "SHA256SUMS",
-                            "install.yaml", "undo.yaml", CLIENT + ".jar", CLIENT + "-sources.jar", CLIENT + ".pom", "paxoskv-" + VERSION + "-linux-amd64.tar.gz",
+                            "install.yaml",
+                            "undo.yaml",
+                            CLIENT + ".jar",
+                            CLIENT + "-sources.jar",
+                            CLIENT + ".pom",
+                            "paxoskv-" + VERSION + "-linux-amd64.tar.gz",
                             "paxoskv-" + VERSION + ".tar.gz",
                             "paxoskv-" + VERSION + ".cdx.json",
                             "paxoskv-" + VERSION + "-image-amd64.tar",
@@ -101,7 +106,7 @@ class ReleaseScriptTest {
         assertThat(run.callsWith(JIB))
                 .hasSize(4)
                 .allMatch(call -> call.contains(":buildTar -P") && call.contains(" -Dtag=" + VERSION));
- assertThat(run.output()).contains("amd64 get no AOT cache", "the Python client is left out");
+        assertThat(run.output()).contains("amd64 get no AOT cache", "the Python client is left out");
         assertThat(output("tar", "-tzf", "paxoskv-operator-" + VERSION + ".tgz"))
                 .contains("paxoskv-operator/Chart.yaml");
     }
@@ -205,7 +210,8 @@ class ReleaseScriptTest {
         Run run = copy().runFile(SCRIPT, "--repository", TEAM, "--steps", "packages");
 
         assertThat(run.exitCode()).as(run.output()).isZero();
-        for (String content : List.of("cat install.yaml", "cat undo.yaml", "tar -xzOf *-cluster-*.tgz", "tar -xzOf *-operator-*.tgz")) {
+        for (String content : List.of(
+                "cat install.yaml", "cat undo.yaml", "tar -xzOf *-cluster-*.tgz", "tar -xzOf *-operator-*.tgz")) {
             assertThat(output("sh", "-c", content))
                     .anyMatch(line -> line.contains(TEAM + "/paxoskv"))
                     .noneMatch(line -> line.contains("ghcr.io"));
@@ -235,7 +241,8 @@ class ReleaseScriptTest {
     @Test
     void pushesNoSnapshotAndNoFilesThatAreChangedOrForAnotherRepository() throws IOException {
         StubbedCopy copy = copy().withTools("helm");
-        assertThat(copy.runFile(SCRIPT, "--steps", "packages,checksums").exitCode()).isZero();
+        assertThat(copy.runFile(SCRIPT, "--steps", "packages,checksums").exitCode())
+                .isZero();
         assertPushFails(copy, "another repository");
         Files.writeString(release().resolve("undo.yaml"), "changed");
         assertPushFails(copy, "do not match their checksums");
@@ -254,8 +261,11 @@ class ReleaseScriptTest {
     @Test
     void invalidOptionsKeepTheLastRelease() throws IOException {
         StubbedCopy copy = copy().built("target/release/SHA256SUMS");
-        for (String options : List.of("--steps image", "--steps push", "--steps ", "--repository https://a", "--repository a --push b")) {
-            assertThat(copy.runFile(SCRIPT, options.split(" ", -1)).exitCode()).as(options).isEqualTo(2);
+        for (String options : List.of(
+                "--steps image", "--steps push", "--steps ", "--repository https://a", "--repository a --push b")) {
+            assertThat(copy.runFile(SCRIPT, options.split(" ", -1)).exitCode())
+                    .as(options)
+                    .isEqualTo(2);
         }
         assertThat(release().resolve("SHA256SUMS")).exists();
     }
