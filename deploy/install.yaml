@@ -204,6 +204,16 @@ spec:
                 pods:
                   description: "Settings of the cluster that the job needs to delete the file, even if the cluster no longer exists."
                   properties:
+                    annotations:
+                      additionalProperties:
+                        type: string
+                      description: The common annotations of the cluster.
+                      type: object
+                    labels:
+                      additionalProperties:
+                        type: string
+                      description: The common labels of the cluster.
+                      type: object
                     nodeAffinity:
                       description: The node affinity of the pods.
                       properties:
@@ -757,6 +767,42 @@ spec:
                       x-kubernetes-validations:
                         - message: must be from 1m to 9999d
                           rule: "!self.matches('^([1-5]?[0-9]s|[0-9]{5}d)$')"
+                    verification:
+                      description: The jobs that replay the archive.
+                      properties:
+                        resources:
+                          description: "CPU and memory of these jobs, and of those of deploy/undo. The default is spec.resources with twice the memory limit, or else a limit of 2 GiB."
+                          properties:
+                            claims:
+                              items:
+                                properties:
+                                  name:
+                                    type: string
+                                  request:
+                                    type: string
+                                type: object
+                              type: array
+                            limits:
+                              additionalProperties:
+                                anyOf:
+                                  - type: integer
+                                  - type: string
+                                x-kubernetes-int-or-string: true
+                              type: object
+                            requests:
+                              additionalProperties:
+                                anyOf:
+                                  - type: integer
+                                  - type: string
+                                x-kubernetes-int-or-string: true
+                              type: object
+                          type: object
+                        schedule:
+                          description: "When a job verifies the archive, in cron format and UTC, for example 0 3 * * 0. The condition ArchiveVerified has the result. The default is never."
+                          maxLength: 100
+                          pattern: "^[^\\s]+( +[^\\s]+){4}$"
+                          type: string
+                      type: object
                   required:
                     - destination
                   type: object
@@ -1044,6 +1090,33 @@ spec:
                   x-kubernetes-validations:
                     - message: two classes have the same name
                       rule: "self.all(a, self.exists_one(b, a.name == b.name))"
+                commonMetadata:
+                  description: "Labels and annotations of all pods, jobs, claims and other objects of the cluster. A change restarts the members one at a time."
+                  properties:
+                    annotations:
+                      additionalProperties:
+                        type: string
+                      description: More annotations.
+                      maxProperties: 100
+                      type: object
+                      x-kubernetes-validations:
+                        - message: keys are names such as team or example.org/team
+                          rule: "self.all(k, k.matches('^([a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$'))"
+                        - message: annotations below paxoskv.dev/ are reserved
+                          rule: "self.all(k, !k.startsWith('paxoskv.dev/'))"
+                    labels:
+                      additionalProperties:
+                        pattern: "^([A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?)?$"
+                        type: string
+                      description: More labels. They are not part of any selector.
+                      maxProperties: 100
+                      type: object
+                      x-kubernetes-validations:
+                        - message: keys are names such as team or example.org/team
+                          rule: "self.all(k, k.matches('^([a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$'))"
+                        - message: "labels below paxoskv.dev/ are reserved, and so are name, instance, component and managed-by below app.kubernetes.io/"
+                          rule: "self.all(k, !k.matches('^(paxoskv[.]dev/.*|app[.]kubernetes[.]io/(name|instance|component|managed-by))$'))"
+                  type: object
                 config:
                   additionalProperties:
                     type: string
@@ -1139,6 +1212,89 @@ spec:
                           additionalProperties:
                             type: string
                           type: object
+                      type: object
+                    egress:
+                      description: "Outgoing connections. Without this field, the operator neither allows nor limits them."
+                      properties:
+                        enabled:
+                          default: true
+                          description: "Lets the members, the archiver and the jobs reach DNS and the members, and nothing else unless a rule or another policy allows it."
+                          type: boolean
+                        rules:
+                          description: "More destinations, as in the field egress of a NetworkPolicy: buckets, or issuers of tokens."
+                          items:
+                            properties:
+                              ports:
+                                items:
+                                  properties:
+                                    endPort:
+                                      type: integer
+                                    port:
+                                      anyOf:
+                                        - type: integer
+                                        - type: string
+                                      x-kubernetes-int-or-string: true
+                                    protocol:
+                                      type: string
+                                  type: object
+                                type: array
+                              to:
+                                items:
+                                  properties:
+                                    ipBlock:
+                                      properties:
+                                        cidr:
+                                          type: string
+                                        except:
+                                          items:
+                                            type: string
+                                          type: array
+                                      type: object
+                                    namespaceSelector:
+                                      properties:
+                                        matchExpressions:
+                                          items:
+                                            properties:
+                                              key:
+                                                type: string
+                                              operator:
+                                                type: string
+                                              values:
+                                                items:
+                                                  type: string
+                                                type: array
+                                            type: object
+                                          type: array
+                                        matchLabels:
+                                          additionalProperties:
+                                            type: string
+                                          type: object
+                                      type: object
+                                    podSelector:
+                                      properties:
+                                        matchExpressions:
+                                          items:
+                                            properties:
+                                              key:
+                                                type: string
+                                              operator:
+                                                type: string
+                                              values:
+                                                items:
+                                                  type: string
+                                                type: array
+                                            type: object
+                                          type: array
+                                        matchLabels:
+                                          additionalProperties:
+                                            type: string
+                                          type: object
+                                      type: object
+                                  type: object
+                                type: array
+                            type: object
+                          maxItems: 100
+                          type: array
                       type: object
                     enabled:
                       default: true
@@ -2083,6 +2239,11 @@ spec:
                     clientCertAuth:
                       description: "Require a client certificate, even with a password or token."
                       type: boolean
+                    clusterDomain:
+                      description: "The DNS domain of Kubernetes, for the full names in certificates. The default is cluster.local."
+                      maxLength: 128
+                      pattern: "^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$"
+                      type: string
                     crlSecret:
                       description: "A Secret whose key ca.crl has certificate revocation lists, as PEM."
                       maxLength: 253
@@ -2340,6 +2501,11 @@ spec:
                         clientCertAuth:
                           description: "Require a client certificate, even with a password or token."
                           type: boolean
+                        clusterDomain:
+                          description: "The DNS domain of Kubernetes, for the full names in certificates. The default is cluster.local."
+                          maxLength: 128
+                          pattern: "^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$"
+                          type: string
                         crlSecret:
                           description: "A Secret whose key ca.crl has certificate revocation lists, as PEM."
                           maxLength: 253
@@ -2669,6 +2835,16 @@ rules:
       - batch
     resources:
       - jobs
+    verbs:
+      - get
+      - list
+      - create
+      - patch
+      - delete
+  - apiGroups:
+      - batch
+    resources:
+      - cronjobs
     verbs:
       - get
       - create

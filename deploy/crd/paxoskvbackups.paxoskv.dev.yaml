@@ -195,6 +195,16 @@ spec:
               pods:
                 description: "Settings of the cluster that the job needs to delete the file, even if the cluster no longer exists."
                 properties:
+                  annotations:
+                    additionalProperties:
+                      type: string
+                    description: The common annotations of the cluster.
+                    type: object
+                  labels:
+                    additionalProperties:
+                      type: string
+                    description: The common labels of the cluster.
+                    type: object
                   nodeAffinity:
                     description: The node affinity of the pods.
                     properties:

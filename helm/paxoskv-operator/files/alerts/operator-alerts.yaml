@@ -114,6 +114,17 @@ spec:
             summary: The latest backup of {{ $labels.schedule_namespace }}/{{ $labels.schedule }} is too old or missing
             description: The schedule {{ $labels.schedule_namespace }}/{{ $labels.schedule }} has made no successful backup for {{ $value | humanizeDuration }}.
             runbook_url: https://github.com/paxoskv/paxoskv/blob/main/src-docs/operations/monitoring.md#paxoskvbackuptooold
+        - alert: PaxosKVArchiveNotVerified
+          expr: |-
+            paxoskv_operator_cluster_condition{condition="ArchiveVerified"} == 0
+            and on (instance) paxoskv_operator_is_leader == 1
+          for: 15m
+          labels:
+            severity: warning
+          annotations:
+            summary: The verification of the archive of PaxosKV cluster {{ $labels.cluster }} failed
+            description: The archive of {{ $labels.cluster_namespace }}/{{ $labels.cluster }} may be damaged. The condition ArchiveVerified shows why.
+            runbook_url: https://github.com/paxoskv/paxoskv/blob/main/src-docs/operations/monitoring.md#paxoskvarchivenotverified
         - alert: PaxosKVArchiveTooOld
           # The operator keeps the last value while the archiver is down.
           expr: |-
