@@ -76,6 +76,7 @@ final class ValuesSchema {
             case "securityContext" ->
                 part("paxoskvclusters", "/properties/podTemplate/properties/containerSecurityContext");
             case "resources" -> part("paxoskvclusters", "/properties/resources");
+            case "egress" -> part("paxoskvclusters", "/properties/networkPolicy/properties/egress/properties/rules");
             case "labelSelector" -> part("paxoskvclusters", "/properties/networkPolicy/properties/clients");
             default -> throw new IllegalArgumentException("no schema is known for the definition " + name);
         };

@@ -157,6 +157,7 @@ final class SimulatedControllers {
                         .withNamespace(namespace)
                         .withFinalizers(PROTECTION)
                         .withLabels(template.getMetadata().getLabels())
+                        .withAnnotations(template.getMetadata().getAnnotations())
                         .endMetadata()
                         .withSpec(template.getSpec())
                         .build())

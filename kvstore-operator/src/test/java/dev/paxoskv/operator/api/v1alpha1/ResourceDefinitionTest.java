@@ -113,6 +113,7 @@ class ResourceDefinitionTest {
                                     "securityContext",
                                     "containerSecurityContext",
                                     "clients",
+                                    "rules",
                                     "from")
                             .contains(name)
                     || below.equals(".status.conditions");
