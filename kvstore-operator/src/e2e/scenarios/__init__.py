@@ -1,0 +1,1 @@
+"""The scenarios that `run` starts, and their tools."""

@@ -1,0 +1,110 @@
+"""A PaxosKVCluster, as its user sees it."""
+
+from __future__ import annotations
+
+import base64
+import json
+import select
+import subprocess
+from collections.abc import Iterator
+from contextlib import contextmanager
+
+from .kube import E2E, Json, Kube, expect, say
+
+TOOLS = "paxoskv-e2e-tools"
+MEMBERS = ("demo-0", "demo-1", "demo-2")
+
+
+def condition_of(resource: Json, kind: str) -> Json:
+    return next((one for one in resource.get("status", {}).get("conditions", []) if one["type"] == kind), {})
+
+
+def is_ready(pod: Json) -> bool:
+    return condition_of(pod, "Ready").get("status") == "True" and "deletionTimestamp" not in pod["metadata"]
+
+
+class Store:
+    """The cluster `demo` of a namespace."""
+
+    def __init__(self, kube: Kube) -> None:
+        self.kube = kube
+        self.reasons: dict[str, str] = {}
+
+    def resource(self) -> Json:
+        """Also prints the conditions that have changed."""
+        resource = self.kube.get("pkv/demo")
+        for one in resource.get("status", {}).get("conditions", []):
+            if self.reasons.get(one["type"], one["reason"]) != one["reason"]:
+                say(f"    {one['type']}={one['status']} {one['reason']}: {one.get('message', '')}")
+            self.reasons[one["type"]] = one["reason"]
+        return resource
+
+    def status(self) -> Json:
+        return dict(self.resource().get("status", {}))
+
+    def member_ids(self) -> dict[str, str]:
+        return {one["name"]: one.get("memberId") for one in self.status()["members"]}
+
+    def pods(self) -> list[Json]:
+        return [pod for pod in self.kube.items("pods") if pod["metadata"]["name"] in MEMBERS]
+
+    def node_of(self, pod: str) -> str:
+        return str(self.kube.get("pod", pod)["spec"]["nodeName"])
+
+    def volume_of(self, pod: str) -> str:
+        """The directory on the pod's node."""
+        spec = self.kube.get("pv", self.kube.get("pvc", f"data-{pod}")["spec"]["volumeName"])["spec"]
+        return str((spec.get("local") or spec["hostPath"])["path"])
+
+    def change(self, **spec: object) -> None:
+        say(f"spec: {json.dumps(spec)}")
+        self.kube("patch", "pkv/demo", "--type=merge", "-p", json.dumps({"spec": spec}))
+
+    def paxoskv(self, *arguments: str, pod: str = MEMBERS[0]) -> str:
+        return self.kube("exec", pod, "--", "paxoskv", *arguments).strip()
+
+    def await_condition(self, kind: str, reason: str, naming: str = "") -> None:
+        def holds() -> bool:
+            found = condition_of(self.resource(), kind)
+            return found.get("reason") == reason and naming in found.get("message", "")
+
+        self.kube.until(f"{kind} says {reason} {naming}".strip(), holds)
+
+    def await_ready(self) -> int:
+        """Looks at the pods too, because the status is stale while the operator moves."""
+
+        def holds() -> bool:
+            resource = self.resource()
+            ready = condition_of(resource, "Ready")
+            current = ready.get("observedGeneration") == resource["metadata"]["generation"]
+            return current and ready["status"] == "True" and sum(map(is_ready, self.pods())) == len(MEMBERS)
+
+        return self.kube.until("the cluster is Ready", holds)
+
+    @contextmanager
+    def under_load(self) -> Iterator[Json]:
+        """Runs writer.py. After the block, the cluster must become Ready, and have each acknowledged write."""
+        data = self.kube.get("secret/demo-app")["data"]
+        secret = {name: base64.b64decode(data[name]).decode() for name in ("ca.crt", "tls.crt", "tls.key")}
+        source = (E2E / "writer.py").read_text()
+        command = ["kubectl", "-n", TOOLS, "exec", "-i", "tools", "-c", "client", "--", "python3", "-c", source]
+        pipe = subprocess.PIPE
+        with subprocess.Popen(command, stdin=pipe, stdout=pipe, text=True, env=self.kube.environment()) as writer:
+
+            def ask(order: object) -> str:
+                assert writer.stdout
+                print(json.dumps(order), file=writer.stdin, flush=True)
+                answered = select.select([writer.stdout], [], [], self.kube.timeout)[0]
+                answer: str = writer.stdout.readline() if answered else ""
+                expect(answer, "the writer answers")
+                return answer
+
+            try:
+                ask({"host": f"demo.{self.kube.namespace}.svc", "secret": secret})
+                report: Json = {}
+                yield report
+                self.await_ready()
+                report.update(json.loads(ask([pod["status"]["podIP"] for pod in self.pods()])))
+                expect(report["lost"] == 0, f"no acknowledged write is lost: {report}")
+            finally:
+                writer.kill()

@@ -1,0 +1,39 @@
+"""Another program fills all volumes, and a new size repairs the cluster."""
+
+from __future__ import annotations
+
+import time
+
+from .kube import Json, expect
+from .site import Site, Skipped
+from .store import MEMBERS, condition_of
+
+# The limit protects the node if the volume is only a directory on its disk.
+FILL = 'head -c 536870912 /dev/zero >>"$0/ballast"; test "$(stat -c %s "$0/ballast")" -lt 536870912'
+# A member notices a full volume only when its log needs another file.
+LARGE_WRITES = "for n in 1 2 3 4 5 6 7 8; do head -c 1000000 /dev/urandom | paxoskv put large - || break; done"
+
+
+def fill_and_grow(site: Site) -> Json:
+    store = site.store()
+    storage_class = store.kube.get("pvc/data-demo-0")["spec"]["storageClassName"]
+    if not site.kube.get("storageclass", storage_class).get("allowVolumeExpansion"):
+        raise Skipped(f"the storage class {storage_class} cannot grow volumes")
+    members, volumes = store.member_ids(), {store.node_of(pod): store.volume_of(pod) for pod in MEMBERS}
+
+    def fill() -> bool:
+        for node, directory in volumes.items():  # again and again, because members give up their reserve
+            site.on_node(node, "sh", "-c", FILL, directory)
+        store.kube("exec", MEMBERS[0], "--", "sh", "-c", LARGE_WRITES)
+        return condition_of(store.resource(), "Available")["status"] == "False"
+
+    with store.under_load() as report:
+        site.kube.until("the full cluster has no quorum", fill)
+        store.await_condition("Degraded", "VolumeFull", naming="data-demo-")
+        store.change(storage={"size": "2Gi"})
+        start = time.monotonic()
+    report["repaired_after"] = round(time.monotonic() - start)
+    expect(report["failed"], "the full cluster has rejected writes")
+    expect({claim["status"]["capacity"]["storage"] for claim in store.kube.items("pvc")} == {"2Gi"}, "all volumes grew")
+    expect(store.member_ids() == members, "no member was replaced")
+    return report
