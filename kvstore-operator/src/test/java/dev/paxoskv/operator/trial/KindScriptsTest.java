@@ -25,7 +25,8 @@ class KindScriptsTest {
                         "docker info",
                         "mvnw --quiet --batch-mode -Dquick -DskipTests package",
                         "kind get clusters",
-                        "kind create cluster --name paxoskv --wait 180s",
+                        "kind create cluster --name paxoskv --wait 180s --config "
+                                + directory.resolve("deploy/kind/cluster.yaml"),
                         "kubectl --context kind-paxoskv -n kube-system create configmap made-by-paxoskv-kind-up");
         assertThat(run.callsWith("docker build"))
                 .hasSize(2)
