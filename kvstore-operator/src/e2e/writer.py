@@ -17,8 +17,8 @@ import urllib.parse
 from collections import Counter
 from collections.abc import Iterable
 
-CLIENTS = 4
-INTERVAL = 0.04
+CLIENTS = 12  # so that each member is likely to get a connection from the Service
+INTERVAL = 0.1
 TIMEOUT = 2
 LONGEST_RUN = 3600
 
@@ -54,7 +54,7 @@ class Client(threading.Thread):
             if failure:
                 self.failures[failure] += 1
                 self.connection.close()
-            if self.stop.wait(5 * INTERVAL if failure else INTERVAL) and not failure:
+            if self.stop.wait(INTERVAL) and not failure:
                 return
 
     def put(self, key: str) -> str | None:

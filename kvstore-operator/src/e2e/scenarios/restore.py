@@ -88,10 +88,10 @@ def beside_the_original(site: Site) -> Json:
 
 
 def make_independent(copy: Store) -> None:
-    status = copy.status()
+    claim = copy.kube.get("pvc/data-demo-0")
     request = {
-        "acknowledgeDataLoss": status["clusterId"],
-        "configEpoch": status["configEpoch"],
+        "acknowledgeDataLoss": claim["metadata"]["annotations"]["paxoskv.dev/cluster-id"],
+        "configEpoch": "0",
         "requestedAt": time.strftime("%Y-%m-%dT%H:%M:%SZ", time.gmtime()),
         "deleteOtherVolumes": True,
     }

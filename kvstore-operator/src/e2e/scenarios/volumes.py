@@ -25,7 +25,7 @@ def fill_and_grow(site: Site) -> Json:
         for node, directory in volumes.items():  # again and again, because members give up their reserve
             site.on_node(node, "sh", "-c", FILL, directory)
         store.kube("exec", MEMBERS[0], "--", "sh", "-c", LARGE_WRITES)
-        return condition_of(store.resource(), "Available")["status"] == "False"
+        return condition_of(store.resource(), "Available").get("status") == "False"
 
     with store.under_load() as report:
         site.kube.until("the full cluster has no quorum", fill)
