@@ -1594,14 +1594,12 @@ spec:
                     - Retain
                     type: string
                   size:
-                    description: "The size of the volume, for example 20Gi. You can increase it if the storage class supports this. You cannot decrease it."
+                    description: "The size of the volume, for example 20Gi. You can increase it if the storage class supports this. A smaller size takes back an incomplete growth, and applies to new volumes."
                     maxLength: 32
                     type: string
                     x-kubernetes-validations:
                     - message: "size must be a quantity of at least 256Mi, for example 20Gi"
                       rule: isQuantity(self) && quantity(self).compareTo(quantity('256Mi')) >= 0
-                    - message: "size cannot shrink: restore a backup into a cluster with smaller volumes instead"
-                      rule: '!isQuantity(self) || !isQuantity(oldSelf) || quantity(self).compareTo(quantity(oldSelf)) >= 0'
                   storageClassName:
                     description: The storage class. The default is that of the Kubernetes cluster. You cannot change it later.
                     maxLength: 253
