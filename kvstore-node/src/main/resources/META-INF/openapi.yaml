@@ -2099,7 +2099,7 @@ paths:
           application/json:
             example:
               zone: east
-              leader_priority: 10
+              leader_priority: '10'
             schema:
               type: object
               properties:
@@ -2111,9 +2111,8 @@ paths:
                 host:
                   type: string
                 leader_priority:
-                  type: integer
-                  minimum: 0
-                  maximum: 1000
+                  type: string
+                  description: From 0 to 1000; a JSON number is accepted too
       responses:
         '200':
           description: The new placement
