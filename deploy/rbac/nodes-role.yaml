@@ -1,4 +1,4 @@
-# The operator checks whether the node of a local volume still exists. Only needed for spec.replacement.policy Auto.
+# The operator reads the zones of nodes, and whether the node of a local volume still exists.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:

@@ -30,6 +30,8 @@ spec:
   #
   # image: {variant: Native}               # the native executable instead of the JVM
   # storage: {storageClassName: fast}
+  # spread: Hosts                          # or Zones: never two members together
+  # leaderZones: [eu-central-1a]           # where the leader should run
   # resources:
   #   requests: {cpu: "1", memory: 2Gi}
   #   limits: {memory: 2Gi}

@@ -1,4 +1,4 @@
-{{- /* Finds out whether the node of a local volume still exists. Needed for spec.replacement.policy Auto only. */}}
+{{- /* Reads the zones of nodes, and whether the node of a local volume still exists. */}}
 {{- if and .Values.rbac.create .Values.rbac.nodes }}
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole

@@ -558,6 +558,12 @@ spec:
                   type: string
                 maxItems: 50
                 type: array
+              leaderZones:
+                description: "The zones in which the leader should run, the best first. Other members lead if none there can. A change restarts no member."
+                items:
+                  type: string
+                maxItems: 20
+                type: array
               monitoring:
                 description: Metrics for the Prometheus operator.
                 properties:
@@ -1583,6 +1589,13 @@ spec:
                     - NodePort
                     type: string
                 type: object
+              spread:
+                description: "Hosts or Zones allows at most one member on each node or in each zone; other pods stay pending. By default, members only prefer different ones. A change restarts the members."
+                enum:
+                - Hosts
+                - Preferred
+                - Zones
+                type: string
               storage:
                 description: The volume of each member.
                 properties:
@@ -1765,7 +1778,7 @@ spec:
                 description: "The id of the cluster, 16 hex digits. It changes with a recovery or restore."
                 type: string
               conditions:
-                description: "Available, Ready, Progressing, Degraded, Encrypted, Paused and SpecAccepted. Monitored, Archived and ClassesApplied if the spec requests them, and UsersApplied if the operator manages users."
+                description: "Available, Ready, Progressing, Degraded, FaultTolerant, Encrypted, Paused and SpecAccepted. Monitored, Archived, LeaderZonesApplied and ClassesApplied if the spec requests them, and UsersApplied if the operator manages users."
                 items:
                   properties:
                     lastTransitionTime:
@@ -1807,6 +1820,9 @@ spec:
                     name:
                       description: The name of the pod.
                       type: string
+                    node:
+                      description: "The node on which the pod runs, or ran last."
+                      type: string
                     pvcUid:
                       description: The UID of the member's volume claim.
                       type: string
@@ -1823,6 +1839,9 @@ spec:
                       type: string
                     version:
                       description: The version that the member runs.
+                      type: string
+                    zone:
+                      description: The zone of that node.
                       type: string
                   type: object
                 type: array

@@ -21,6 +21,8 @@ spec:
   networkPolicy: {enabled: true, clients: {matchLabels: {app: shop}}}
   monitoring: {serviceMonitor: true, interval: 15s, labels: {release: prometheus}}
   hibernate: false
+  spread: Hosts
+  leaderZones: [east, west]
   archive: {destination: {s3: {bucket: backups, credentialsSecret: s3}, directory: archive}, retention: 30d}
   bootstrap: {archive: {source: {claimName: archive}, clusterId: 00000000000000c1, revision: 12000000}}
   tls: {mode: SelfManaged, allowPlaintext: true}

@@ -64,6 +64,9 @@ public final class Names {
 
     private static final Pattern ORDINAL = Pattern.compile("-(0|[1-9][0-9]{0,3})$");
 
+    /** The label of a Kubernetes node that names its zone. */
+    public static final String ZONE = "topology.kubernetes.io/zone";
+
     private Names() {}
 
     public static Map<String, String> labels(String cluster) {

@@ -20,6 +20,7 @@ import dev.paxoskv.operator.observe.LiveObjects;
 import dev.paxoskv.operator.observe.Observed;
 import dev.paxoskv.operator.observe.Observer;
 import dev.paxoskv.operator.observe.SpecReading;
+import dev.paxoskv.operator.placement.PlacementKeeper;
 import dev.paxoskv.operator.plan.Action;
 import dev.paxoskv.operator.plan.Planner;
 import dev.paxoskv.operator.plan.TlsStage;
@@ -89,6 +90,7 @@ public class PaxosKVClusterReconciler implements Reconciler<PaxosKVCluster> {
     private final Monitor monitor;
     private final UserKeeper users;
     private final ClassKeeper classes;
+    private final PlacementKeeper placements;
     private final ArchiveKeeper archives;
     private final OperatorMetrics metrics;
     private final Clock clock;
@@ -111,6 +113,7 @@ public class PaxosKVClusterReconciler implements Reconciler<PaxosKVCluster> {
             Monitor monitor,
             UserKeeper users,
             ClassKeeper classes,
+            PlacementKeeper placements,
             ArchiveKeeper archives,
             OperatorMetrics metrics,
             Clock clock) {
@@ -126,6 +129,7 @@ public class PaxosKVClusterReconciler implements Reconciler<PaxosKVCluster> {
         this.monitor = monitor;
         this.users = users;
         this.classes = classes;
+        this.placements = placements;
         this.archives = archives;
         this.metrics = metrics;
         this.clock = clock;
@@ -193,6 +197,7 @@ public class PaxosKVClusterReconciler implements Reconciler<PaxosKVCluster> {
                         starting,
                         rejected,
                         set,
+                        placements.keep(cluster, cached.pods(), seen, !isAtRest(spec)),
                         monitoring,
                         applied,
                         login,

@@ -16,6 +16,7 @@ import dev.paxoskv.operator.dependent.ObjectKeeper;
 import dev.paxoskv.operator.dependent.Verifier;
 import dev.paxoskv.operator.metrics.OperatorMetrics;
 import dev.paxoskv.operator.observe.Observer;
+import dev.paxoskv.operator.placement.PlacementKeeper;
 import dev.paxoskv.operator.status.Events;
 import dev.paxoskv.operator.status.StatusBuilder;
 import dev.paxoskv.operator.tls.CertificateKeeper;
@@ -108,6 +109,7 @@ public final class OperatorUnderTest implements AutoCloseable {
                         new Monitor(client),
                         new UserKeeper(client, nodes),
                         new ClassKeeper(nodes),
+                        new PlacementKeeper(client, nodes, clock),
                         new ArchiveKeeper(new Archiver(client, applier), new Verifier(client, applier), nodes, clock),
                         metrics,
                         clock),

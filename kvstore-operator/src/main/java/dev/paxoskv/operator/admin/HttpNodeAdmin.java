@@ -6,6 +6,7 @@ import dev.paxoskv.client.internal.wire.AdminWire.ClassRule;
 import dev.paxoskv.client.internal.wire.ArchiverStatus;
 import dev.paxoskv.client.internal.wire.MemberWire;
 import dev.paxoskv.client.internal.wire.MemberWire.NewMember;
+import dev.paxoskv.client.internal.wire.Placed;
 import dev.paxoskv.client.model.Cluster;
 import dev.paxoskv.client.model.MemberList;
 import dev.paxoskv.operator.Names;
@@ -89,6 +90,14 @@ public final class HttpNodeAdmin implements NodeAdmin {
     @Override
     public Reply transferLeader(NodeAddress node, String memberId) {
         return requests.send(node, Call.write("PUT", "/api/v1/cluster/leader").json(new MemberWire.Transfer(memberId)));
+    }
+
+    @Override
+    public Reply place(NodeAddress node, String memberId, Placed placement) {
+        AdminWire.Place body =
+                new AdminWire.Place(memberId, placement.zone(), placement.host(), (long) placement.leaderPriority());
+        return requests.send(
+                node, Call.write("PATCH", "/api/v1/admin/placement").json(body));
     }
 
     @Override

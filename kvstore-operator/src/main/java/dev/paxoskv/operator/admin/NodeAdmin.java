@@ -4,6 +4,7 @@ import dev.paxoskv.client.internal.wire.AdminWire;
 import dev.paxoskv.client.internal.wire.AdminWire.ClassRule;
 import dev.paxoskv.client.internal.wire.ArchiverStatus;
 import dev.paxoskv.client.internal.wire.MemberWire.NewMember;
+import dev.paxoskv.client.internal.wire.Placed;
 import dev.paxoskv.client.model.Cluster;
 import java.util.List;
 import java.util.Map;
@@ -31,6 +32,9 @@ public interface NodeAdmin {
     Reply remove(NodeAddress node, long expectedEpoch, String memberId);
 
     Reply transferLeader(NodeAddress node, String memberId);
+
+    /** Sets the placement of the node, if it is this member. */
+    Reply place(NodeAddress node, String memberId, Placed placement);
 
     /** What the archiver at the IP address of a pod reports. */
     Optional<ArchiverStatus> archiver(String host);

@@ -101,8 +101,10 @@ public final class MemberPod {
                 .withNodeSelector(extra.nodeSelector())
                 .withAffinity(Objects.requireNonNullElseGet(extra.affinity(), this::spread))
                 .withTolerations(orEmpty(extra.tolerations()))
-                .withTopologySpreadConstraints(
-                        Objects.requireNonNullElseGet(extra.topologySpreadConstraints(), this::zoneSpread))
+                .withTopologySpreadConstraints(RequiredSpread.addTo(
+                        Objects.requireNonNullElseGet(extra.topologySpreadConstraints(), this::zoneSpread),
+                        name,
+                        spec.spread()))
                 .withPriorityClassName(extra.priorityClassName())
                 .withInitContainers(containers(extra.initContainers()))
                 .withContainers(containers())
@@ -187,7 +189,7 @@ public final class MemberPod {
     private List<TopologySpreadConstraint> zoneSpread() {
         return List.of(new TopologySpreadConstraintBuilder()
                 .withMaxSkew(1)
-                .withTopologyKey("topology.kubernetes.io/zone")
+                .withTopologyKey(Names.ZONE)
                 .withWhenUnsatisfiable("ScheduleAnyway")
                 .withNewLabelSelector()
                 .withMatchLabels(Names.selector(name))

@@ -28,7 +28,8 @@ public final class ChangedConditions {
 
     /** A rejected action already has its own event. */
     private static boolean needsEvent(Condition condition) {
-        if (List.of("CertificateProblem", "MembersTooOld").contains(condition.getReason())) {
+        if (List.of("CertificateProblem", "MembersTooOld", "QuorumOnOneNode", "QuorumInOneZone")
+                .contains(condition.getReason())) {
             return true;
         }
         if (condition.getType().equals(ArchiveState.CONDITION)) {
@@ -36,7 +37,12 @@ public final class ChangedConditions {
         }
         String reported = switch (condition.getType()) {
             case "Degraded" -> condition.getReason().equals("ActionRejected") ? "" : "True";
-            case "SpecAccepted", "Monitored", "UsersApplied", "ClassesApplied", Verification.CONDITION -> "False";
+            case "SpecAccepted",
+                    "Monitored",
+                    "UsersApplied",
+                    "ClassesApplied",
+                    "LeaderZonesApplied",
+                    Verification.CONDITION -> "False";
             case "Ready" -> "True";
             default -> "";
         };

@@ -51,11 +51,13 @@ public final class Conditions {
     }
 
     List<Condition> build() {
-        return Stream.concat(
+        return Stream.of(
                         Stream.of(
                                 available(), ready(), progressing(), degraded(), encrypted(), paused(), specAccepted()),
                         Stream.of(monitored(), usersApplied(), classesApplied(), archived(), archiveVerified())
-                                .flatMap(Optional::stream))
+                                .flatMap(Optional::stream),
+                        PlacementConditions.of(found, conditions))
+                .flatMap(some -> some)
                 .toList();
     }
 

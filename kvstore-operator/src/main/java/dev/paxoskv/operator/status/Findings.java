@@ -7,6 +7,7 @@ import dev.paxoskv.operator.archive.ArchiveState;
 import dev.paxoskv.operator.dependent.Monitor;
 import dev.paxoskv.operator.observe.Observed;
 import dev.paxoskv.operator.observe.SpecReading;
+import dev.paxoskv.operator.placement.Places;
 import dev.paxoskv.operator.plan.Action;
 import dev.paxoskv.operator.tls.TlsState;
 import dev.paxoskv.operator.users.UserKeeper;
@@ -22,6 +23,7 @@ import org.jspecify.annotations.Nullable;
  * @param starting the ordinals of the members that start as planned
  * @param rejected the objects other than the StatefulSet that were rejected, with the reasons
  * @param set the outcome for the StatefulSet
+ * @param places the nodes and zones of the pods
  * @param monitoring the outcome for the ServiceMonitor
  * @param users the outcome for the users and roles
  * @param loginRequired whether the members require a login; null if no member answered
@@ -38,6 +40,7 @@ public record Findings(
         Set<Integer> starting,
         List<String> rejected,
         Outcome set,
+        Places places,
         Monitor.Result monitoring,
         UserKeeper.Result users,
         @Nullable Boolean loginRequired,
@@ -55,7 +58,8 @@ public record Findings(
     }
 
     /** Why objects could not be applied; null if all were. */
-    @Nullable String trouble() {
+    @Nullable
+    String trouble() {
         Stream<String> ofSet = set.result() == Outcome.Result.REJECTED ? Stream.of(set.text()) : Stream.empty();
         String all = Stream.concat(rejected.stream(), ofSet).collect(Collectors.joining("; "));
         return all.isEmpty() ? null : all;

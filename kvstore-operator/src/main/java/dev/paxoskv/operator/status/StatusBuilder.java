@@ -90,7 +90,9 @@ public final class StatusBuilder {
                         member.ready(),
                         member.version(),
                         null,
-                        member.pvcUid()))
+                        member.pvcUid(),
+                        member.node(),
+                        member.zone()))
                 .toList();
         return new PaxosKVClusterStatus(
                 status.observedGeneration(),
@@ -232,7 +234,9 @@ public final class StatusBuilder {
                 status != null && status.ready(),
                 status == null ? (before == null ? null : before.version()) : status.version(),
                 status == null ? (before == null ? null : before.appliedIndex()) : Long.toString(status.appliedIndex()),
-                claim.map(ClaimView::uid).orElse(null));
+                claim.map(ClaimView::uid).orElse(null),
+                found.places().of(ordinal).node(),
+                found.places().of(ordinal).zone());
     }
 
     /** Without a quorum, there is no leader. */

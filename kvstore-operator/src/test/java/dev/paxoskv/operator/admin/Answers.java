@@ -2,6 +2,7 @@ package dev.paxoskv.operator.admin;
 
 import dev.paxoskv.client.internal.wire.AdminWire;
 import dev.paxoskv.client.internal.wire.ArchiverStatus;
+import dev.paxoskv.client.internal.wire.Placed;
 import dev.paxoskv.client.model.Cluster;
 import dev.paxoskv.client.model.MemberInfo;
 import dev.paxoskv.client.model.MemberList;
@@ -16,10 +17,21 @@ public final class Answers {
 
     public static AdminWire.Status status(
             String memberId, @Nullable String clusterId, boolean ready, long applied, String version, int level) {
+        return status(memberId, clusterId, ready, applied, version, level, null);
+    }
+
+    public static AdminWire.Status status(
+            String memberId,
+            @Nullable String clusterId,
+            boolean ready,
+            long applied,
+            String version,
+            int level,
+            @Nullable Placed placement) {
         MemberList none = new MemberList(0, false, List.of(), List.of());
         return new AdminWire.Status(
                 memberId, "", "", "", "", ready, applied, applied, 0, clusterId, "", "", "", "", none, level, version,
-                null);
+                placement);
     }
 
     /** The answer of the member with this id. */

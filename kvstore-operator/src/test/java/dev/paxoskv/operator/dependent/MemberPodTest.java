@@ -211,4 +211,19 @@ class MemberPodTest {
         assertThat(clientChecks(TlsStage.OFF, all)).isEmpty();
         assertThat(clientChecks(TlsStage.REQUIRED, ClientChecks.NONE)).isEmpty();
     }
+
+    @Test
+    void requiredSpreadingBindsOnlyThePodItself() {
+        PodSpec usual = pod("", PLAIN);
+        PodSpec zones = pod("spread: Zones", PLAIN);
+
+        assertThat(pod("spread: Preferred\nleaderZones: [a]", PLAIN)).isEqualTo(usual);
+        assertThat(zones.getAffinity()).isEqualTo(usual.getAffinity());
+        assertThat(zones.getTopologySpreadConstraints())
+                .map(each -> each.getTopologyKey() + " " + each.getWhenUnsatisfiable())
+                .containsExactly("topology.kubernetes.io/zone DoNotSchedule");
+        assertThat(pod("spread: Hosts", PLAIN).getTopologySpreadConstraints())
+                .map(each -> each.getTopologyKey() + " " + each.getWhenUnsatisfiable())
+                .containsExactly("topology.kubernetes.io/zone ScheduleAnyway", "kubernetes.io/hostname DoNotSchedule");
+    }
 }

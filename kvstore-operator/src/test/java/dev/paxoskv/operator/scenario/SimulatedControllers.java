@@ -178,6 +178,7 @@ final class SimulatedControllers {
                         .endMetadata()
                         .withSpec(template.getSpec())
                         .editSpec()
+                        .withNodeName(template.getMetadata().getAnnotations().get("node-of/" + name))
                         .addNewVolume()
                         .withName("data")
                         .withNewPersistentVolumeClaim()

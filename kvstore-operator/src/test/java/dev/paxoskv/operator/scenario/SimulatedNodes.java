@@ -4,6 +4,7 @@ import dev.paxoskv.client.internal.wire.AdminWire;
 import dev.paxoskv.client.internal.wire.AdminWire.ClassRule;
 import dev.paxoskv.client.internal.wire.ArchiverStatus;
 import dev.paxoskv.client.internal.wire.MemberWire.NewMember;
+import dev.paxoskv.client.internal.wire.Placed;
 import dev.paxoskv.client.model.Cluster;
 import dev.paxoskv.client.model.MemberInfo;
 import dev.paxoskv.client.model.MemberList;
@@ -58,6 +59,11 @@ final class SimulatedNodes implements NodeAdmin, NodeRuntime {
 
     final SimulatedUsers users = new SimulatedUsers();
     final Map<String, ClassRule> classes = new ConcurrentHashMap<>();
+
+    /** By the addresses of the pods. */
+    final Map<String, Placed> placements = new ConcurrentHashMap<>();
+
+    volatile boolean knowsPlacements = true;
 
     /** Whether new nodes fail to start. */
     volatile boolean failing;
@@ -138,6 +144,12 @@ final class SimulatedNodes implements NodeAdmin, NodeRuntime {
     @Override
     public Reply removeClass(NodeAddress node, String name) {
         classes.remove(name);
+        return Reply.DONE;
+    }
+
+    @Override
+    public Reply place(NodeAddress node, String memberId, Placed placement) {
+        placements.put(node.host(), placement);
         return Reply.DONE;
     }
 
@@ -278,7 +290,8 @@ final class SimulatedNodes implements NodeAdmin, NodeRuntime {
                                 isReady(address.host()),
                                 disk.durable,
                                 Objects.requireNonNullElse(versions.get(disk), ""),
-                                11));
+                                11,
+                                knowsPlacements ? placements.getOrDefault(address.host(), Placed.NOWHERE) : null));
             }
         }
         return statuses;

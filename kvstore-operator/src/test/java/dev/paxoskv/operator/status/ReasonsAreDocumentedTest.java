@@ -38,6 +38,9 @@ class ReasonsAreDocumentedTest {
             "Monitored",
             "UsersApplied",
             "ClassesApplied",
+            "FaultTolerant",
+            "LeaderZonesApplied",
+            "Unknown",
             "Encrypted",
             "Complete",
             "Failed",
@@ -70,6 +73,7 @@ class ReasonsAreDocumentedTest {
     private static Set<String> reasons() throws IOException {
         Set<String> reasons = new TreeSet<>(words(WORD, "status/Conditions.java"));
         reasons.addAll(words(WORD, "status/Sentences.java"));
+        reasons.addAll(words(WORD, "status/PlacementConditions.java"));
         Stream.of(Verification.Reason.values()).forEach(reason -> reasons.add(reason.name()));
         Stream.of(ArchiveState.Reason.values()).forEach(reason -> reasons.add(reason.name()));
         reasons.addAll(words(REJECTION, "observe/SpecReading.java"));

@@ -9,6 +9,7 @@ import dev.paxoskv.operator.dependent.ClientChecks;
 import dev.paxoskv.operator.dependent.Monitor;
 import dev.paxoskv.operator.observe.Observed;
 import dev.paxoskv.operator.observe.SpecReading;
+import dev.paxoskv.operator.placement.Places;
 import dev.paxoskv.operator.plan.Action;
 import dev.paxoskv.operator.plan.BootstrapRecord;
 import dev.paxoskv.operator.plan.ClaimSize;
@@ -107,6 +108,7 @@ final class Sample {
                 starts.update("u1", seen, action, outcome, now),
                 List.of(),
                 Outcome.NOTHING,
+                Places.NONE,
                 new Monitor.Result.Unwanted(),
                 new UserKeeper.Result.Unwanted(),
                 null,

@@ -107,6 +107,19 @@ public record PaxosKVClusterSpec(
         @Nullable
         Map<String, String> config,
 
+        @JsonPropertyDescription(
+                "Hosts or Zones allows at most one member on each node or in each zone; other pods stay pending."
+                        + " By default, members only prefer different ones. A change restarts the members.")
+        @Nullable
+        Spread spread,
+
+        @JsonPropertyDescription(
+                "The zones in which the leader should run, the best first. Other members lead if none there can."
+                        + " A change restarts no member.")
+        @Size(max = 20)
+        @Nullable
+        List<String> leaderZones,
+
         @JsonPropertyDescription("The Service that clients use.") @Nullable
         ServiceSpec service,
 
@@ -163,4 +176,11 @@ public record PaxosKVClusterSpec(
 
     /** The maximum number of members of a cluster. */
     public static final int MAX_REPLICAS = 9;
+
+    /** What members must not share. */
+    public enum Spread {
+        Preferred,
+        Hosts,
+        Zones
+    }
 }
