@@ -1,17 +1,11 @@
 package dev.paxoskv.operator.backup;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.paxoskv.operator.api.v1alpha1.PaxosKVBackup;
 import dev.paxoskv.operator.api.v1alpha1.PaxosKVBackupStatus;
 import dev.paxoskv.operator.api.v1alpha1.Unset;
 import dev.paxoskv.operator.backup.BackupObservation.Ended;
+import io.fabric8.kubernetes.client.utils.Serialization;
 import java.time.Instant;
-import java.time.format.DateTimeParseException;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -24,12 +18,6 @@ final class BackupRecord {
 
     private static final String RESULT = "paxoskv.dev/backup-result";
 
-    /** Users can write annotations, so these must not decide what a job runs. */
-    private static final List<String> OF_JOBS = List.of("image", "pods", "job");
-
-    private static final ObjectMapper JSON =
-            new ObjectMapper().disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES);
-
     private BackupRecord() {}
 
     /** Whether an earlier resource with this name started the backup. */
@@ -41,17 +29,33 @@ final class BackupRecord {
     /** The recorded status; an empty one if it is unreadable. */
     static PaxosKVBackupStatus read(PaxosKVBackup backup) {
         try {
-            JsonNode json = JSON.readTree(annotations(backup).getOrDefault(RESULT, ""));
-            if (json.has("completedAt")) {
-                var _ = Instant.parse(json.path("completedAt").asText());
-            }
-            boolean typed = json.path("conditions").valueStream().allMatch(condition -> condition.hasNonNull("type"));
-            return json instanceof ObjectNode fields && typed
-                    ? JSON.treeToValue(fields.remove(OF_JOBS), PaxosKVBackupStatus.class)
-                    : Unset.of(PaxosKVBackupStatus.class);
-        } catch (JsonProcessingException | DateTimeParseException unreadable) {
+            PaxosKVBackupStatus status =
+                    Serialization.unmarshal(annotations(backup).getOrDefault(RESULT, "{}"), PaxosKVBackupStatus.class);
+            // Fail here on what would fail later.
+            var _ = BackupObserver.ended(status);
+            var _ = Optional.ofNullable(status.completedAt()).map(Instant::parse);
+            return withoutJobs(status);
+        } catch (RuntimeException unreadable) {
             return Unset.of(PaxosKVBackupStatus.class);
         }
+    }
+
+    /** Users can write annotations, so these must not decide what a job runs. */
+    private static PaxosKVBackupStatus withoutJobs(PaxosKVBackupStatus status) {
+        return new PaxosKVBackupStatus(
+                null,
+                status.file(),
+                status.sizeBytes(),
+                status.sha256(),
+                status.revision(),
+                status.keys(),
+                status.clusterId(),
+                null,
+                null,
+                status.startedAt(),
+                status.completedAt(),
+                null,
+                status.conditions());
     }
 
     /** The annotations for a status, if the backup has started or ended and does not have them yet. */
@@ -59,9 +63,7 @@ final class BackupRecord {
         if (isRestored(backup) || (status.file() == null && BackupObserver.ended(status) == Ended.NOT_YET)) {
             return Optional.empty();
         }
-        ObjectNode fields = JSON.valueToTree(status);
-        return Optional.of(Map.of(
-                        MAKER, maker(backup), RESULT, fields.remove(OF_JOBS).toString()))
+        return Optional.of(Map.of(MAKER, maker(backup), RESULT, Serialization.asJson(withoutJobs(status))))
                 .filter(record -> !annotations(backup).entrySet().containsAll(record.entrySet()));
     }
 

@@ -222,6 +222,10 @@ public final class Conditions {
                             withPods("the members have no quorum", problems.troubled()));
         }
         List<String> down = problems.down();
+        String rejection = seen.intent().growthRejection();
+        if (down.isEmpty() && rejection != null && !(found.action() instanceof Action.Idle)) {
+            return condition("Degraded", true, "ActionRejected", rejection);
+        }
         String healthy = found.starting().isEmpty() ? "no member is down" : "a member starts as planned";
         return down.isEmpty()
                 ? condition("Degraded", false, "AsExpected", healthy)
