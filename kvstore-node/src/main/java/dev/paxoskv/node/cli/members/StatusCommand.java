@@ -62,9 +62,11 @@ public final class StatusCommand extends ClientCommand {
                     .toList();
         }
         List<EndpointStatus> shown = all;
+        // version 0.1 passes on no placements
         Optional<EndpointStatus> asked = shown.stream()
                 .filter(status -> status.error().isEmpty())
-                .max(Comparator.comparing(EndpointStatus::isReady));
+                .max(Comparator.comparing(EndpointStatus::isReady)
+                        .thenComparing(status -> !status.cluster().version().startsWith("0.1.")));
         PlacementReport placements = asked.map(status -> PlacementReport.ask(endpoints, status.endpoint()))
                 .orElse(PlacementReport.NONE);
         String cluster = asked.map(status -> status.cluster().clusterId()).orElse("");

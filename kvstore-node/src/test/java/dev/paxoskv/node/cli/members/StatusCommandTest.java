@@ -186,4 +186,20 @@ class StatusCommandTest {
         assertThat(json.path(1).path("error").asText()).isEqualTo("broken (HTTP 500)");
         assertThat(run.exitCode()).isEqualTo(ExitCode.UNAVAILABLE);
     }
+
+    @Test
+    void asksAnUpgradedMemberForThePlacements() {
+        leader.saysOfItsCluster(status("1", "leader", true));
+        follower.saysOfItsCluster(status("2", "follower", true).replace("0.1.0", "9.0.0"));
+        follower.answeringTo("GET /api/v1/cluster/status", 200, """
+    {"notices": [{"code": "zone_holds_quorum", "problem": "One zone."}],
+     "members": [{"member_id": "00000000000000a2", "placement": {"zone": "east"}}]}
+    """);
+
+        CommandLineRun run = CommandLineRun.of("status", "--endpoints", leader.url() + "," + follower.url());
+
+        assertThat(run.text()).contains("ZONE", "east");
+        assertThat(run.errors()).contains("warning: One zone.");
+        assertThat(run.exitCode()).isEqualTo(ExitCode.OK);
+    }
 }
