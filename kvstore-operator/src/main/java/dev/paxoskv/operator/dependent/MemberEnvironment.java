@@ -62,7 +62,11 @@ final class MemberEnvironment {
         variables.add(variable("PAXOSKV_JAVA_OPTS", javaOptions()));
         config().forEach((key, value) -> variables.add(variable("PAXOSKV_" + name(key), value)));
         if (spec.podTemplate() != null && spec.podTemplate().env() != null) {
-            variables.addAll(spec.podTemplate().env());
+            // The API server does not apply a name twice, and the addresses depend on the operator's values.
+            List<String> own = variables.stream().map(EnvVar::getName).toList();
+            spec.podTemplate().env().stream()
+                    .filter(given -> !own.contains(given.getName()))
+                    .forEach(variables::add);
         }
         return variables;
     }

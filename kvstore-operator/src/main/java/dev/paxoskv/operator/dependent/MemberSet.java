@@ -36,7 +36,15 @@ public final class MemberSet {
 
     /** The fields of the spec that the template depends on. In addition, {@link #podSpec} adds whether TLS is enabled. */
     private static final List<String> POD_FIELDS = List.of(
-            "version", "image", "restartedAt", "resources", "jvmOptions", "config", "podTemplate", "commonMetadata");
+            "version",
+            "image",
+            "restartedAt",
+            "resources",
+            "jvmOptions",
+            "config",
+            "podTemplate",
+            "commonMetadata",
+            "spread");
 
     /**
      * A resource version that no StatefulSet has. With it, the API server only creates an object. If another operator has
@@ -67,7 +75,7 @@ public final class MemberSet {
         return applier.apply(cluster, change.old(), desired);
     }
 
-    private static StatefulSet render(PaxosKVCluster cluster, SetChange change) {
+    static StatefulSet render(PaxosKVCluster cluster, SetChange change) {
         StatefulSet old = change.old();
         String name = cluster.getMetadata().getName();
         String podSpec = podSpec(cluster.getSpec());

@@ -88,6 +88,14 @@ class MemberPodTest {
     }
 
     @Test
+    void setsEachVariableOnce() {
+        String env = "podTemplate: {env: [%s{name: TEAM, value: a}]}";
+        PodSpec pod = pod(env.formatted("{name: POD_NAMESPACE, value: shop}, {name: POD_NAME, value: x}, "), PLAIN);
+        assertThat(pod).isEqualTo(pod(env.formatted(""), PLAIN));
+        assertThat(variable(pod, "TEAM")).containsExactly("a");
+    }
+
+    @Test
     void setsInsecureOnlyWithoutTls() {
         for (TlsStage tls : TlsStage.values()) {
             assertThat(pod("", PLAIN, tls).getContainers().getFirst().getEnv().stream()

@@ -1,0 +1,82 @@
+package dev.paxoskv.operator.dependent;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.paxoskv.operator.Names;
+import dev.paxoskv.operator.api.v1alpha1.PaxosKVCluster;
+import dev.paxoskv.operator.api.v1alpha1.PaxosKVClusterSpec;
+import dev.paxoskv.operator.job.PodDefaults;
+import dev.paxoskv.operator.plan.TlsStage;
+import io.fabric8.kubernetes.api.model.PodTemplateSpec;
+import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import io.fabric8.kubernetes.client.utils.Serialization;
+import java.lang.reflect.RecordComponent;
+import java.util.HashMap;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+
+/** Tests which changes of the spec replace the pod template of an older operator. */
+class MemberSetTest {
+
+    private static final String CHANGES = """
+        replicas: 5
+        version: 1.0.1
+        image: {variant: Native}
+        storage: {size: 2Gi}
+        updateStrategy: {type: Manual}
+        restartedAt: "2026-01-01T00:00:00Z"
+        replacement: {policy: Auto}
+        recovery: {configEpoch: "1"}
+        resources: {limits: {memory: 4Gi}}
+        jvmOptions: [-Xmx1g]
+        config: {request-timeout: 9s}
+        spread: Zones
+        leaderZones: [east]
+        service: {type: NodePort}
+        podDisruptionBudget: {enabled: false}
+        networkPolicy: {egress: {}}
+        monitoring: {serviceMonitor: true}
+        hibernate: true
+        tls: {clusterDomain: example.org}
+        auth: {enabled: true}
+        classes: []
+        archive: {retention: 1d}
+        bootstrap: {}
+        commonMetadata: {labels: {team: shop}}
+        podTemplate: {priorityClassName: high}
+        """;
+
+    private static StatefulSet render(Map<?, ?> change, @Nullable StatefulSet old) {
+        Map<Object, Object> spec = new HashMap<>(Map.of("version", "1.0.0", "storage", Map.of("size", "1Gi")));
+        spec.putAll(change);
+        PaxosKVCluster cluster = Serialization.unmarshal(
+                Serialization.asJson(Map.of("metadata", Map.of("name", "demo", "namespace", "shop"), "spec", spec)),
+                PaxosKVCluster.class);
+        MemberOptions options = new MemberOptions(TlsStage.REQUIRED, ClientChecks.NONE, true, true);
+        return MemberSet.render(cluster, new SetChange(null, old, false, new PodDefaults("paxoskv", false), options));
+    }
+
+    private static PodTemplateSpec template(Map<?, ?> change, @Nullable StatefulSet old) {
+        return render(change, old).getSpec().getTemplate();
+    }
+
+    @Test
+    void replacesOlderTemplateExactlyForFieldsThatChangePods() {
+        StatefulSet older = render(Map.of(), null);
+        older.getMetadata().getAnnotations().put(Names.RENDERING, "1");
+        PodTemplateSpec kept = older.getSpec().getTemplate();
+        kept.getSpec().setSchedulerName("older");
+        Map<?, ?> changes = Serialization.unmarshal(CHANGES, Map.class);
+
+        for (RecordComponent field : PaxosKVClusterSpec.class.getRecordComponents()) {
+            Object value = changes.get(field.getName());
+            assertThat(value).as("a change of %s", field.getName()).isNotNull();
+            Map<?, ?> change = Map.of(field.getName(), value);
+            PodTemplateSpec fresh = template(change, null);
+            assertThat(template(change, older))
+                    .as(field.getName())
+                    .isEqualTo(fresh.equals(template(Map.of(), null)) ? kept : fresh);
+        }
+    }
+}
