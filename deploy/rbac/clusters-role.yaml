@@ -34,9 +34,11 @@ rules:
   - apiGroups: [""]
     resources: [services]
     verbs: [get, list, watch, create, patch, delete]
+  # The operator deletes no service account, ConfigMap, Secret or Certificate. But to adopt a restored one, it needs that
+  # permission if the API server checks owner references, as that of OpenShift does.
   - apiGroups: [""]
     resources: [serviceaccounts]
-    verbs: [get, list, watch, create, patch]
+    verbs: [get, list, watch, create, patch, delete]
   - apiGroups: [policy]
     resources: [poddisruptionbudgets]
     verbs: [get, list, watch, create, patch, delete]
@@ -50,15 +52,15 @@ rules:
   # How the cluster was formed, and the certificate authorities for clients. The operator reads both by name.
   - apiGroups: [""]
     resources: [configmaps]
-    verbs: [get, create, patch]
+    verbs: [get, create, patch, delete]
   # Certificates of the members. The operator reads Secrets by name, and does not watch them.
   - apiGroups: [""]
     resources: [secrets]
-    verbs: [get, create, update]
+    verbs: [get, create, update, delete]
   # Only used with cert-manager.
   - apiGroups: [cert-manager.io]
     resources: [certificates]
-    verbs: [get, create, patch]
+    verbs: [get, create, patch, delete]
   - apiGroups: [""]
     resources: [persistentvolumeclaims]
     verbs: [get, list, watch, create, patch, delete]
