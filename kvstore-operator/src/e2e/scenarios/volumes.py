@@ -10,8 +10,6 @@ from .store import MEMBERS, condition_of
 
 # The limit protects the node if the volume is only a directory on its disk.
 FILL = 'head -c 536870912 /dev/zero >>"$0/ballast"; test "$(stat -c %s "$0/ballast")" -lt 536870912'
-# A member notices a full volume only when its log needs another file.
-LARGE_WRITES = "for n in 1 2 3 4 5 6 7 8; do head -c 1000000 /dev/urandom | paxoskv put large - || break; done"
 
 
 def fill_and_grow(site: Site) -> Json:
@@ -24,12 +22,13 @@ def fill_and_grow(site: Site) -> Json:
     def fill() -> bool:
         for node, directory in volumes.items():  # again and again, because members give up their reserve
             site.on_node(node, "sh", "-c", FILL, directory)
-        store.kube("exec", MEMBERS[0], "--", "sh", "-c", LARGE_WRITES)
-        return condition_of(store.resource(), "Available").get("status") == "False"
+        degraded = condition_of(store.resource(), "Degraded")
+        return degraded.get("reason") == "VolumeFull" and all(f"data-{pod}" in degraded["message"] for pod in MEMBERS)
 
     with store.under_load() as report:
-        site.kube.until("the full cluster has no quorum", fill)
-        store.await_condition("Degraded", "VolumeFull", naming="data-demo-")
+        site.kube.until("the status names all full volumes", fill)
+        store.kube("delete", "pod", *MEMBERS)  # what a user may try first
+        report["at_growth"] = condition_of(store.resource(), "Available")["reason"]
         store.change(storage={"size": "2Gi"})
         start = time.monotonic()
     report["repaired_after"] = round(time.monotonic() - start)

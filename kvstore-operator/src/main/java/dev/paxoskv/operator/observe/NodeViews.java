@@ -40,6 +40,15 @@ final class NodeViews {
                 Set.copyOf(configuration.removed()));
     }
 
+    static List<Integer> withoutSpace(String cluster, Cluster answer) {
+        Cluster.Space space = answer.space();
+        return answer.configuration().members().stream()
+                .filter(member -> space != null && space.fullMembers().contains(member.memberId()))
+                .map(member -> Names.ordinalOfPod(cluster, member.name()))
+                .filter(ordinal -> ordinal >= 0)
+                .toList();
+    }
+
     /** Whether the leader answered. Only the leader knows which members are caught up. */
     static boolean isFromLeader(Cluster answer) {
         return leads(answer, answer.memberId());

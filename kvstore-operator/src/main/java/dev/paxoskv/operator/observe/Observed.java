@@ -4,6 +4,7 @@ import dev.paxoskv.client.internal.wire.AdminWire;
 import dev.paxoskv.operator.admin.NodeAddress;
 import dev.paxoskv.operator.plan.ClusterObservation;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -15,16 +16,19 @@ import org.jspecify.annotations.Nullable;
  * @param set the StatefulSet; null if there is none
  * @param statuses the status of each node, by ordinal
  * @param hosts the addresses of the pods, by ordinal
+ * @param withoutSpace the ordinals of the members that take no more data; empty without a quorum
  */
 public record Observed(
         ClusterObservation observation,
         @Nullable StatefulSet set,
         Map<Integer, AdminWire.Status> statuses,
-        Map<Integer, NodeAddress> hosts) {
+        Map<Integer, NodeAddress> hosts,
+        List<Integer> withoutSpace) {
 
     public Observed {
         statuses = Map.copyOf(statuses);
         hosts = Map.copyOf(hosts);
+        withoutSpace = List.copyOf(withoutSpace);
     }
 
     /** A member that serves requests while there is a quorum. That of a copy could pass them to the original cluster. */

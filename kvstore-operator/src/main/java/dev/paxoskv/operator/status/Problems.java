@@ -59,13 +59,14 @@ final class Problems {
                 + " --force --grace-period=0";
     }
 
-    /** The volumes that stop their members, and why they do not grow. */
+    /** The volumes that stop their members or take no more data, and why they do not grow. */
     Optional<String> fullVolumes() {
-        List<Integer> full = found.seen().statuses().entrySet().stream()
+        List<Integer> stalled = found.seen().statuses().entrySet().stream()
                 .filter(node -> node.getValue().detail().contains(FULL))
                 .map(Map.Entry::getKey)
-                .sorted()
                 .toList();
+        List<Integer> full = Stream.concat(stalled.stream(), found.seen().withoutSpace().stream()).distinct().sorted().toList();
+        String otherCauses = stalled.isEmpty() ? ". A full heap or a quota has the same effect: see paxoskv diagnose" : "";
         String advice = seen.claims().stream()
                 .filter(claim -> full.contains(claim.ordinal()))
                 .map(claim -> claim.size().resize())
@@ -75,7 +76,7 @@ final class Problems {
                 .orElse(Objects.requireNonNullElse(seen.intent().growthRejection(), "increase spec.storage.size"));
         return full.isEmpty()
                 ? Optional.empty()
-                : Optional.of("the volumes of these claims are full: " + claims(full) + "; " + advice);
+                : Optional.of("the volumes of these claims are full: " + claims(full) + "; " + advice + otherCauses);
     }
 
     /** A warning if a member's successor would get a smaller volume. */

@@ -9,6 +9,7 @@ import dev.paxoskv.operator.plan.Action;
 import dev.paxoskv.operator.plan.Action.Why;
 import dev.paxoskv.operator.status.Sample.State;
 import io.fabric8.kubernetes.api.model.Condition;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** Tests which states of pods count as a problem. Each problem causes a warning. */
@@ -128,6 +129,14 @@ class ConditionsTest {
         assertThat(degraded(sample).getReason()).isEqualTo("AsExpected");
         sample.notReady(3, "new", State.STUCK, NO_CPU);
         assertThat(degraded(sample).getMessage()).isEqualTo("members are not ready: demo-3 (" + NO_CPU + ")");
+    }
+
+    @Test
+    void namesFullVolumesOfReadyMembers() {
+        Sample sample = new Sample(3);
+        sample.withoutSpace = List.of(2, 0);
+        assertThat(degraded(sample).getReason()).isEqualTo("VolumeFull");
+        assertThat(degraded(sample).getMessage()).contains("data-demo-0, data-demo-2;", "spec.storage.size", "heap");
     }
 
     @Test

@@ -50,6 +50,7 @@ final class Sample {
     final Map<Integer, PodView> pods = new TreeMap<>();
     Instant now = Instant.parse("2026-01-01T00:00:00Z");
     final Map<Integer, AdminWire.Status> statuses = new TreeMap<>();
+    List<Integer> withoutSpace = List.of();
     boolean quorum = true;
     boolean hasRun = true;
 
@@ -102,7 +103,7 @@ final class Sample {
                 spec,
                 new TlsState(
                         TlsSpec.Mode.Disabled, null, TlsStage.OFF, ClientChecks.NONE, null, null, null, null, false),
-                new Observed(seen, null, statuses, Map.of()),
+                new Observed(seen, null, statuses, Map.of(), withoutSpace),
                 action,
                 outcome,
                 starts.update("u1", seen, action, outcome, now),
