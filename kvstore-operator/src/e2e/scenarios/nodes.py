@@ -3,8 +3,8 @@
 from __future__ import annotations
 
 from .kube import Json, expect, say
-from .site import Site
-from .store import Store
+from .site import OPERATOR, Site
+from .store import Store, is_ready
 
 
 def drain_each(site: Site) -> Json:
@@ -28,6 +28,14 @@ def kill_leader(site: Site) -> Json:
         site.kube.until("another member leads", lambda: store.status().get("leader") not in (None, leader))
         store.paxoskv("put", "without", leader, pod=store.status()["leader"])
     expect(store.member_ids() == members, "no member was replaced")
+    return report
+
+
+def kill_operator(site: Site) -> Json:
+    store = site.store()
+    node = next(filter(is_ready, site.kube.within(OPERATOR).items("pods")))["spec"]["nodeName"]
+    with store.under_load() as report, site.dead(node):
+        store.await_condition("Ready", "MembersNotReady")  # which only its successor can report
     return report
 
 
