@@ -2767,6 +2767,7 @@ rules:
       - watch
       - create
       - patch
+      - delete
   - apiGroups:
       - policy
     resources:
@@ -2806,6 +2807,7 @@ rules:
       - get
       - create
       - patch
+      - delete
   - apiGroups:
       - ""
     resources:
@@ -2814,6 +2816,7 @@ rules:
       - get
       - create
       - update
+      - delete
   - apiGroups:
       - cert-manager.io
     resources:
@@ -2822,6 +2825,7 @@ rules:
       - get
       - create
       - patch
+      - delete
   - apiGroups:
       - ""
     resources:

@@ -14,6 +14,7 @@ def drain_each(site: Site) -> Json:
         for node in site.zones:
             say(f"draining {node}")
             site.kube("drain", node, "--ignore-daemonsets", "--delete-emptydir-data")
+            store.await_condition("Ready", "MembersNotReady")  # the local volume keeps the pod away
             site.kube("uncordon", node)
             store.await_ready()
     expect(store.member_ids() == members, "no member was replaced")
@@ -22,7 +23,7 @@ def drain_each(site: Site) -> Json:
 
 def kill_leader(site: Site) -> Json:
     store = site.store()
-    members, leader = store.member_ids(), store.status()["leader"]
+    members, leader = store.member_ids(), store.leader()
     with store.under_load() as report, site.dead(store.node_of(leader)):
         store.await_condition("Degraded", "NodeUnreachable", naming=leader)
         site.kube.until("another member leads", lambda: store.status().get("leader") not in (None, leader))
@@ -47,7 +48,7 @@ def await_replacement(store: Store, pod: str, old_id: str) -> None:
 def lose_with_volume(site: Site) -> Json:
     store = site.store()
     store.change(replacement={"policy": "Auto", "after": "10s"})
-    pod = store.status()["leader"]
+    pod = store.leader()
     node, lost = store.node_of(pod), store.member_ids()[pod]
     with store.under_load() as report:
         with site.dead(node):

@@ -63,6 +63,10 @@ class Store:
     def paxoskv(self, *arguments: str, pod: str = MEMBERS[0]) -> str:
         return self.kube("exec", pod, "--", "paxoskv", *arguments).strip()
 
+    def leader(self) -> str:
+        """From a member, because the status of the resource may be older than the last election."""
+        return str(json.loads(self.paxoskv("status", "-o", "json"))[0]["cluster"]["leader"]["name"])
+
     def await_condition(self, kind: str, reason: str, naming: str = "") -> None:
         def holds() -> bool:
             found = condition_of(self.resource(), kind)

@@ -96,7 +96,11 @@ public final class Observer {
                 report.map(found -> NodeViews.membership(name, found)).orElse(null),
                 List.of());
         return new Observed(
-                observation.withForeignClaims(foreignClaims(name, observation, objects)), set, statuses, hosts, report.map(found -> NodeViews.withoutSpace(name, found)).orElse(List.of()));
+                observation.withForeignClaims(foreignClaims(name, observation, objects)),
+                set,
+                statuses,
+                hosts,
+                report.map(found -> NodeViews.withoutSpace(name, found)).orElse(List.of()));
     }
 
     /**

@@ -65,8 +65,12 @@ final class Problems {
                 .filter(node -> node.getValue().detail().contains(FULL))
                 .map(Map.Entry::getKey)
                 .toList();
-        List<Integer> full = Stream.concat(stalled.stream(), found.seen().withoutSpace().stream()).distinct().sorted().toList();
-        String otherCauses = stalled.isEmpty() ? ". A full heap or a quota has the same effect: see paxoskv diagnose" : "";
+        List<Integer> full = Stream.concat(stalled.stream(), found.seen().withoutSpace().stream())
+                .distinct()
+                .sorted()
+                .toList();
+        String otherCauses =
+                stalled.isEmpty() ? ". A full heap or a quota has the same effect: see paxoskv diagnose" : "";
         String advice = seen.claims().stream()
                 .filter(claim -> full.contains(claim.ordinal()))
                 .map(claim -> claim.size().resize())
