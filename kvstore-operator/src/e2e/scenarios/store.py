@@ -61,7 +61,15 @@ class Store:
         self.kube("patch", "pkv/demo", "--type=merge", "-p", json.dumps({"spec": spec}))
 
     def paxoskv(self, *arguments: str, pod: str = MEMBERS[0]) -> str:
-        return self.kube("exec", pod, "--", "paxoskv", *arguments).strip()
+        """After a restart of the pod, DNS can have its old address for a while."""
+        command = ("exec", pod, "--", "paxoskv")
+
+        def answers() -> bool:
+            return pod in self.kube(*command, "member", "list", check=False)
+
+        if not answers():
+            self.kube.until(f"the command line reaches {pod}", answers)
+        return self.kube(*command, *arguments).strip()
 
     def leader(self) -> str:
         """From a member, because the status of the resource may be older than the last election."""

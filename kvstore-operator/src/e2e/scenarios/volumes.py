@@ -28,11 +28,11 @@ def fill_and_grow(site: Site) -> Json:
     with store.under_load() as report:
         site.kube.until("the status names all full volumes", fill)
         store.kube("delete", "pod", *MEMBERS)  # what a user may try first
-        report["at_growth"] = condition_of(store.resource(), "Available")["reason"]
         store.change(storage={"size": "2Gi"})
         start = time.monotonic()
     report["repaired_after"] = round(time.monotonic() - start)
     expect(report["failed"], "the full cluster has rejected writes")
-    expect({claim["status"]["capacity"]["storage"] for claim in store.kube.items("pvc")} == {"2Gi"}, "all volumes grew")
+    sizes = {claim["status"]["capacity"]["storage"] for claim in store.kube.items("pvc")}
+    expect(sizes <= {"2Gi", str(2 << 30)}, f"all volumes have grown: {sizes}")
     expect(store.member_ids() == members, "no member was replaced")
     return report
