@@ -5,16 +5,15 @@ package dev.paxoskv.node.fairness;
  * Unlike an {@link Overrun}, it also notices requests that grow old in a socket, and never reach a queue.
  *
  * <p>Each wasted request lowers the limit by one, and each answered one raises it by a fraction. So above the least limit, waste
- * is at most that fraction of the useful work. The limit doubles in each pause of the source, because the node
- * could have served more of a burst in that time. It ends when the source has stayed below it for a while.
+ * is at most that fraction of the useful work. The limit ends when the source has stayed below it for a while.
+ *
+ * <p>After a pause, as many requests may pass the limit as the node would have answered in it. So bursts that the node can serve
+ * do not keep a limit alive. The limit itself stays, because a stall of the node looks like a pause too.
  */
 public final class OpenLimit {
     static final int LEAST = 16;
 
-    /**
-     * A source has no limit unless it has wasted this many more requests than were answered. This is also the least limit of a
-     * source that has never had so many open.
-     */
+    /** A source has no limit unless it has had this many open requests, and has wasted this many more than were answered. */
     static final int MANY = 64;
 
     /** A client that disconnects gives up all its requests at once. */
@@ -34,14 +33,16 @@ public final class OpenLimit {
     private long firstWaste;
     private long lastWaste;
     private long lastRejection;
-    private long lastBusy;
     private double limit;
-
-    /** The longest time of an answer since the last rejection, as it would be with the present limit. */
-    private long slowest;
+    private long lastEvent;
+    private long resumed;
+    private long answeredSincePause;
+    private double credit;
 
     public OpenLimit(long now) {
         lastRejection = now - CALM_NANOS;
+        lastEvent = now;
+        resumed = now;
     }
 
     public boolean applies(long now) {
@@ -49,36 +50,36 @@ public final class OpenLimit {
     }
 
     public boolean isReached(long now) {
-        return applies(now) && open >= limit;
+        return applies(now) && open >= limit && credit < 1;
     }
 
-    /** Whether it has neither open requests nor a limit. */
+    /** Whether it can be forgotten. */
     public boolean isIdle(long now) {
         return open == 0 && !applies(now);
-    }
-
-    /** Whether it is counting waste. Requests that arrive after their deadline end one by one, so none stays open. */
-    public boolean isWasting(long now) {
-        return wasted > 0 && now - lastWaste <= CALM_NANOS;
     }
 
     /** A request was rejected because of this limit. */
     public void rejected(long now) {
         lastRejection = now;
-        lastBusy = now;
-        slowest = 0;
+        lastEvent = now;
     }
 
     public void opened(long now) {
-        growInPauses(now);
+        if (now - lastEvent >= PAUSE_NANOS) {
+            credit = (double) answeredSincePause * (now - lastEvent) / Math.max(1, lastEvent - resumed);
+            answeredSincePause = 0;
+            resumed = now;
+        }
+        lastEvent = now;
+        credit--;
         hadMany |= ++open >= MANY;
     }
 
     /** Ends a request that has got its result, which can be an error. */
     public void answered(long opened, long now) {
-        growInPauses(now);
         open--;
-        slowest = Math.max(slowest, now - opened);
+        lastEvent = now;
+        answeredSincePause++;
         wasted = Math.max(0, wasted - 1);
         if (lastRejection - opened >= 0) { // a limit that is not reached must not grow
             limit += now - opened < QUICK_NANOS ? QUICK_GROWTH : SLOW_GROWTH;
@@ -88,32 +89,21 @@ public final class OpenLimit {
     /** Ends a request that was wasted. */
     public void wasted(long now) {
         open--;
-        lastBusy = now;
-        int least = hadMany ? LEAST : MANY;
+        lastEvent = now;
+        credit = 0;
         if (applies(now)) {
-            limit = Math.max(least, limit - 1);
+            limit = Math.max(LEAST, limit - 1);
             return;
         }
-        if (!isWasting(now)) {
+        if (wasted == 0 || now - lastWaste > CALM_NANOS) {
             wasted = 0;
             firstWaste = now;
         }
         lastWaste = now;
         wasted = Math.min(MANY, wasted + 1);
-        if (wasted == MANY && now - firstWaste >= WASTING_NANOS) {
-            limit = least;
-            slowest = 0;
+        if (hadMany && wasted == MANY && now - firstWaste >= WASTING_NANOS) {
+            limit = LEAST;
             lastRejection = now;
-        }
-    }
-
-    private void growInPauses(long now) {
-        if (!applies(now) || open >= limit / 2) {
-            lastBusy = now;
-        }
-        for (; now - lastBusy >= PAUSE_NANOS && slowest < 2 * QUICK_NANOS; lastBusy += PAUSE_NANOS) {
-            limit *= 2;
-            slowest *= 2;
         }
     }
 }

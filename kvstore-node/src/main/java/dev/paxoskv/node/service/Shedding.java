@@ -16,13 +16,10 @@ import org.jspecify.annotations.Nullable;
 public final class Shedding {
     private static final long SWEEP_NANOS = 10_000_000_000L;
 
-    /** With more sources than this, an idle one is forgotten even if it has wasted requests. */
-    private static final int REMEMBERED = 1024;
-
     private final Turns turns;
     private final LongSupplier clock;
 
-    /** Those with open requests, which the ports limit, and those that have wasted some lately. */
+    /** Those with open requests, which the ports limit, and those that have had many of them lately. */
     private final Map<Object, Source> sources = new HashMap<>();
 
     private final ClassMix classes = new ClassMix();
@@ -54,7 +51,7 @@ public final class Shedding {
         return created;
     }
 
-    /** Whether a source has had open requests, recent waste or a limit all the time since a {@link #mark}. */
+    /** Whether a source has had open requests or a limit all the time since a {@link #mark}. */
     public synchronized boolean isBusySince(Object source, long mark) {
         Source known = sources.get(source);
         return known != null && known.number <= mark;
@@ -89,20 +86,16 @@ public final class Shedding {
         long now = clock.getAsLong();
         if (now - swept > SWEEP_NANOS) {
             swept = now;
-            sources.values().removeIf(each -> mayForget(each, now));
+            sources.values().removeIf(each -> each.limit.isIdle(now));
         }
         Source known = sources.get(source);
-        if (known == null || mayForget(known, now)) {
+        if (known == null || known.limit.isIdle(now)) {
             known = new Source(created + 1, now);
             created = known.number;
             sources.put(source, known);
         }
         known.limit.opened(now);
         return new Open(source, known, now);
-    }
-
-    private boolean mayForget(Source source, long now) {
-        return source.limit.isIdle(now) && (!source.limit.isWasting(now) || sources.size() > REMEMBERED);
     }
 
     /** An open request. End it exactly once. */
@@ -143,7 +136,7 @@ public final class Shedding {
                         && (source.client == null || (isDecoded && source.client.operation() == null))) {
                     source.client = request;
                 }
-                if (mayForget(source, now)) {
+                if (source.limit.isIdle(now)) {
                     sources.remove(key);
                 }
             }

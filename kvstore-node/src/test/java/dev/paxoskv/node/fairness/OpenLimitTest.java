@@ -25,26 +25,27 @@ class OpenLimitTest {
     @Test
     void aClientWithFewOpenRequestsMayCancelAll() {
         for (int i = 0; i < 100; i++) {
-            assertThat(offer(OpenLimit.MANY - 1)).isEqualTo(OpenLimit.MANY - 1);
-            for (int request = 1; request < OpenLimit.MANY; request++) {
-                now += MILLI;
-                limit.wasted(now);
-            }
+            waste(OpenLimit.MANY - 1, 1);
+            assertThat(limit.isIdle(now)).isTrue();
         }
     }
 
     @Test
-    void noticesRequestsThatArriveAfterTheirDeadline() {
-        for (int i = 0; i < OpenLimit.MANY; i++) {
-            waste(1, 1);
-            assertThat(limit.isWasting(now)).isTrue();
+    void aStallOfTheNodeLetsOnlyItsWorthOfAFloodPass() {
+        waste(1000, 1);
+        now += 200 * MILLI;
+        for (int i = 0; i < 100; i++) { // 100 answers a second
+            open(1);
+            now += 10 * MILLI;
+            limit.answered(now, now);
         }
-        assertThat(limit.applies(now)).isTrue();
-        assertThat(limit.isWasting(now + 3000 * MILLI)).isFalse();
+        limit.rejected(now);
+        now += 500 * MILLI;
+        assertThat(offer(1000)).isEqualTo(50);
     }
 
     @ParameterizedTest
-    @CsvSource({"300, 1000, 0", "3000, 1000, 1", "300, 500, 1", "300, 200, 3"})
+    @CsvSource({"300, 1000, 1", "3000, 1000, 2", "300, 500, 1", "300, 200, 2"})
     void burstsPassAgainSoonAfterAnOutage(int burst, int millisApart, int burstsWithRejections) {
         waste(1000, 1);
         open(2);
@@ -53,6 +54,7 @@ class OpenLimitTest {
             now += millisApart * MILLI;
             int admitted = offer(burst);
             cut += admitted < burst ? 1 : 0;
+            now += 10 * MILLI;
             for (int request = 0; request < admitted; request++) {
                 limit.answered(now, now);
             }
