@@ -65,24 +65,26 @@ public final class PortProtocols {
     /**
      * Both gRPC and HTTP/1.1, in plain text.
      *
-     * @param http2 adjusts gRPC's handler of a connection that speaks HTTP/2, before its first frame is read
+     * @param http2 adjusts gRPC's handler of a connection that speaks HTTP/2, before its first frame is read, and returns a
+     *     handler that gets all its bytes first
      * @param attributes adds to the attributes that the calls of a gRPC connection share
      * @param http takes over a connection that speaks HTTP/1.1, before its first byte is read
      */
     public static PortProtocols grpcOrHttp(
-            Consumer<Http2ConnectionHandler> http2,
+            BiFunction<Channel, Http2ConnectionHandler, ChannelHandler> http2,
             BiFunction<Attributes, Channel, Attributes> attributes,
             Consumer<Channel> http) {
         PortProtocols grpc = grpc();
         return new PortProtocols(connection ->
                 new FirstBytes(HTTP_2, HTTP_SILENCE_SECONDS, (context, begun, isGrpc) -> {
                     if (isGrpc) {
-                        http2.accept(connection);
+                        ChannelHandler before = http2.apply(context.channel(), connection);
                         EmptyFlushes.skip(context.channel());
                         Attributes shared = attributes.apply(
                                 InternalProtocolNegotiationEvent.getAttributes(begun), context.channel());
                         grpc.follow(
                                 context, connection, InternalProtocolNegotiationEvent.withAttributes(begun, shared));
+                        context.pipeline().addAfter(context.name(), null, before);
                     } else {
                         connection.notifyUnused();
                         InternalWriteBufferingAndExceptionHandlerUtils.writeBufferingAndRemove(context.channel());

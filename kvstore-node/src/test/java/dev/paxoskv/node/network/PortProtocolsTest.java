@@ -55,7 +55,7 @@ class PortProtocolsTest {
 
     private final TlsIdentity identity = TestCertificates.identity(TestCertificates.NODE.options());
     private final PortProtocols both = PortProtocols.grpcOrHttp(
-            _ -> {},
+            (_, _) -> new ChannelInboundHandlerAdapter(),
             (attributes, _) -> attributes.toBuilder().set(ADDED, "added").build(),
             PortProtocolsTest::echo);
     private final List<Server> servers = new ArrayList<>();

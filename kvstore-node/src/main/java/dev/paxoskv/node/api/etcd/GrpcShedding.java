@@ -9,6 +9,7 @@ import io.grpc.ServerStreamTracer;
 import io.grpc.Status;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
+import io.netty.channel.ChannelHandler;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http2.DefaultHttp2Headers;
@@ -28,6 +29,9 @@ final class GrpcShedding extends ServerStreamTracer.Factory {
     private static final AsciiString TXN = AsciiString.cached("/etcdserverpb.KV/Txn");
     private static final AsciiString TOKEN = AsciiString.cached("token");
     private static final String TOO_MANY = "etcdserver: too many requests";
+
+    /** The rejections after which a connection gets the {@link FloodFilter}, which makes its other calls larger. */
+    private static final int FLOOD = 1000;
 
     /** gRPC creates the tracer of a call while it reads the headers, but does not tell it the connection. */
     private static final ThreadLocal<@Nullable Source> ARRIVING = new ThreadLocal<>();
@@ -49,9 +53,14 @@ final class GrpcShedding extends ServerStreamTracer.Factory {
         this.shedding = shedding;
     }
 
-    /** Looks at the calls of a new connection before gRPC does. */
-    void guard(Http2ConnectionHandler http2) {
-        http2.decoder().frameListener(new Frames(http2));
+    /** Looks at the calls of a new connection before gRPC does. Returns the handler that must precede that of gRPC. */
+    ChannelHandler guard(Channel connection, Http2ConnectionHandler http2) {
+        FloodFilter filter = new FloodFilter(http2, headers -> {
+            Source source = sourceOf(connection, headers);
+            return source != null && shedding.rejects(source, false);
+        });
+        http2.decoder().frameListener(new Frames(http2, filter));
+        return filter;
     }
 
     @Override
@@ -100,11 +109,14 @@ final class GrpcShedding extends ServerStreamTracer.Factory {
     private final class Frames extends Http2FrameListenerDecorator {
         private final Http2ConnectionHandler http2;
         private final Http2Connection.PropertyKey rejected;
+        private final FloodFilter filter;
         private int newestStream;
+        private int rejections;
 
-        Frames(Http2ConnectionHandler http2) {
+        Frames(Http2ConnectionHandler http2, FloodFilter filter) {
             super(http2.decoder().frameListener());
             this.http2 = http2;
+            this.filter = filter;
             rejected = http2.connection().newKey();
         }
 
@@ -124,6 +136,9 @@ final class GrpcShedding extends ServerStreamTracer.Factory {
             newestStream = Math.max(newestStream, stream);
             if (source != null && context.channel().isWritable() && shedding.rejects(source, false)) {
                 http2.connection().stream(stream).setProperty(rejected, true);
+                if (++rejections == FLOOD) {
+                    filter.start(context, rejection);
+                }
             }
             if (!discards(context, stream, isLast)) {
                 ARRIVING.set(source);

@@ -1,6 +1,7 @@
 package dev.paxoskv.node.api.etcd;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
 import dev.paxoskv.node.cluster.Await;
@@ -35,6 +36,17 @@ class GrpcSheddingTest {
                 flood.status(); // the first one can overtake the put
             } while (excess.cancel(true));
             assertThat(excess.exceptionNow()).hasMessage("RESOURCE_EXHAUSTED: etcdserver: too many requests");
+            // enough to start the filter, and to use up the window of the connection many times
+            for (int round = 0; round < 50; round++) {
+                List<Future<?>> more = new ArrayList<>();
+                for (int i = 0; i < 100; i++) {
+                    more.add(put(flood, i == 0 ? 300_000 : i));
+                }
+                more.removeLast().cancel(true);
+                flood.status();
+                assertThat(more)
+                        .allSatisfy(each -> assertThatThrownBy(each::get).hasMessageEndingWith("too many requests"));
+            }
             assertThat(etcd.store.status().revision()).isEqualTo(revision);
 
             patient.add(put(quiet));
@@ -48,9 +60,15 @@ class GrpcSheddingTest {
     }
 
     private static Future<?> put(EtcdConnection client) {
+        return put(client, 0);
+    }
+
+    private static Future<?> put(EtcdConnection client, int bytes) {
         return KVGrpc.newFutureStub(client.channel())
+                .withDeadlineAfter(Duration.ofMinutes(4))
                 .put(PutRequest.newBuilder()
                         .setKey(ByteString.copyFromUtf8("k"))
+                        .setValue(ByteString.copyFrom(new byte[bytes]))
                         .build());
     }
 }

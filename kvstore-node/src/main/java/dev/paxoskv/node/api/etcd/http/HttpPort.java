@@ -6,6 +6,8 @@ import dev.paxoskv.node.api.limits.UnreadBytes;
 import dev.paxoskv.node.network.PortProtocols;
 import io.grpc.ServerServiceDefinition;
 import io.netty.channel.Channel;
+import io.netty.channel.ChannelHandler;
+import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.group.ChannelGroup;
 import io.netty.channel.group.DefaultChannelGroup;
 import io.netty.handler.codec.http.HttpDecoderConfig;
@@ -21,7 +23,7 @@ import io.netty.util.concurrent.GlobalEventExecutor;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Consumer;
+import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -73,12 +75,19 @@ public final class HttpPort {
 
     /** Decides for each connection of the gRPC server which protocol it speaks. With TLS, it needs {@link #PROTOCOLS}. */
     public PortProtocols protocols() {
-        return protocols(_ -> {});
+        return protocols((_, _) -> new ChannelInboundHandlerAdapter());
     }
 
     /** The same, with a change to each connection with HTTP/2 that concerns only its gRPC calls. */
-    public PortProtocols protocols(Consumer<Http2ConnectionHandler> grpc) {
-        return PortProtocols.grpcOrHttp(grpc.andThen(this::share), CallAttributes::addTo, this::serve);
+    public PortProtocols protocols(BiFunction<Channel, Http2ConnectionHandler, ChannelHandler> grpc) {
+        return PortProtocols.grpcOrHttp(
+                (channel, http2) -> {
+                    ChannelHandler first = grpc.apply(channel, http2);
+                    share(http2);
+                    return first;
+                },
+                CallAttributes::addTo,
+                this::serve);
     }
 
     private void share(Http2ConnectionHandler http2) {
