@@ -31,8 +31,7 @@ public final class Shedding {
         final long number;
 
         /** An earlier request, whose flow is charged with the rejections. */
-        @Nullable
-        RequestContext client;
+        @Nullable RequestContext client;
 
         Source(long number, long now) {
             this.number = number;

@@ -34,13 +34,11 @@ final class ClusterState {
         return observation.memory();
     }
 
-    @Nullable
-    FormingRecord formingRecord() {
+    @Nullable FormingRecord formingRecord() {
         return observation.forming();
     }
 
-    @Nullable
-    RestoreJob restoreJob() {
+    @Nullable RestoreJob restoreJob() {
         return observation.restoreJob();
     }
 
@@ -49,8 +47,7 @@ final class ClusterState {
         return hasMembership() || reports().anyMatch(report -> report.clusterId() != null);
     }
 
-    @Nullable
-    SetView set() {
+    @Nullable SetView set() {
         return observation.set();
     }
 

@@ -58,8 +58,7 @@ public record Findings(
     }
 
     /** Why objects could not be applied; null if all were. */
-    @Nullable
-    String trouble() {
+    @Nullable String trouble() {
         Stream<String> ofSet = set.result() == Outcome.Result.REJECTED ? Stream.of(set.text()) : Stream.empty();
         String all = Stream.concat(rejected.stream(), ofSet).collect(Collectors.joining("; "));
         return all.isEmpty() ? null : all;

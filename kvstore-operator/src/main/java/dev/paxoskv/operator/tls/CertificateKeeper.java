@@ -99,14 +99,11 @@ public final class CertificateKeeper {
         ClientChecks checks;
         boolean pending;
 
-        @Nullable
-        Authority authority;
+        @Nullable Authority authority;
 
-        @Nullable
-        Rollover members;
+        @Nullable Rollover members;
 
-        @Nullable
-        ClientCertificate login;
+        @Nullable ClientCertificate login;
 
         Progress(ClientChecks checks) {
             this.checks = checks;

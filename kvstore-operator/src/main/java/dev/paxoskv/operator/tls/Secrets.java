@@ -64,8 +64,7 @@ final class Secrets {
     }
 
     /** The current credentials of the members. Null if there are no usable ones. */
-    @Nullable
-    Rollover held() {
+    @Nullable Rollover held() {
         members = get(Names.nodeTls(name)).orElse(null);
         if (members == null) {
             return null;
@@ -126,8 +125,7 @@ final class Secrets {
     }
 
     /** The certificate with which the operator logs in. Null if there is no usable one. */
-    @Nullable
-    ClientCertificate login() {
+    @Nullable ClientCertificate login() {
         root = get(Names.rootTls(name)).orElse(null);
         Credentials stored = credentials(root);
         try {
@@ -153,8 +151,7 @@ final class Secrets {
     }
 
     /** The credentials in a Secret of this cluster. Null if there is no Secret, or if a key is missing. */
-    @Nullable
-    Credentials credentials(@Nullable Secret secret) {
+    @Nullable Credentials credentials(@Nullable Secret secret) {
         if (secret == null) {
             return null;
         }

@@ -55,8 +55,7 @@ final class SimKube {
         boolean ownRequest;
         ClaimView.Origin origin = ClaimView.Origin.UNRECORDED;
 
-        @Nullable
-        String clusterId;
+        @Nullable String clusterId;
 
         boolean deleting;
         boolean owned;
@@ -64,11 +63,9 @@ final class SimKube {
         /** Whether the claim has the right name, but no label, because another owner created it. */
         boolean foreign;
 
-        @Nullable
-        String memberId;
+        @Nullable String memberId;
 
-        @Nullable
-        String podUid;
+        @Nullable String podUid;
 
         Restoration restoration = Restoration.NONE;
 
@@ -129,8 +126,7 @@ final class SimKube {
     final Map<Integer, Pod> pods = new TreeMap<>();
     final Map<Integer, Claim> claims = new TreeMap<>();
 
-    @Nullable
-    Set set;
+    @Nullable Set set;
     /** Pods of this revision do not start. */
     int badRevision = -1;
 

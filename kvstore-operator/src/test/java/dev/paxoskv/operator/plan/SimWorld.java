@@ -44,8 +44,7 @@ final class SimWorld {
     boolean auto;
     boolean restores;
 
-    @Nullable
-    String replace;
+    @Nullable String replace;
 
     Intent.@Nullable Recovery recovery;
     private int recoveryAge;
@@ -54,8 +53,7 @@ final class SimWorld {
     Function<ClusterObservation, TlsStage> tlsRule = TlsStage::next;
 
     // The state that the operator stores in Kubernetes.
-    @Nullable
-    FormingRecord forming;
+    @Nullable FormingRecord forming;
 
     Memory memory = Memory.NONE;
     final SimRecovery recoveries = new SimRecovery(this);
@@ -76,8 +74,7 @@ final class SimWorld {
         history.add(text);
     }
 
-    @Nullable
-    SimPaxos current() {
+    @Nullable SimPaxos current() {
         SimPaxos newest = null;
         for (SimPaxos cluster : clusters.values()) {
             newest = newest == null || newest.id.compareTo(cluster.id) < 0 ? cluster : newest;
@@ -192,8 +189,7 @@ final class SimWorld {
                                 recoveries.view(recorded.newClusterId())));
     }
 
-    @Nullable
-    SetView setView() {
+    @Nullable SetView setView() {
         SimKube.Set set = kube.set;
         return set == null
                 ? null
@@ -255,8 +251,7 @@ final class SimWorld {
         return member != null && cluster.runs(member);
     }
 
-    @Nullable
-    NodeReport report(Pod pod) {
+    @Nullable NodeReport report(Pod pod) {
         if (!kube.isRunning(pod) || operatorIsolatedTicks > 0) {
             return null;
         }
@@ -270,8 +265,7 @@ final class SimWorld {
         return new NodeReport(disk.memberId, disk.clusterId, takesPart(pod), disk.durable, known);
     }
 
-    @Nullable
-    Membership membershipView() {
+    @Nullable Membership membershipView() {
         SimPaxos live = clusters.values().stream()
                 .filter(cluster -> cluster.isLive() && cluster.leader != null)
                 .findFirst()

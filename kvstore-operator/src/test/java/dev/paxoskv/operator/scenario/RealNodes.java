@@ -86,8 +86,7 @@ final class RealNodes implements NodeRuntime {
     final List<String> crashes = new ArrayList<>();
 
     /** The client that reads the Secrets and ConfigMaps that pods mount. */
-    @Nullable
-    KubernetesClient kubernetes;
+    @Nullable KubernetesClient kubernetes;
 
     private int addresses;
     private int disks;

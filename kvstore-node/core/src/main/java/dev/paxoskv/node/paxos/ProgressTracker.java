@@ -168,8 +168,7 @@ final class ProgressTracker {
     }
 
     /** The reachable voter with the most progress, except this node; null if none is reachable. */
-    @Nullable
-    MemberId best(Collection<MemberId> voters, long now) {
+    @Nullable MemberId best(Collection<MemberId> voters, long now) {
         MemberId best = null;
         for (MemberId voter : voters) {
             boolean better = best == null || rank(voter) > rank(best);
@@ -192,8 +191,7 @@ final class ProgressTracker {
     }
 
     /** The voter with the fastest disk that has caught up, except this node; null if no disk's speed is known. */
-    @Nullable
-    MemberId fastest(Collection<MemberId> voters, long now) {
+    @Nullable MemberId fastest(Collection<MemberId> voters, long now) {
         MemberId fastest = null;
         for (MemberId voter : voters) {
             boolean known = !isSelf(voter) && writeMicros(voter) > 0 && isCaughtUp(voter, now);

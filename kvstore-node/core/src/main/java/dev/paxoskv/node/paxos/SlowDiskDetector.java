@@ -43,8 +43,7 @@ final class SlowDiskDetector {
     }
 
     /** Returns the voter that should lead instead; null if there is none. */
-    @Nullable
-    MemberId successor(Collection<MemberId> voters, long now) {
+    @Nullable MemberId successor(Collection<MemberId> voters, long now) {
         MemberId fastest = progress.fastest(voters, now);
         long own = disk.usualMicros();
         long best = fastest == null ? 0 : progress.writeMicros(fastest);

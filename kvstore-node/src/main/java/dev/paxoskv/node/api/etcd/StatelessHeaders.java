@@ -27,8 +27,7 @@ final class StatelessHeaders {
     private int position;
 
     /** Returns the headers without the timeout; null if they need the table or are malformed. Overwrites the block. */
-    @Nullable
-    Http2Headers read(byte[] block) {
+    @Nullable Http2Headers read(byte[] block) {
         int kept = 0;
         for (position = 0; position < block.length; ) {
             int start = position;

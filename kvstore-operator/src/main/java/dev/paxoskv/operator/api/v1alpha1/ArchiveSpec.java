@@ -23,26 +23,18 @@ public record ArchiveSpec(
         BackupDestinationSpec destination,
 
         @JsonPropertyDescription("How far back the archive can restore. The default is 7d.")
-        @Size(max = 6)
-        @Pattern(Formats.DURATION)
-        @ValidationRule(value = ArchiveSpec.IN_RANGE, message = "must be from 1m to 9999d")
-        @Nullable
-        String retention,
+        @Size(max = 6) @Pattern(Formats.DURATION) @ValidationRule(value = ArchiveSpec.IN_RANGE, message = "must be from 1m to 9999d")
+        @Nullable String retention,
 
         @JsonPropertyDescription(
                 "The time between two snapshots. A restore replays the log since a snapshot. The default is 6h.")
-        @Size(max = 6)
-        @Pattern(Formats.DURATION)
-        @ValidationRule(value = ArchiveSpec.IN_RANGE, message = "must be from 1m to 9999d")
-        @Nullable
-        String snapshotInterval,
+        @Size(max = 6) @Pattern(Formats.DURATION) @ValidationRule(value = ArchiveSpec.IN_RANGE, message = "must be from 1m to 9999d")
+        @Nullable String snapshotInterval,
 
         @JsonPropertyDescription("CPU and memory of the archiver. The default is a tenth of a CPU and 512 MiB.")
-        @Nullable
-        ResourceRequirements resources,
+        @Nullable ResourceRequirements resources,
 
-        @JsonPropertyDescription("The jobs that replay the archive.") @Nullable
-        VerificationSpec verification) {
+        @JsonPropertyDescription("The jobs that replay the archive.") @Nullable VerificationSpec verification) {
 
     /** The archiver does not start with less than a minute, or with more than 100 years. */
     static final String IN_RANGE = "!self.matches('^([1-5]?[0-9]s|[0-9]{5}d)$')";

@@ -17,20 +17,14 @@ public record BackupPodsStatus(
         @JsonPropertyDescription("When a node pulls the image.")
         ImageSpec.@Nullable PullPolicy pullPolicy,
 
-        @JsonPropertyDescription("Names of Secrets with the credentials of the registry.") @Nullable
-        List<String> pullSecrets,
+        @JsonPropertyDescription("Names of Secrets with the credentials of the registry.") @Nullable List<String> pullSecrets,
 
-        @JsonPropertyDescription("Labels that a Kubernetes node needs to run the pods.") @Nullable
-        Map<String, String> nodeSelector,
+        @JsonPropertyDescription("Labels that a Kubernetes node needs to run the pods.") @Nullable Map<String, String> nodeSelector,
 
-        @JsonPropertyDescription("The node affinity of the pods.") @Nullable
-        NodeAffinity nodeAffinity,
+        @JsonPropertyDescription("The node affinity of the pods.") @Nullable NodeAffinity nodeAffinity,
 
-        @JsonPropertyDescription("The taints that the pods tolerate.") @Nullable
-        List<Toleration> tolerations,
+        @JsonPropertyDescription("The taints that the pods tolerate.") @Nullable List<Toleration> tolerations,
 
-        @JsonPropertyDescription("The common labels of the cluster.") @Nullable
-        Map<String, String> labels,
+        @JsonPropertyDescription("The common labels of the cluster.") @Nullable Map<String, String> labels,
 
-        @JsonPropertyDescription("The common annotations of the cluster.") @Nullable
-        Map<String, String> annotations) {}
+        @JsonPropertyDescription("The common annotations of the cluster.") @Nullable Map<String, String> annotations) {}

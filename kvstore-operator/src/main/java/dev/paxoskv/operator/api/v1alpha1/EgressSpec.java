@@ -15,11 +15,8 @@ public record EgressSpec(
                 "Lets the members, the archiver and the jobs reach DNS and the members, and nothing else"
                         + " unless a rule or another policy allows it.")
         @Default("true")
-        @Nullable
-        Boolean enabled,
+        @Nullable Boolean enabled,
 
         @JsonPropertyDescription(
                 "More destinations, as in the field egress of a NetworkPolicy: buckets, or issuers of tokens.")
-        @Size(max = 100)
-        @Nullable
-        List<NetworkPolicyEgressRule> rules) {}
+        @Size(max = 100) @Nullable List<NetworkPolicyEgressRule> rules) {}

@@ -14,21 +14,16 @@ import org.jspecify.annotations.Nullable;
 public record NetworkPolicySpec(
         @JsonPropertyDescription("Whether the operator creates a network policy. false deletes it.")
         @Default("true")
-        @Nullable
-        Boolean enabled,
+        @Nullable Boolean enabled,
 
         @JsonPropertyDescription(
                 "The pods of this namespace that may connect to the client ports. Without clients and from, every pod may.")
-        @Nullable
-        LabelSelector clients,
+        @Nullable LabelSelector clients,
 
         @JsonPropertyDescription(
                 "More clients, as in the field from of a NetworkPolicy: pods of other namespaces, or address ranges.")
-        @Size(max = 100)
-        @Nullable
-        List<NetworkPolicyPeer> from,
+        @Size(max = 100) @Nullable List<NetworkPolicyPeer> from,
 
         @JsonPropertyDescription(
                 "Outgoing connections. Without this field, the operator neither allows nor limits them.")
-        @Nullable
-        EgressSpec egress) {}
+        @Nullable EgressSpec egress) {}

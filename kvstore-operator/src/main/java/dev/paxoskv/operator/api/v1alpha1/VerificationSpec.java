@@ -12,16 +12,12 @@ import org.jspecify.annotations.Nullable;
 public record VerificationSpec(
         @JsonPropertyDescription("When a job verifies the archive, in cron format and UTC, for example 0 3 * * 0. The"
                 + " condition ArchiveVerified has the result. The default is never.")
-        @Size(max = 100)
-        @Pattern("^[^\\s]+( +[^\\s]+){4}$")
-        @Nullable
-        String schedule,
+        @Size(max = 100) @Pattern("^[^\\s]+( +[^\\s]+){4}$") @Nullable String schedule,
 
         @JsonPropertyDescription(
                 "CPU and memory of these jobs, and of those of deploy/undo. The default is spec.resources"
                         + " with twice the memory limit, or else a limit of 2 GiB.")
-        @Nullable
-        ResourceRequirements resources) {
+        @Nullable ResourceRequirements resources) {
 
     /** No settings. */
     public static final VerificationSpec NONE = Unset.of(VerificationSpec.class);
