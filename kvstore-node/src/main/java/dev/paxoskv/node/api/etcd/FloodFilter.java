@@ -1,5 +1,7 @@
 package dev.paxoskv.node.api.etcd;
 
+import java.util.Map;
+import java.util.HashMap;
 import static io.netty.handler.codec.http2.Http2CodecUtil.FRAME_HEADER_LENGTH;
 import static io.netty.handler.codec.http2.Http2Flags.END_HEADERS;
 import static io.netty.handler.codec.http2.Http2Flags.END_STREAM;
@@ -36,13 +38,14 @@ final class FloodFilter extends ChannelInboundHandlerAdapter {
     private static final int PREFACE_BYTES = 24;
     private static final int LONGEST_BLOCK = 4096;
     private static final int MOST_UNFINISHED = 4096;
+    private static final int WINDOW_BYTES = 1 << 30;
 
     private final Http2ConnectionHandler http2;
     private final Predicate<Http2Headers> rejects;
     private final StatelessHeaders headers = new StatelessHeaders();
 
-    /** Rejected calls that get their answer at the end of the request. */
-    private final Set<Integer> unfinished = new HashSet<>();
+    /** Rejected calls that get their answer at the end of the request, and whether they have got a larger window. */
+    private final Map<Integer, Boolean> unfinished = new HashMap<>();
 
     private byte[] answer = {};
     private int newestTaken;
@@ -66,7 +69,8 @@ final class FloodFilter extends ChannelInboundHandlerAdapter {
             encoder.encodeHeaders(1, rejection, block);
         }
         answer = ByteBufUtil.getBytes(block);
-        var _ = http2.encoder().writeSettings(ofHttp2, new Http2Settings().headerTableSize(0), ofHttp2.newPromise());
+        // Past the encoder, because Netty would close the connections of clients and proxies that ignore this setting.
+        var _ = http2.encoder().frameWriter().writeSettings(ofHttp2, new Http2Settings().headerTableSize(0), ofHttp2.newPromise());
     }
 
     /** The handler for HTTP/2 flushes after each read. */
@@ -144,15 +148,19 @@ final class FloodFilter extends ChannelInboundHandlerAdapter {
             }
             if (type == RST_STREAM) {
                 unfinished.remove(stream);
-            } else if (type == DATA && (header[4] & END_STREAM) != 0 && unfinished.remove(stream)) {
-                answers = (answers == null ? context.alloc().buffer() : answers)
-                        .writeMedium(answer.length)
-                        .writeByte(HEADERS)
-                        .writeByte(END_HEADERS | END_STREAM)
-                        .writeInt(stream)
-                        .writeBytes(answer);
+            } else if (type == DATA && (header[4] & END_STREAM) != 0 && unfinished.remove(stream) != null) {
+                beginFrame(answer.length, HEADERS, END_HEADERS | END_STREAM, stream).writeBytes(answer);
+            } else if (type == DATA && unfinished.replace(stream, false, true)) {
+                beginFrame(Integer.BYTES, WINDOW_UPDATE, 0, stream).writeInt(WINDOW_BYTES);
             }
             return true;
+        }
+
+        private ByteBuf beginFrame(int length, byte type, int flags, int stream) {
+            if (answers == null) {
+                answers = context.alloc().buffer();
+            }
+            return answers.writeMedium(length).writeByte(type).writeByte(flags).writeInt(stream);
         }
 
         private boolean takesCall(int stream, int payload) {
@@ -170,7 +178,7 @@ final class FloodFilter extends ChannelInboundHandlerAdapter {
                 return false;
             }
             newestTaken = stream;
-            unfinished.add(stream);
+            unfinished.put(stream, false);
             return true;
         }
 

@@ -40,7 +40,7 @@ class GrpcSheddingTest {
             for (int round = 0; round < 50; round++) {
                 List<Future<?>> more = new ArrayList<>();
                 for (int i = 0; i < 100; i++) {
-                    more.add(put(flood, i == 0 ? 300_000 : i));
+                    more.add(put(flood, i == 0 ? 1_400_000 : i));
                 }
                 more.removeLast().cancel(true);
                 flood.status();
