@@ -211,7 +211,7 @@ class EveryCommandIT {
                     member promote n2 => n2
                     member update n2 --grpc localhost:%d => n2
                     member place n2 --zone east --host rack-1 => east
-                    status --cluster -o json => zone_holds_quorum
+                    status --cluster => east
                     member list => n2
                     status --cluster => n2
                     health --cluster
