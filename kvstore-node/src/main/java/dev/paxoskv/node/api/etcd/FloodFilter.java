@@ -1,7 +1,5 @@
 package dev.paxoskv.node.api.etcd;
 
-import java.util.Map;
-import java.util.HashMap;
 import static io.netty.handler.codec.http2.Http2CodecUtil.FRAME_HEADER_LENGTH;
 import static io.netty.handler.codec.http2.Http2Flags.END_HEADERS;
 import static io.netty.handler.codec.http2.Http2Flags.END_STREAM;
@@ -22,8 +20,8 @@ import io.netty.handler.codec.http2.Http2Headers;
 import io.netty.handler.codec.http2.Http2HeadersEncoder;
 import io.netty.handler.codec.http2.Http2Settings;
 import java.nio.ByteBuffer;
-import java.util.HashSet;
-import java.util.Set;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -70,7 +68,9 @@ final class FloodFilter extends ChannelInboundHandlerAdapter {
         }
         answer = ByteBufUtil.getBytes(block);
         // Past the encoder, because Netty would close the connections of clients and proxies that ignore this setting.
-        var _ = http2.encoder().frameWriter().writeSettings(ofHttp2, new Http2Settings().headerTableSize(0), ofHttp2.newPromise());
+        var _ = http2.encoder()
+                .frameWriter()
+                .writeSettings(ofHttp2, new Http2Settings().headerTableSize(0), ofHttp2.newPromise());
     }
 
     /** The handler for HTTP/2 flushes after each read. */
@@ -149,7 +149,8 @@ final class FloodFilter extends ChannelInboundHandlerAdapter {
             if (type == RST_STREAM) {
                 unfinished.remove(stream);
             } else if (type == DATA && (header[4] & END_STREAM) != 0 && unfinished.remove(stream) != null) {
-                beginFrame(answer.length, HEADERS, END_HEADERS | END_STREAM, stream).writeBytes(answer);
+                beginFrame(answer.length, HEADERS, END_HEADERS | END_STREAM, stream)
+                        .writeBytes(answer);
             } else if (type == DATA && unfinished.replace(stream, false, true)) {
                 beginFrame(Integer.BYTES, WINDOW_UPDATE, 0, stream).writeInt(WINDOW_BYTES);
             }

@@ -1,6 +1,5 @@
 package dev.paxoskv.node.api.etcd;
 
-import io.netty.handler.codec.http2.Http2CodecUtil;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.netty.buffer.ByteBuf;
@@ -9,6 +8,7 @@ import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.embedded.EmbeddedChannel;
 import io.netty.handler.codec.http2.DefaultHttp2Headers;
+import io.netty.handler.codec.http2.Http2CodecUtil;
 import io.netty.handler.codec.http2.Http2ConnectionHandler;
 import io.netty.handler.codec.http2.Http2ConnectionHandlerBuilder;
 import io.netty.handler.codec.http2.Http2Error;
@@ -152,9 +152,16 @@ class FloodFilterTest {
         filter.start(server.context, served());
         var encoder = client.http2.encoder();
         for (int stream = 1; stream <= 5; stream += 2) {
-            Http2Headers call = new DefaultHttp2Headers().method("POST").scheme("http").path("/flood");
+            Http2Headers call =
+                    new DefaultHttp2Headers().method("POST").scheme("http").path("/flood");
             var _ = encoder.writeHeaders(client.context, stream, call, 0, false, client.context.newPromise());
-            var _ = encoder.writeData(client.context, stream, Unpooled.wrappedBuffer(new byte[300_000]), 0, true, client.context.newPromise());
+            var _ = encoder.writeData(
+                    client.context,
+                    stream,
+                    Unpooled.wrappedBuffer(new byte[300_000]),
+                    0,
+                    true,
+                    client.context.newPromise());
             for (int trip = 0; trip < 20; trip++) {
                 client.sendTo(server, random, 100_000);
                 server.sendTo(client, random, 100_000);
@@ -173,8 +180,12 @@ class FloodFilterTest {
         String settingsAndTwoAcks = "000000040000000000" + "000000040100000000".repeat(2);
         String addsPath = "000006010400000001838644022f61";
         String usesPath = "0000030104000000038386be";
-        server.channel.writeInbound(Http2CodecUtil.connectionPrefaceBuf(), Unpooled.wrappedBuffer(HexFormat.of().parseHex(settingsAndTwoAcks + addsPath + usesPath)));
-        assertThat(server.headers.values()).extracting(call -> call.path().toString()).containsExactly("/a", "/a");
+        server.channel.writeInbound(
+                Http2CodecUtil.connectionPrefaceBuf(),
+                Unpooled.wrappedBuffer(HexFormat.of().parseHex(settingsAndTwoAcks + addsPath + usesPath)));
+        assertThat(server.headers.values())
+                .extracting(call -> call.path().toString())
+                .containsExactly("/a", "/a");
     }
 
     private static Http2Headers served() {
