@@ -89,6 +89,23 @@ class LauncherTest {
         assertThat(launch(link, "--name", "snapshot").lines()).contains(G1).endsWith("etcd", "--name", "snapshot");
     }
 
+    @Test
+    void explainsThatJavaIsOldOrMissing() throws Exception {
+        for (String version : List.of("1.8.0_452", "17.0.15", "24")) {
+            file("jdk/release", "JAVA_VERSION=\"" + version + "\"\n");
+            Run run = launch(copy.resolve(ENTRY_POINT), "version");
+            assertThat(run.exitCode()).isEqualTo(ExitCode.ERROR);
+            assertThat(run.lines().getFirst()).contains("is Java " + version, "install Java 25");
+        }
+        file("jdk/release", "JAVA_VERSION=\"26-ea\"\nJAVA_VERSION_DATE=\"2026-03-17\"\n");
+        assertThat(inTheImage("", "version")).endsWith("version");
+        Files.delete(copy.resolve("jdk/release"));
+        assertThat(inTheImage("", "version")).endsWith("version");
+        Files.delete(copy.resolve("jdk/bin/java"));
+        assertThat(launch(copy.resolve(ENTRY_POINT), "version").lines().getFirst())
+                .contains("not found; install Java 25");
+    }
+
     private void withACache() throws Exception {
         file("opt/aot/node.options", "");
     }

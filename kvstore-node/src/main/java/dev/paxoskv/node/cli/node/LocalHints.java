@@ -1,6 +1,5 @@
 package dev.paxoskv.node.cli.node;
 
-import dev.paxoskv.node.executable.NativeLauncher;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -47,7 +46,7 @@ final class LocalHints {
             API browser: {first}/q/swagger-ui   Metrics: {first}/q/metrics
             {stop}\
             """.replace("{count}", nodes.size() == 1 ? "1 node is" : nodes.size() + " nodes are")
-                .replace("{where}", NodeJvm.isWithoutScripts() ? "" : " (from the top of the repository)")
+                .replace("{where}", NodeJvm.installedProgram().isPresent() ? "" : " (from the top of the repository)")
                 .replace("{paxoskv}", program())
                 .replace("{data}", data.toString())
                 .replace("{secured}", secured)
@@ -60,12 +59,12 @@ final class LocalHints {
 
     /** Returns the command that stops the cluster in this directory. */
     static String stopCommand(Path data) {
-        return (NodeJvm.isWithoutScripts() ? program() + " local --stop" : "deploy/local/down") + " --data "
+        return (NodeJvm.installedProgram().isPresent() ? program() + " local --stop" : "deploy/local/down") + " --data "
                 + quoted(data);
     }
 
     private static String program() {
-        return NodeJvm.isWithoutScripts() ? quoted(Path.of(NativeLauncher.calledAs())) : "deploy/local/paxoskv";
+        return NodeJvm.installedProgram().map(LocalHints::quoted).orElse("deploy/local/paxoskv");
     }
 
     /** Returns a path as one word of a shell command. */

@@ -2,18 +2,27 @@ package dev.paxoskv.node.cli.node;
 
 import dev.paxoskv.node.cli.common.CommandFailure;
 import dev.paxoskv.node.cli.common.ExitCode;
+import dev.paxoskv.node.executable.NativeLauncher;
 import dev.paxoskv.node.memory.Build;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Starts node processes with the launcher of this process, which knows the JVM options of a node, or with this executable. */
 final class NodeJvm {
     private NodeJvm() {}
 
-    /** Whether the user has called the native executable itself, and may not have the scripts. */
-    static boolean isWithoutScripts() {
-        return Build.current() == Build.NATIVE && System.getenv("PAXOSKV_LAUNCHER") == null;
+    /** The installed program that the user has called; empty for the scripts of a working copy. */
+    static Optional<Path> installedProgram() {
+        return installedProgram(System.getenv("PAXOSKV_LAUNCHER"));
+    }
+
+    static Optional<Path> installedProgram(@Nullable String launcher) {
+        if (launcher == null) {
+            return Build.current() == Build.NATIVE ? Optional.of(Path.of(NativeLauncher.calledAs())) : Optional.empty();
+        }
+        return Optional.of(Path.of(launcher)).filter(path -> !path.endsWith("deploy/local/paxoskv"));
     }
 
     static Path launcher() {

@@ -22,6 +22,12 @@ class LocalHintsTest {
     }
 
     @Test
+    void onlyAWorkingCopyHasTheScripts() {
+        assertThat(NodeJvm.installedProgram("/opt/kv/bin/paxoskv")).contains(Path.of("/opt/kv/bin/paxoskv"));
+        assertThat(NodeJvm.installedProgram("/src/kv/deploy/local/paxoskv")).isEmpty();
+    }
+
+    @Test
     void theExamplesUseTheRestApi() {
         assertThat(hints.text(Path.of("data"), false).lines().filter(line -> line.contains("curl ")))
                 .hasSize(3)
