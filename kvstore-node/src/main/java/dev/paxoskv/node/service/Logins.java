@@ -1,6 +1,7 @@
 package dev.paxoskv.node.service;
 
 import dev.paxoskv.node.replica.ReplicatedStore;
+import dev.paxoskv.node.replica.ReplicatedStore.Consistency;
 import dev.paxoskv.node.service.audit.AuditLog;
 import dev.paxoskv.node.service.audit.AuditedRequest;
 import dev.paxoskv.node.service.auth.Authenticator;
@@ -61,6 +62,20 @@ public final class Logins {
         if (!client.equals(Principal.INVALID)) {
             request.tokenExpires(authenticator.expiryOf(token));
         }
+    }
+
+    /**
+     * Whether a token needs {@link #byNewToken}. A member adds its key to the log at the first login after its start, and this
+     * node may not have applied that entry.
+     */
+    public boolean mayBeNew(String token) {
+        return areRequired() && authenticator.lacksKeyOf(token);
+    }
+
+    /** Identifies the client by a token after a linearizable read, on the thread of the request. Fails if the read fails. */
+    public CompletableFuture<Void> byNewToken(RequestContext request, String token) {
+        return request.await(node.read(Consistency.LINEARIZABLE))
+                .thenAcceptAsync(view -> request.identify(authenticator.ofToken(token, view.auth())), request.thread());
     }
 
     /** Identifies the client by {@code USER:PASSWORD}. Fails with a {@code DeniedException} if either is wrong. */

@@ -72,6 +72,7 @@ public final class LocalKeyValueService implements ReplicatedStore, SnapshotServ
     private volatile @Nullable AuthState oldUsers;
     private @Nullable ReadView oldState;
     private @Nullable Operation lastWrite;
+    private @Nullable CompletableFuture<ReadView> heldRead;
     private @Nullable List<HeldAnswer> heldAnswers;
     private final List<Consistency> reads = new ArrayList<>();
     private final List<LocalSnapshot> snapshots = new ArrayList<>();
@@ -112,6 +113,7 @@ public final class LocalKeyValueService implements ReplicatedStore, SnapshotServ
         led = true;
         state = NodeStatus.State.SERVING;
         oldUsers = null;
+        heldRead = null;
         oldState = null;
         lastWrite = null;
         heldAnswers = null;
@@ -189,6 +191,12 @@ public final class LocalKeyValueService implements ReplicatedStore, SnapshotServ
         heldAnswers = new ArrayList<>();
     }
 
+    /** Returns the answer to the next read, which the test completes. */
+    public synchronized CompletableFuture<ReadView> holdNextRead() {
+        heldRead = new CompletableFuture<>();
+        return heldRead;
+    }
+
     private record HeldAnswer(CompletableFuture<Reply> future, Reply reply) {}
 
     /** Returns the number of held answers that clients wait for. */
@@ -260,6 +268,11 @@ public final class LocalKeyValueService implements ReplicatedStore, SnapshotServ
     @Override
     public synchronized CompletableFuture<ReadView> read(Consistency consistency, Principal reader) {
         reads.add(consistency);
+        CompletableFuture<ReadView> held = heldRead;
+        if (held != null) {
+            heldRead = null;
+            return held;
+        }
         if (oldState != null && consistency == Consistency.STALE) {
             return CompletableFuture.completedFuture(oldState.as(reader));
         }

@@ -12,6 +12,7 @@ import io.grpc.Metadata;
 import io.grpc.ServerCall;
 import io.grpc.ServerCallHandler;
 import io.grpc.ServerInterceptor;
+import java.util.concurrent.Executor;
 import javax.net.ssl.SSLSession;
 
 /** Passes on the address and the credentials of a call: its token, else the client's certificate. As with etcd, a token comes first. */
@@ -45,12 +46,20 @@ final class Callers implements ServerInterceptor {
         RequestContext request = request().from(call.getAttributes().get(Grpc.TRANSPORT_ATTR_REMOTE_ADDR));
         request.pacedBy(CallAttributes.connectionOf(call).congestion());
         if (token != null) {
-            logins.byToken(request, token.startsWith(BEARER) ? token.substring(BEARER.length()) : token);
+            String bare = token.startsWith(BEARER) ? token.substring(BEARER.length()) : token;
+            if (logins.mayBeNew(bare)) {
+                Executor loop = CallAttributes.connectionOf(call).loop();
+                return new DelayedStart<>(call, request::cancel)
+                        .after(
+                                logins.byNewToken(request.on(loop), bare),
+                                loop,
+                                () -> Contexts.interceptCall(adopt(request), call, metadata, next));
+            }
+            logins.byToken(request, bare);
         } else if (session != null) {
             logins.byCertificate(request, session);
         }
-        CallLimits.adopt(request);
-        Context context = Context.current().withValue(REQUEST, request);
+        Context context = adopt(request);
         if (token != null
                 || session != null
                 || !call.getMethodDescriptor().getType().clientSendsOneMessage()) {
@@ -64,5 +73,10 @@ final class Callers implements ServerInterceptor {
                 context.run(super::onHalfClose);
             }
         };
+    }
+
+    private static Context adopt(RequestContext request) {
+        CallLimits.adopt(request);
+        return Context.current().withValue(REQUEST, request);
     }
 }

@@ -20,6 +20,7 @@ import jakarta.enterprise.event.Observes;
 import jakarta.inject.Singleton;
 import java.util.Base64;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.regex.Pattern;
 
 /**
@@ -76,9 +77,15 @@ public final class LoginGuard {
         if (authorization == null) {
             logins.byCertificate(context, HttpChannels.sessionOf(exchange.request()));
         } else if (authorization.regionMatches(true, 0, BEARER, 0, BEARER.length())) {
-            logins.byToken(context, authorization.substring(BEARER.length()).strip());
+            String token = authorization.substring(BEARER.length()).strip();
+            if (logins.mayBeNew(token) && !isPublic(exchange)) {
+                proceedAfter(logins.byNewToken(context, token), exchange);
+                return;
+            }
+            logins.byToken(context, token);
         } else if (authorization.regionMatches(true, 0, BASIC, 0, BASIC.length())) {
-            logIn(exchange, credentials(authorization.substring(BASIC.length()).strip()));
+            String encoded = authorization.substring(BASIC.length()).strip();
+            proceedAfter(logins.byPassword(context, credentials(encoded)), exchange);
             return;
         } else {
             logins.malformed(context);
@@ -86,10 +93,10 @@ public final class LoginGuard {
         proceed(exchange);
     }
 
-    /** The check of a password takes long. Quarkus receives no body until a route reads it. */
-    private void logIn(Exchange exchange, String credentials) {
+    /** The check can take long. Quarkus receives no body until a route reads it. */
+    private void proceedAfter(CompletableFuture<Void> login, Exchange exchange) {
         RequestContext check = exchange.context().next().measuredBy(rejected);
-        exchange.when(logins.byPassword(exchange.context(), credentials), _ -> proceed(exchange), failure -> {
+        exchange.when(login, _ -> proceed(exchange), failure -> {
             check.ended(Problem.of(failure).outcome());
             exchange.fail(failure);
         });

@@ -116,13 +116,23 @@ public final class Authenticator implements AutoCloseable {
 
     /** Returns the principal of a token, or {@link Principal#INVALID} if the token is not valid. */
     public Principal ofToken(String token) {
+        return ofToken(token, node.auth());
+    }
+
+    /** The same with these users and keys. */
+    public Principal ofToken(String token, AuthState auth) {
         if (IssuedTokens.isOne(token)) {
-            Principal known = issued.verify(token, node.auth());
-            return shared != null && known.equals(Principal.INVALID) ? shared.verify(token, node.auth()) : known;
+            Principal known = issued.verify(token, auth);
+            return shared != null && known.equals(Principal.INVALID) ? shared.verify(token, auth) : known;
         }
-        Principal principal = tokens.verify(token, node.auth());
+        Principal principal = tokens.verify(token, auth);
         keepKeysInUse();
         return principal;
+    }
+
+    /** Whether this token of a member names a key that this node does not know. */
+    public boolean lacksKeyOf(String token) {
+        return !IssuedTokens.isOne(token) && tokens.lacksKey(token, node.auth());
     }
 
     /** Tells whether the token of another issuer has expired. Returns null for a token of the cluster, whose streams outlive it. */

@@ -141,7 +141,7 @@ final class Tokens {
     Principal verify(String token, AuthState auth) {
         Verified known = verified.get(token);
         if (known == null) {
-            known = token.length() > MAX_TOKEN ? null : read(token, auth);
+            known = read(token, auth);
             if (known == null) {
                 return Principal.INVALID;
             }
@@ -220,17 +220,34 @@ final class Tokens {
         }
     }
 
-    private @Nullable Verified read(String text, AuthState auth) {
-        byte[] token;
+    /** Whether this is a token that cannot be verified, because the state lacks its key. */
+    boolean lacksKey(String text, AuthState auth) {
+        byte[] token = verified.containsKey(text) ? null : decode(text);
+        if (token == null) {
+            return false;
+        }
+        long key = ByteBuffer.wrap(token).getLong();
+        return auth.tokenKeys().stream().noneMatch(known -> idOf(known) == key);
+    }
+
+    private static byte @Nullable [] decode(String text) {
+        if (text.length() > MAX_TOKEN) {
+            return null;
+        }
         try {
-            token = Base64.getUrlDecoder().decode(text);
+            byte[] token = Base64.getUrlDecoder().decode(text);
+            return token.length > FIXED_BYTES + SIGNATURE_BYTES ? token : null;
         } catch (IllegalArgumentException noBase64) {
             return null;
         }
-        int length = token.length - SIGNATURE_BYTES;
-        if (length <= FIXED_BYTES) {
+    }
+
+    private @Nullable Verified read(String text, AuthState auth) {
+        byte[] token = decode(text);
+        if (token == null) {
             return null;
         }
+        int length = token.length - SIGNATURE_BYTES;
         ByteBuffer content = ByteBuffer.wrap(token, 0, length);
         long key = content.getLong();
         long expiry = content.getLong();

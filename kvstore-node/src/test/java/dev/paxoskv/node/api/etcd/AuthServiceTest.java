@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import com.google.common.io.ByteStreams;
+import dev.paxoskv.node.replica.request.RequestException;
+import dev.paxoskv.node.statemachine.ReadView;
 import dev.paxoskv.node.statemachine.command.Operation;
 import dev.paxoskv.node.statemachine.command.Operation.AddRole;
 import dev.paxoskv.node.statemachine.command.Operation.AddUser;
@@ -53,6 +55,7 @@ import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
@@ -264,6 +267,52 @@ class AuthServiceTest {
         assertThat(etcd.store.status().revision()).isEqualTo(revision);
     }
 
+    /** Logs in with a token whose key is in a part of the log that the node has not applied. */
+    private Channel aheadOfTheNode() {
+        return as("alice", etcd.store::missChangesOfUsers);
+    }
+
+    @Test
+    void aLaggingNodeCatchesUpBeforeItJudgesAToken() {
+        KVGrpc.KVBlockingStub alice = KVGrpc.newBlockingStub(aheadOfTheNode());
+        RangeRequest range = RangeRequest.newBuilder().setKey(copyFromUtf8("a")).build();
+        write(Put.of(bytes("a"), bytes("1")));
+
+        etcd.store.failWith(RequestException.Kind.NO_LEADER);
+        assertThat(catchThrowableOfType(
+                        StatusRuntimeException.class,
+                        () -> alice.range(
+                                range.toBuilder().setSerializable(true).build())))
+                .hasMessageContaining("UNAVAILABLE");
+        etcd.store.failWith(null);
+        assertThat(alice.range(range).getCount()).isOne();
+    }
+
+    @Test
+    void aStreamWaitsForTheKeyOfItsToken() throws InterruptedException {
+        BlockingQueue<WatchResponse> responses = new LinkedBlockingQueue<>();
+        StreamObserver<WatchRequest> requests = watch(aheadOfTheNode(), responses);
+        requests.onNext(create("a"));
+        assertThat(next(responses).getCancelReason()).isEmpty();
+        write(Put.of(bytes("a"), bytes("1")));
+        assertThat(next(responses).getEventsCount()).isOne();
+        requests.onCompleted();
+    }
+
+    @Test
+    void aCanceledCallStopsWaitingForTheKeyOfItsToken() throws Exception {
+        Channel alice = aheadOfTheNode();
+        CompletableFuture<ReadView> read = etcd.store.holdNextRead();
+        StreamObserver<WatchRequest> requests = watch(alice, new LinkedBlockingQueue<>());
+        // The connection keeps the order, so the stream has arrived when this call ends.
+        assertThat(call("etcdserverpb.KV/Put").getDescription()).isEqualTo(LOGIN_NEEDED);
+        assertThat(read).isNotDone();
+
+        requests.onError(new IOException("given up"));
+        assertThat(read.handle((_, _) -> read.isCancelled()).get(60, TimeUnit.SECONDS))
+                .isTrue();
+    }
+
     @Test
     void aRestoredClusterRejectsOldTokens() {
         KVGrpc.KVBlockingStub alice = KVGrpc.newBlockingStub(as("alice"));
@@ -325,6 +374,10 @@ class AuthServiceTest {
 
     /** Sets the password of a user, and returns a channel with a login token of this user. */
     private Channel as(String user) {
+        return as(user, () -> {});
+    }
+
+    private Channel as(String user, Runnable beforeLogin) {
         write(new SwitchAuth(false));
         AuthGrpc.AuthBlockingStub auth = AuthGrpc.newBlockingStub(connection.channel());
         var _ = auth.userChangePassword(AuthUserChangePasswordRequest.newBuilder()
@@ -332,6 +385,7 @@ class AuthServiceTest {
                 .setPassword("secret")
                 .build());
         write(new SwitchAuth(true));
+        beforeLogin.run();
         Metadata metadata = new Metadata();
         metadata.put(
                 Metadata.Key.of("token", Metadata.ASCII_STRING_MARSHALLER),

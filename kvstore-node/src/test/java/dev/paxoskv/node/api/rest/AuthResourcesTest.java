@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.paxoskv.node.api.rest.request.BodyBudget;
 import dev.paxoskv.node.cli.CommandLineRun;
 import dev.paxoskv.node.cluster.Await;
+import dev.paxoskv.node.replica.request.RequestException;
 import io.quarkus.test.junit.QuarkusTest;
 import io.quarkus.test.junit.TestProfile;
 import io.restassured.http.Header;
@@ -240,6 +241,23 @@ class AuthResourcesTest extends HttpTestBase {
         assertThat(old.statusCode()).isEqualTo(401);
         assertThat(code(old)).isEqualTo("invalid_token");
         assertThat(code(jsonRequest().body(body).post(AUTH + "/login"))).isEqualTo("login_failed");
+    }
+
+    @Test
+    void aLaggingNodeCatchesUpBeforeItJudgesAToken() {
+        enable();
+        store.missChangesOfUsers();
+        String body = "{\"user\":\"alice\",\"password\":\"wonder\"}";
+        String token = json(jsonRequest().body(body).post(AUTH + "/login")).getString("token");
+        Header bearer = new Header("Authorization", "Bearer " + token);
+
+        store.failWith(RequestException.Kind.NO_LEADER);
+        request().header(bearer).get("/api/v1/kv/app/a").then().statusCode(503);
+        request().header(bearer).get("/livez").then().statusCode(200);
+        store.failWith(null);
+        jsonRequest().header(bearer).body("x").put("/api/v1/kv/app/log").then().statusCode(201);
+        Header forged = new Header("Authorization", "Bearer " + "A".repeat(token.length()));
+        assertThat(code(request().header(forged).get("/api/v1/kv/app/a"))).isEqualTo("invalid_token");
     }
 
     @Test

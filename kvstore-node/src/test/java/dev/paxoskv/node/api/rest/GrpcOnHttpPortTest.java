@@ -190,6 +190,7 @@ class GrpcOnHttpPortTest extends HttpTestBase {
         } while (!entry.contains("etcdserverpb.KV/Put"));
         assertThat(entry).contains("\"etcd\"", "127.0.0.1");
 
+        store.missChangesOfUsers(); // so the first call waits for the key of its token
         String token = auth.authenticate(AuthenticateRequest.newBuilder()
                         .setName("root")
                         .setPassword("secret")
