@@ -10,7 +10,8 @@ pack() {
 
 fix_times() { find "$work/$1" -exec touch -h -d 2026-01-01T00:00:00Z {} +; }
 
-# All tarballs have one layout, so that the same systemd units start them.
+# All tarballs have one layout, so that the same systemd units start them. Each has its own directory, so that one does not
+# unpack over another.
 create_home() {
   home=$work/$1
   mkdir -p "$home/bin"
@@ -18,16 +19,16 @@ create_home() {
 }
 
 copy_program() {
-  create_home "paxoskv-$version"
+  create_home "$1"
   (cd "$root/kvstore-node/target/quarkus-app" && cp -R app lib quarkus quarkus-run.jar "$home") ||
     fail "the program is missing; run the step compile"
   cp "$root/kvstore-node/src/main/jib/opt/paxoskv/bin/paxoskv" "$home/bin"
   chmod 755 "$home/bin/paxoskv"
-  fix_times "paxoskv-$version"
+  fix_times "$1"
 }
 
 pack_program() {
-  copy_program
+  copy_program "paxoskv-$version"
   pack "paxoskv-$version" "paxoskv-$version.tar.gz"
   cp "$root/kvstore-node/target/bom.json" "$out/paxoskv-$version.cdx.json"
   cp "$root/kvstore-operator/target/bom.json" "$out/paxoskv-operator-$version.cdx.json"
@@ -39,15 +40,15 @@ pack_bundle() {
     warn "the tarball with Java and the AOT cache is left out, because this machine does not run Linux"
     return
   fi
-  copy_program
+  copy_program "paxoskv-$version-jre"
   "$root/deploy/images/make-runtime" "$home/java"
   JAVA_HOME=$home/java "$root/kvstore-node/src/main/docker/aot-cache" "$home"
   # The options name this directory. The launcher derives them from a list of relative paths instead.
   for cache in "$home/aot/node" "$home/aot/client"; do
-    sed -n 's/^-cp "\(.*\)"$/\1/p' "$cache.options" | tr : '\n' | sed "s|^.*/paxoskv-$version/||" >"$cache.jars"
+    sed -n 's/^-cp "\(.*\)"$/\1/p' "$cache.options" | tr : '\n' | sed "s|^.*/paxoskv-$version-jre/||" >"$cache.jars"
     sed -i -e '/^-cp /d' -e '/-XX:AOTCache=/d' "$cache.options"
   done
-  pack "paxoskv-$version" "paxoskv-$version-linux-$machine.tar.gz"
+  pack "paxoskv-$version-jre" "paxoskv-$version-linux-$machine.tar.gz"
 }
 
 pack_executable() {
@@ -71,7 +72,8 @@ pack_kubernetes_files() {
     pack "$chart" "$chart-$version.tgz"
   done
   with_repository "$root/deploy/jobs/undo.yaml" >"$out/undo.yaml"
-  cp "$root/deploy/undo" "$out/paxoskv-undo"
+  sed 's|deploy/undo|paxoskv-undo|' "$root/deploy/undo" >"$out/paxoskv-undo"
+  chmod 755 "$out/paxoskv-undo"
   # Without this variable, the operator takes the members' image from the default repository.
   with_repository "$root/deploy/install.yaml" | sed "s|^\( *\)- name: PAXOSKV_OPERATOR_IDENTITY\$|\1- name: PAXOSKV_OPERATOR_IMAGE\\
 \1  value: $repository/paxoskv\\

@@ -207,6 +207,15 @@ class ReleaseScriptTest {
     }
 
     @Test
+    void eachTarballHasItsOwnDirectory() throws IOException {
+        Run run = copy().runFile(SCRIPT, "--steps", "packages,bundle");
+
+        assertThat(run.exitCode()).as(run.output()).isZero();
+        assertThat(output("sh", "-c", "for file in *.tar.gz; do tar -tzf $file | cut -d/ -f1 | uniq; done"))
+                .containsExactlyInAnyOrder("paxoskv-" + VERSION, "paxoskv-" + VERSION + "-jre");
+    }
+
+    @Test
     void chartsAndManifestsNameOnlyTheChosenRepository() throws IOException {
         Run run = copy().runFile(SCRIPT, "--repository", TEAM, "--steps", "packages");
 
