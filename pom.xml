@@ -516,7 +516,7 @@
             <runOrder>reversealphabetical</runOrder>
             <excludedGroups>${test.excludedTags}</excludedGroups>
             <enableAssertions>true</enableAssertions>
-            <forkedProcessTimeoutInSeconds>3600</forkedProcessTimeoutInSeconds>
+            <forkedProcessTimeoutInSeconds>${test.timeout}</forkedProcessTimeoutInSeconds>
             <argLine>-Xmx512m -XX:TieredStopAtLevel=1 --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</argLine>
             <!-- The classes of the clients. The packaged program runs in other processes. -->
             <classesDirectory>${project.build.outputDirectory}</classesDirectory>
