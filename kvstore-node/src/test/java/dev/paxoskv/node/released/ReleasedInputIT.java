@@ -20,6 +20,9 @@ class ReleasedInputIT {
     private static final String TLS =
             "TLS_CERT_FILE=@/node.pem TLS_KEY_FILE=@/key.pem TLS_CA_FILE=@/cut-ca.pem TLS_MODE=";
 
+    /** The node has only the first compiler, with which a busy machine needs long to hash a password. */
+    private static final String TIMEOUT = " --timeout 2m";
+
     private final NodePorts ports = NodePorts.free(1).getFirst();
     private final String endpoint = ports.host() + ":" + ports.http();
     private int processes;
@@ -59,7 +62,7 @@ class ReleasedInputIT {
         for (List<String> row : AcceptedInput.rows("logins")
                 .filter(each -> each.getFirst().equals(mode))
                 .toList()) {
-            String whoami = "whoami -o json --timeout 2m --endpoints " + endpoint + " " + row.get(2);
+            String whoami = "whoami -o json" + TIMEOUT + " --endpoints " + endpoint + " " + row.get(2);
             try (NodeProcess command = start(whoami, row.get(1))) {
                 int exitCode = command.awaitEnd(TestCluster.PATIENCE);
                 assertThat(command.output()).as(row.toString()).contains('"' + row.get(3) + '"');
@@ -104,7 +107,7 @@ class ReleasedInputIT {
     }
 
     private CommandLineRun run(String scheme, String line) {
-        return CommandLineRun.of(
-                AcceptedInput.words(line + " --endpoints " + scheme + endpoint).toArray(String[]::new));
+        String command = line + TIMEOUT + " --endpoints " + scheme + endpoint;
+        return CommandLineRun.of(AcceptedInput.words(command).toArray(String[]::new));
     }
 }
