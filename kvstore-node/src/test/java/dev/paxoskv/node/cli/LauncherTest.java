@@ -9,6 +9,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import javax.crypto.SecretKeyFactory;
+import javax.crypto.spec.PBEKeySpec;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -22,6 +24,7 @@ class LauncherTest {
     private static final String ENTRY_POINT = FILES_OF_THE_IMAGE + "/opt/paxoskv/bin/paxoskv";
     private static final String ON_THE_PATH = FILES_OF_THE_IMAGE + "/usr/local/bin/paxoskv";
     private static final String G1 = "-XX:+UseG1GC";
+    private static final String FIRST_COMPILER = "-XX:CompileCommand=MaxNodeLimit,*::*,1";
 
     @TempDir
     Path copy;
@@ -170,9 +173,33 @@ class LauncherTest {
 
         List<String> options = inTheImage("", "node");
 
-        assertThat(options.contains("-XX:TieredStopAtLevel=1")).isEqualTo(firstOnly);
+        assertThat(options.contains(FIRST_COMPILER)).isEqualTo(firstOnly);
         assertThat(options).noneMatch(line -> line.contains("cgroup"));
-        assertThat(inTheImage("-XX:+TieredCompilation", "node")).doesNotContain("-XX:TieredStopAtLevel=1");
+        assertThat(inTheImage("-XX:+TieredCompilation", "node")).doesNotContain(FIRST_COMPILER);
+    }
+
+    @Test
+    void withLittleCpuTheSecondCompilerOptimizesOnlyHashes() throws Exception {
+        file("self/cgroup", "0::/\n");
+        file("fs/cgroup/cpu.max", "25000 100000\n");
+        List<String> command = new ArrayList<>(List.of(System.getProperty("java.home") + "/bin/java"));
+        inTheImage("", "node").stream().filter(each -> each.startsWith("-XX:")).forEach(command::add);
+        command.addAll(
+                List.of("-Xbatch", "-Xlog:nmethod+install", "-cp", "target/test-classes", Hashes.class.getName()));
+
+        CommandLineRun run = CommandLineRun.ofProcess(new ProcessBuilder(command), new byte[0]);
+
+        assertThat(run.exitCode()).as(run.errors()).isZero();
+        assertThat(run.text().lines().filter(line -> line.contains("method (4)")))
+                .anyMatch(line -> line.contains("SHA5.implCompress"))
+                .allMatch(line -> line.contains("(4) sun.security.provider."));
+    }
+
+    static final class Hashes {
+        void main() throws Exception {
+            PBEKeySpec password = new PBEKeySpec(new char[8], new byte[16], 50_000, 256);
+            SecretKeyFactory.getInstance("PBKDF2WithHmacSHA512").generateSecret(password);
+        }
     }
 
     @Test
