@@ -6,8 +6,10 @@ import dev.paxoskv.operator.api.v1alpha1.PaxosKVClusterSpec;
 import dev.paxoskv.operator.api.v1alpha1.TlsSpec;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Finds the settings that members ignore or reject. Three releases report the version 0.1, so their feature level tells them apart. */
@@ -15,6 +17,18 @@ final class OldMembers {
     private static final int SECOND_RELEASE = 9;
     private static final int THIRD_RELEASE = 11;
     private static final int AFTER_THIRD_RELEASE = Integer.MAX_VALUE;
+
+    /** The starts of the keys of {@code spec.config} that each release has added, with hyphens in place of dots. */
+    private static final Map<Integer, Pattern> ADDED_KEYS = Map.of(
+            SECOND_RELEASE,
+            Pattern.compile("allowed-hosts|audit-file|insecure|oidc-|service-account-|swagger-ui"
+                    + "|storage-(quota|reserve|scrub-|tail-entries)"),
+            THIRD_RELEASE,
+            Pattern.compile("console"),
+            AFTER_THIRD_RELEASE,
+            Pattern.compile("advertise-client-urls|cluster-(founding-delay|members|strict-reconfig-check)"
+                    + "|decompress-bodies|grpc-on-http-port|leader-priority|listen-|login-|max-request-bytes"
+                    + "|max-txn-ops|member-|memory-limit|peer-tls-|storage-data-quota|watch-progress-interval"));
 
     private record Setting(String name, int level, boolean isUsed) {}
 
@@ -27,7 +41,7 @@ final class OldMembers {
                 .filter(member -> member.ready() && member.version().startsWith("0.1."))
                 .mapToInt(AdminWire.Status::featureLevel)
                 .max();
-        List<String> ignored = settings(spec)
+        List<String> ignored = Stream.concat(settings(spec), config(spec))
                 .filter(setting -> setting.isUsed() && level.isPresent() && level.getAsInt() < setting.level())
                 .map(setting -> "spec." + setting.name())
                 .toList();
@@ -54,11 +68,17 @@ final class OldMembers {
                         new Setting(
                                 "archive.destination.encryptionSecret",
                                 AFTER_THIRD_RELEASE,
-                                archive != null && archive.destination().encryptionSecret() != null),
-                        new Setting(
-                                "config.grpc-on-http-port",
-                                AFTER_THIRD_RELEASE,
-                                spec.config() != null && spec.config().containsKey("grpc-on-http-port"))));
+                                archive != null && archive.destination().encryptionSecret() != null)));
+    }
+
+    /** A dot and a hyphen in a key give the same environment variable. */
+    private static Stream<Setting> config(PaxosKVClusterSpec spec) {
+        return Stream.ofNullable(spec.config())
+                .flatMap(config -> config.keySet().stream().sorted())
+                .flatMap(key -> ADDED_KEYS.entrySet().stream()
+                        .filter(added ->
+                                added.getValue().matcher(key.replace('.', '-')).lookingAt())
+                        .map(added -> new Setting("config." + key, added.getKey(), true)));
     }
 
     private static Stream<Setting> settings(TlsSpec tls) {

@@ -5,9 +5,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.paxoskv.client.internal.wire.AdminWire;
 import dev.paxoskv.operator.admin.Answers;
 import dev.paxoskv.operator.api.v1alpha1.PaxosKVClusterSpec;
+import dev.paxoskv.operator.manifests.Golden;
 import io.fabric8.kubernetes.client.utils.Serialization;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -27,6 +33,9 @@ class OldMembersTest {
         0.2.0          | 9  | archive: {destination: {encryptionSecret: c}}  | ''
         0.1.0-SNAPSHOT | 11 | classes: [{name: a, users: [u]}]               | spec.classes
         0.2.0          | 11 | classes: [{name: a, users: [u]}]               | ''
+        0.1.0-SNAPSHOT | 11 | config: {max.txn.ops: '9', login.ttl: 1m}      | spec.config.login.ttl, spec.config.max.txn.ops
+        0.1.0-SNAPSHOT | 11 | config: {no-such-setting: '1'}                 | ''
+        0.2.0          | 11 | config: {login.ttl: 1m}                        | ''
         0.10.0         | 9  | tls: {clientCertAuth: true}                    | ''
         """)
     void namesWhatOneOldMemberIgnores(String version, int level, String setting, String ignored) {
@@ -40,5 +49,38 @@ class OldMembersTest {
 
         assertThat(warning.map(text -> text.replaceAll(".* obey |:.*", "")).orElse(""))
                 .isEqualTo(ignored);
+    }
+
+    /** A new setting of the node fails this test until the operator knows that releases lack it. */
+    @ParameterizedTest
+    @CsvSource({"2, 6ede42f", "9, 6ede42f e026921", "11, 6ede42f e026921 2a2e3c3f"})
+    void namesEachKeyOfTheConfigThatIsNewerThanTheRelease(int level, String releases) throws IOException {
+        Set<String> known = new HashSet<>();
+        for (String release : releases.split(" ")) {
+            known.addAll(Files.readAllLines(
+                    Golden.path("kvstore-node/src/test/resources/released/" + release + "/settings.txt")));
+        }
+        List<AdminWire.Status> members = List.of(Answers.status("a", "c", true, 1, "0.1.0-SNAPSHOT", level));
+        List<String> keys = documentedSettings().stream()
+                .filter(key -> !key.startsWith("tls.")) // the resource rejects them
+                .toList();
+
+        assertThat(keys).contains("alpha", "login.ttl", "peer-tls.key-file").allSatisfy(key -> {
+            PaxosKVClusterSpec spec =
+                    Serialization.unmarshal("---\nconfig: {" + key + ": x}", PaxosKVClusterSpec.class);
+            assertThat(OldMembers.warning(spec, members).isEmpty()).as(key).isEqualTo(known.contains("paxoskv." + key));
+        });
+    }
+
+    /** The node's {@code SettingSourcesTest} checks that this table is complete. */
+    private static List<String> documentedSettings() throws IOException {
+        String page = Files.readString(Golden.path("src-docs/reference/configuration.md"));
+        return page.split("## All settings")[1]
+                .split("\n## ")[0]
+                .lines()
+                .filter(line -> line.startsWith("| `"))
+                .flatMap(row -> Stream.of(row.split("[|(]")[1].replace("`", "").split(",")))
+                .map(String::strip)
+                .toList();
     }
 }
