@@ -26,10 +26,14 @@ final class ResourceReference {
     /** Where each set of fields is listed. Later objects with the same fields refer to that place. */
     private final Map<Fields, String> listed = new HashMap<>();
 
+    /** Rules are left out, because a copy of fields in the status has none. */
     private record Fields(Map<String, JSONSchemaProps> schemas, Set<String> required) {
         static Fields of(JSONSchemaProps object) {
-            return new Fields(
-                    object.getProperties(), object.getRequired() == null ? Set.of() : Set.copyOf(object.getRequired()));
+            Map<String, JSONSchemaProps> schemas = new HashMap<>();
+            object.getProperties()
+                    .forEach((name, field) -> schemas.put(
+                            name, field.edit().withXKubernetesValidations().build()));
+            return new Fields(schemas, object.getRequired() == null ? Set.of() : Set.copyOf(object.getRequired()));
         }
     }
 
@@ -83,9 +87,9 @@ final class ResourceReference {
         line("### " + name.substring(0, 1).toUpperCase(Locale.ROOT) + name.substring(1));
         line("");
         rules("", part);
-        line("| field | type | default | meaning |");
-        line("|---|---|---|---|");
         String table = kind + "." + name;
+        line(hasDefaults(table) ? "| field | type | default | meaning |" : "| field | type | meaning |");
+        line(hasDefaults(table) ? "|---|---|---|---|" : "|---|---|---|");
         listed.putIfAbsent(Fields.of(part), table);
         rows(table, "", part);
         line("");
@@ -110,10 +114,15 @@ final class ResourceReference {
         String objectPath = items == null ? path : path + "[]";
         String earlier = isOurs(object) ? listed.putIfAbsent(Fields.of(object), table + "." + objectPath) : null;
         String meaning = meaning(field) + (earlier == null ? "" : " It has the fields of `" + earlier + "`.");
-        line("| `" + path + "` | " + type(field) + " | " + fallback + " | " + cell(meaning) + " |");
+        line("| `" + path + "` | " + type(field) + (hasDefaults(table) ? " | " + fallback : "") + " | " + cell(meaning)
+                + " |");
         if (isOurs(object) && earlier == null) {
             rows(table, objectPath + ".", object);
         }
+    }
+
+    private static boolean hasDefaults(String table) {
+        return table.endsWith(".spec");
     }
 
     /** Whether a schema is one of ours. Kubernetes types have no descriptions. */
