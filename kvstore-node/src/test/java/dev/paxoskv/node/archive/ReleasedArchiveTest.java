@@ -52,4 +52,24 @@ class ReleasedArchiveTest {
             }
         }
     }
+
+    /** It starts at level 11. A reserved member raises it to 13, and a transaction of 200 puts to 14. */
+    @Test
+    void replaysTheArchiveOfLevels13And14(@TempDir Path work) throws IOException {
+        try (ArchiveStore store =
+                new ArchiveLocation.InDirectory(Path.of("src/test/resources/archives/level-14")).open()) {
+            Archive archive = Archiving.open(store);
+            Verification verified = archive.verify(work);
+
+            assertThat(verified.problems()).isEmpty();
+            assertThat(verified.hashes()).isEqualTo(7);
+            try (Replay state = archive.latest(work)) {
+                assertThat(state.view().revision()).isEqualTo(5);
+                assertThat(Objects.requireNonNull(state.view().get("many/200".getBytes(UTF_8)))
+                                .value())
+                        .asString(UTF_8)
+                        .isEqualTo("200");
+            }
+        }
+    }
 }
