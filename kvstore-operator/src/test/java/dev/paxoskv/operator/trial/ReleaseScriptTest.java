@@ -183,6 +183,14 @@ class ReleaseScriptTest {
                 .contains("Restart=always", "StartLimitIntervalSec=0");
     }
 
+    /** Commands stop if they cannot find out whether the home has contexts. */
+    @Test
+    void systemdGivesTheArchiverAnEmptyHome() throws IOException {
+        assertThat(Files.readAllLines(Path.of("..", "deploy", "systemd", "paxoskv-archiver.service")))
+                .filteredOn(line -> line.startsWith("ProtectHome="))
+                .containsExactly("ProtectHome=tmpfs");
+    }
+
     @Test
     void pushesImagesAndChartsOnlyOnRequest() throws IOException {
         Run run = copy().withTools("helm").runFile(SCRIPT, "--push", "registry.example/team");
