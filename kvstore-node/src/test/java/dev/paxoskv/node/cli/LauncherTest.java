@@ -1,6 +1,7 @@
 package dev.paxoskv.node.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeFalse;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.paxoskv.node.cli.common.ExitCode;
@@ -84,6 +85,23 @@ class LauncherTest {
         Run run = launch(environment, copy.resolve(ENTRY_POINT), arguments);
         assertThat(run.exitCode()).isEqualTo(ExitCode.OK);
         return run.lines();
+    }
+
+    @Test
+    void theJvmStaysInAWorkingDirectoryThatItCannotRead() throws Exception {
+        Path script = Files.writeString(copy.resolve("unreadable"), """
+                mkdir private && cd private && chmod 100 . || exit
+                [ ! -r . ] || as="setpriv --bounding-set=-dac_override,-dac_read_search --inh-caps=-all"
+                if $as true; then $as /bin/sh "$@"; else echo unsupported; fi
+                chmod 700 .
+                """);
+
+        List<String> lines =
+                launch(script, copy.resolve(ENTRY_POINT).toString(), "version").lines();
+
+        assumeFalse(lines.contains("unsupported"), "root cannot drop its capabilities");
+        assertThat(lines).contains("-XX:-UsePerfData");
+        assertThat(inTheImage("", "version")).doesNotContain("-XX:-UsePerfData");
     }
 
     @Test
