@@ -24,6 +24,7 @@ class SecureClusterIT {
             . "$1/commands"
 
             curl --cacert "$1/data/tls/ca.pem" https://localhost:4000/api/v1/kv/greeting 2>&1 | grep 'error: 401'
+            grep -r --include='*.log' 'Listening on: https://' "$1/data"
             """;
 
     @Test

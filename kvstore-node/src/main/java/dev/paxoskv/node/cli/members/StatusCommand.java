@@ -231,7 +231,7 @@ public final class StatusCommand extends ClientCommand {
                             figure(node.ballot().round()),
                             figure(node.commitIndex()),
                             figure(node.appliedIndex()),
-                            figure(newest - node.appliedIndex()),
+                            figure(Math.max(0, newest - node.appliedIndex())),
                             figure(node.revision()),
                             figure(info.epoch()),
                             figure(info.committed() ? "committed" : "pending"),

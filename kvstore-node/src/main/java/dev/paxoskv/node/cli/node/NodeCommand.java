@@ -19,7 +19,6 @@ import io.quarkus.runtime.configuration.ConfigUtils;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.Arrays;
 import java.util.LinkedHashSet;
 import java.util.Objects;
 import java.util.Optional;
@@ -298,9 +297,7 @@ public final class NodeCommand implements Callable<Integer> {
         System.setProperty("vertx.disableURIValidation", "true");
         Optional<Listener> http = config.binds().http();
         System.setProperty(LocalPort.PROPERTY, Boolean.toString(http.isEmpty()));
-        if (http.isEmpty()) {
-            Logger.getLogger("io.quarkus").setFilter(NodeCommand::omitHttpPort);
-        }
+        Logger.getLogger("io.quarkus").setFilter(message -> correctHttpPort(message, http));
         System.setProperty("quarkus.http.host", http.map(Listener::host).orElse("127.0.0.1"));
         System.setProperty(
                 "quarkus.http.port",
@@ -324,13 +321,16 @@ public final class NodeCommand implements Callable<Integer> {
         System.setProperty("grpc-on-http-port.enabled", Boolean.toString(config.hasGrpcOnHttpPort()));
     }
 
-    /** Quarkus would log the address of the {@link LocalPort}, on which nothing listens. */
-    private static boolean omitHttpPort(LogRecord message) {
+    /** Quarkus would log the address of the {@link LocalPort}, on which nothing listens, and does not know about TLS. */
+    private static boolean correctHttpPort(LogRecord message, Optional<Listener> http) {
         Object[] parts = message.getParameters();
-        if (parts != null) {
-            message.setParameters(Arrays.stream(parts)
-                    .map(part -> String.valueOf(part).startsWith("Listening on") ? "" : part)
-                    .toArray());
+        for (int i = 0; parts != null && i < parts.length; i++) {
+            if (parts[i] instanceof String part && part.startsWith("Listening on")) {
+                parts[i] = http.map(port ->
+                                port.security() == Listener.Security.PLAIN ? part : part.replace("http://", "https://"))
+                        .orElse("");
+                message.setParameters(parts);
+            }
         }
         return true;
     }

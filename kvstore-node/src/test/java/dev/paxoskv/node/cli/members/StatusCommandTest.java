@@ -91,6 +91,16 @@ class StatusCommandTest {
         assertThat(lines.get(2)).contains(follower.url(), "learner");
     }
 
+    /** A node reads its indexes one after the other. */
+    @Test
+    void theLagIsNeverNegative() {
+        leader.saysOfItsCluster(status("1", "leader", true).replace("\"40\"", "\"42\""));
+
+        CommandLineRun run = CommandLineRun.of("status", "-o", "wide", "--endpoints", leader.url());
+
+        assertThat(run.text().lines().toList().get(1).split(" +", -1)).containsSequence("41", "42", "0");
+    }
+
     @Test
     void readsTheNamesOfTheFirstRelease() {
         bothNodesAreReady();
