@@ -39,7 +39,7 @@ class SettingSourcesTest {
     @Test
     void theReferenceListsEverySetting() throws IOException {
         String page = Files.readString(Path.of("../src-docs/reference/configuration.md"));
-        String table = page.split("## All settings")[1].split("\n## ")[0];
+        String table = page.split("## All settings", 2)[1].split("\n## ", 2)[0];
 
         assertThat(SettingNames.ALL)
                 .filteredOn(name -> !name.equals("storage.tail-slots")) // a deprecated alias

@@ -7,6 +7,7 @@ import dev.paxoskv.operator.api.v1alpha1.TlsSpec;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.regex.Pattern;
@@ -73,8 +74,8 @@ final class OldMembers {
 
     /** A dot and a hyphen in a key give the same environment variable. */
     private static Stream<Setting> config(PaxosKVClusterSpec spec) {
-        return Stream.ofNullable(spec.config())
-                .flatMap(config -> config.keySet().stream().sorted())
+        return Objects.requireNonNullElse(spec.config(), Map.<String, String>of()).keySet().stream()
+                .sorted()
                 .flatMap(key -> ADDED_KEYS.entrySet().stream()
                         .filter(added ->
                                 added.getValue().matcher(key.replace('.', '-')).lookingAt())

@@ -56,7 +56,7 @@ class OldMembersTest {
     @CsvSource({"2, 6ede42f", "9, 6ede42f e026921", "11, 6ede42f e026921 2a2e3c3f"})
     void namesEachKeyOfTheConfigThatIsNewerThanTheRelease(int level, String releases) throws IOException {
         Set<String> known = new HashSet<>();
-        for (String release : releases.split(" ")) {
+        for (String release : releases.split(" ", -1)) {
             known.addAll(Files.readAllLines(
                     Golden.path("kvstore-node/src/test/resources/released/" + release + "/settings.txt")));
         }
@@ -75,11 +75,12 @@ class OldMembersTest {
     /** The node's {@code SettingSourcesTest} checks that this table is complete. */
     private static List<String> documentedSettings() throws IOException {
         String page = Files.readString(Golden.path("src-docs/reference/configuration.md"));
-        return page.split("## All settings")[1]
-                .split("\n## ")[0]
+        return page.split("## All settings", 2)[1]
+                .split("\n## ", 2)[0]
                 .lines()
                 .filter(line -> line.startsWith("| `"))
-                .flatMap(row -> Stream.of(row.split("[|(]")[1].replace("`", "").split(",")))
+                .flatMap(row ->
+                        Stream.of(row.split("[|(]", 3)[1].replace("`", "").split(",")))
                 .map(String::strip)
                 .toList();
     }
