@@ -15,11 +15,12 @@ from test_paxoskv import Answer, WithNode
 EXPORTED = """
     Change Client Compacted ConditionFailed Entry KVError KVStore Lock LockTimeout OutcomeUnknown TokenConflict
     Unavailable Compare Delete Get Lease Member OperationResult Put Status TxnResult
+    Diff Difference Match RevertResult
 """.split()
 
 OTHER_NAMES = """
     DEFAULT_ENDPOINT DEFAULT_URL LOCK_WAIT RETRY_PAUSE Result Text Value WATCH_TIMEOUT
-    Change.key Client.endpoints Client.url Entry.key Entry.text
+    Change.key Client.endpoints Client.url Entry.key Entry.text Difference.key Match.key
 """.split()
 
 # For each release, its functions with their arguments. A default of ... is not compared.
@@ -86,6 +87,16 @@ SIGNATURES = {
         Lease(id, ttl, remaining, raw_keys)
         Member(member_id, name, role, peer_address, http_address, grpc_address)
         Status(cluster_id, member_id, name, role, leader, ready, revision, version, members, raw)
+    """,
+    "04b18252": """
+        Client.diff(self, prefix=None, *, key=None, since=None, until=None, undo=None)
+        Client.diff(self, *, only_deleted=False, include_leased=False, page_size=1000)
+        Client.revert(self, diff)
+        Client.search(self, text, *, prefix="", within="keys", ignore_case=False)
+        Client.search(self, text, *, limit=None, stale=False, page_size=100)
+        Difference(raw_key, change, action, before, after)
+        Match(raw_key, size, revision, create_revision, version, lease, excerpt)
+        RevertResult(reverted, skipped, left)
     """,
 }
 

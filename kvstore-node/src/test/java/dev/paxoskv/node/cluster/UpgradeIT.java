@@ -45,6 +45,11 @@ class UpgradeIT {
     }
 
     @Test
+    void noRequestFailsDuringAnUpgradeFromTheThirdRelease() throws Exception {
+        upgradeFrom(PreviousBuild.THIRD, this::assertCommandLineWorks);
+    }
+
+    @Test
     void noRequestFailsDuringAnUpgradeFromTheSecondRelease() throws Exception {
         upgradeFrom(PreviousBuild.SECOND, this::assertCommandLineWorks);
     }

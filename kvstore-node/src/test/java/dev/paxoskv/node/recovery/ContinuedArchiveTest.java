@@ -22,16 +22,17 @@ import java.time.Clock;
 import java.time.Duration;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** This version continues the archive of a release, with the data directory from which it was made. */
 class ContinuedArchiveTest {
     private static final Duration FOREVER = Duration.ofDays(36_500);
 
     @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void newWritesAreReplayedOnTheOldSnapshot(boolean inBucket, @TempDir Path directory) throws Exception {
-        new Release("2a2e3c3f").unpackData(directory);
+    @CsvSource({"2a2e3c3f, false", "2a2e3c3f, true", "04b18252, false", "04b18252, true"})
+    void newWritesAreReplayedOnTheOldSnapshot(String commit, boolean inBucket, @TempDir Path directory)
+            throws Exception {
+        new Release(commit).unpackData(directory);
         try (SingleNode node = new SingleNode(directory.resolve("data"));
                 ArchiveStore store = new ArchiveLocation.InDirectory(directory.resolve("archive")).open()) {
             long revision = node.write(new Operation.OnBehalf(

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.paxoskv.node.cli.CommandLineRun;
+import dev.paxoskv.node.paxos.model.Configuration;
 import dev.paxoskv.node.released.Release;
 import dev.paxoskv.node.replica.NodeStatus;
 import dev.paxoskv.node.replica.ReplicatedStore;
@@ -34,7 +35,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * The data directories and snapshots that releases have written open whole. The expected content is what the release itself
- * reported: all keys at each revision, and the leases, users, roles and quotas.
+ * reported: all keys at each revision, and the leases, users, roles, quotas and classes.
  */
 class ReleasedDataTest {
     private static final ObjectMapper JSON = new ObjectMapper();
@@ -109,11 +110,49 @@ class ReleasedDataTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"2a2e3c3f, snapshot, saved-snapshot, snapshot.json", "2a2e3c3f, archive, archive, data.json"})
+    @CsvSource({
+        "2a2e3c3f, snapshot, saved-snapshot, snapshot.json",
+        "2a2e3c3f, archive, archive, data.json",
+        "04b18252, snapshot, saved-snapshot, snapshot.json",
+        "04b18252, archive, archive, data.json"
+    })
     void newerFormatsRestoreWhole(String commit, String command, String source, String content) throws Exception {
         new Release(commit).unpackData(directory);
+        assertWritableAfterRestart(restore(command, source), recorded(content));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"04b18252, snapshot", "04b18252, archive"})
+    void encryptedBackupsWithAllFeaturesRestoreWhole(String commit, String kind) throws Exception {
+        new Release(commit).unpackData(directory);
+        Path restored =
+                restore(kind, "features/" + kind, "--encryption-key-file=" + directory.resolve("features/keys"));
+        assertWritableAfterRestart(restored, recorded("features/data.json"));
+    }
+
+    @ParameterizedTest
+    @CsvSource("04b18252")
+    void dataDirectoryWithAllFeaturesOpensWhole(String commit) throws Exception {
+        new Release(commit).unpackData(directory);
+        JsonNode expected = recorded("features/configuration.json");
+        try (SingleNode node = new SingleNode(directory.resolve("features/data"))) {
+            assertContent(node, recorded("features/data.json"));
+            Configuration configuration = node.configuration();
+            assertThat(configuration.featureLevel())
+                    .isEqualTo(expected.get("feature_level").asInt());
+            assertThat(configuration.members())
+                    .map(member -> member.id().toString())
+                    .containsExactlyInAnyOrderElementsOf(expected.findValuesAsText("member_id"));
+            assertThat(configuration.members())
+                    .filteredOn(member -> member.reservation() != null)
+                    .hasSize(1);
+        }
+        assertWritableAfterRestart(directory.resolve("features/data"), recorded("features/data.json"));
+    }
+
+    private Path restore(String command, String source, String... options) {
         Path restored = directory.resolve("restored");
-        CommandLineRun run = CommandLineRun.of(
+        Stream<String> arguments = Stream.of(
                 command,
                 "restore",
                 directory.resolve(source).toString(),
@@ -123,8 +162,10 @@ class ReleasedDataTest {
                 "--peer=h:3000",
                 "--http=h:4000",
                 "--grpc=h:5000");
+        CommandLineRun run =
+                CommandLineRun.of(Stream.concat(arguments, Stream.of(options)).toArray(String[]::new));
         assertThat(run.exitCode()).as(run.errors()).isZero();
-        assertWritableAfterRestart(restored, recorded(content));
+        return restored;
     }
 
     private JsonNode recorded(String file) throws IOException {

@@ -14,6 +14,7 @@ import dev.paxoskv.node.statemachine.command.KeyValue;
 import dev.paxoskv.node.statemachine.command.Operation.Range;
 import dev.paxoskv.node.statemachine.command.Permission;
 import dev.paxoskv.node.statemachine.command.Reply.RangeReply;
+import dev.paxoskv.node.statemachine.command.RequestClass;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.Comparator;
@@ -49,7 +50,22 @@ final class ReportedContent {
         view.auth().roles().values().forEach(role -> describe(role, roles.addObject()));
         ArrayNode quotas = json.putArray("quotas");
         view.quotas().forEach(quota -> describe(quota, quotas.addObject()));
+        view.classes()
+                .all()
+                .forEach(
+                        each -> describe(each, json.withArrayProperty("classes").addObject()));
         return json;
+    }
+
+    private static void describe(RequestClass rule, ObjectNode json) {
+        json.put("name", rule.name())
+                .put("weight", rule.weight())
+                .put("max_requests_per_second", Long.toString(rule.maxRequestsPerSecond()))
+                .put("max_bytes_per_second", Long.toString(rule.maxBytesPerSecond()));
+        rule.users().forEach(json.putArray("users")::add);
+        rule.roles().forEach(json.putArray("roles")::add);
+        ArrayNode prefixes = json.putArray("prefixes");
+        rule.prefixes().forEach(prefix -> prefixes.add(new String(prefix, UTF_8)));
     }
 
     private static void describe(KeyValue entry, ObjectNode json) {

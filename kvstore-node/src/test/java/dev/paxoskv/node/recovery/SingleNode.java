@@ -1,6 +1,7 @@
 package dev.paxoskv.node.recovery;
 
 import dev.paxoskv.node.paxos.message.Envelope;
+import dev.paxoskv.node.paxos.model.Configuration;
 import dev.paxoskv.node.paxos.model.MemberId;
 import dev.paxoskv.node.replica.LogService;
 import dev.paxoskv.node.replica.Replica;
@@ -61,6 +62,10 @@ final class SingleNode implements AutoCloseable {
     /** Returns a linearizable view. */
     ReadView read() throws Exception {
         return replica.read(Consistency.LINEARIZABLE).get(60, TimeUnit.SECONDS);
+    }
+
+    Configuration configuration() throws Exception {
+        return replica.confirmed().get(60, TimeUnit.SECONDS).configuration().orElseThrow();
     }
 
     Reply write(Operation operation) throws Exception {

@@ -22,16 +22,6 @@ public final class SchemaNames {
         this.names = names;
     }
 
-    /**
-     * Writes the lists of a release.
-     *
-     * @param arguments the directory for the lists, and a checkout of the release
-     */
-    public static void main(String[] arguments) throws IOException {
-        Files.write(Path.of(arguments[0], "chart-values.txt"), chartValues(Path.of(arguments[1])));
-        Files.write(Path.of(arguments[0], "resource-fields.txt"), resourceFields(Path.of(arguments[1])));
-    }
-
     static Set<String> chartValues(Path checkout) throws IOException {
         Set<String> names = new TreeSet<>();
         for (String chart : List.of("paxoskv-cluster", "paxoskv-operator")) {

@@ -13,18 +13,20 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** Compares the signatures that fall under the compatibility promise with their list. */
 class PublicApiTest {
     private static final Path RECORDED = Path.of("src/test/resources/public-api.txt");
     private static final Path CURRENT = Path.of("target/public-api.txt");
+    private static final List<String> RELEASES = List.of("04b18252");
     private static final Set<String> OF_OBJECT = Set.of("equals", "hashCode", "toString");
 
     private final Set<String> signatures = new TreeSet<>();
 
-    @Test
-    void keepsEachSignatureAndRecordsNewOnes() throws IOException, ClassNotFoundException {
+    @BeforeEach
+    void collectSignatures() throws IOException, ClassNotFoundException {
         for (String name : List.of("dev.paxoskv.client", "dev.paxoskv.client.error", "dev.paxoskv.client.model")) {
             Path sources = Path.of("src/main/java", name.replace('.', '/'));
             try (DirectoryStream<Path> files = Files.newDirectoryStream(sources, "[A-Z]*.java")) {
@@ -34,6 +36,22 @@ class PublicApiTest {
                 }
             }
         }
+    }
+
+    /** The list of a release never changes. A record that gets a component keeps its old constructor. */
+    @Test
+    void keepsTheSignaturesOfEachRelease() throws IOException {
+        for (String commit : RELEASES) {
+            assertThat(Files.readAllLines(Path.of("src/test/resources/released", commit, "public-api.txt")))
+                    .isNotEmpty()
+                    .filteredOn(line -> !signatures.contains(line))
+                    .as("signatures of release %s that are gone; deprecate them instead", commit)
+                    .isEmpty();
+        }
+    }
+
+    @Test
+    void keepsEachSignatureAndRecordsNewOnes() throws IOException {
         Files.write(CURRENT, signatures);
         List<String> recorded = Files.readAllLines(RECORDED);
 
@@ -55,9 +73,7 @@ class PublicApiTest {
             add(type, field.toGenericString());
         }
         List<Executable> members = new ArrayList<>(List.of(type.getDeclaredMethods()));
-        if (!type.isRecord()) {
-            members.addAll(List.of(type.getConstructors()));
-        }
+        members.addAll(List.of(type.getConstructors()));
         for (Executable member : members) {
             if (Modifier.isPublic(member.getModifiers())
                     && !member.isSynthetic()
