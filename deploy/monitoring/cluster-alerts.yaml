@@ -256,8 +256,18 @@ spec:
             severity: critical
           annotations:
             summary: Members of PaxosKV cluster {{ $labels.paxoskv_dev_cluster }} have different data
-            description: The data of {{ $labels.namespace }}/{{ $labels.pod }} differs from that of the member {{ $labels.peer }}. No majority of the members has the same data.
+            description: The data of {{ $labels.namespace }}/{{ $labels.pod }} differs from that of the member {{ $labels.peer }}. Keep the volumes of both.
             runbook_url: https://github.com/paxoskv/paxoskv/blob/main/src-docs/operations/monitoring.md#paxoskvstatediverged
+        - alert: PaxosKVMemberExcluded
+          expr: |-
+            paxoskv_excluded{paxoskv_dev_cluster!="", reason!~"not_added|removed"} > 0
+          for: 5m
+          labels:
+            severity: warning
+          annotations:
+            summary: PaxosKV member {{ $labels.pod }} is out of service
+            description: "{{ $labels.namespace }}/{{ $labels.pod }} serves no clients, for the cause {{ $labels.reason }}. Its log names the remedy."
+            runbook_url: https://github.com/paxoskv/paxoskv/blob/main/src-docs/operations/monitoring.md#paxoskvmemberexcluded
         - alert: PaxosKVArchiverBehind
           # The value is 0 before the first restorable point. An archiver that has stopped counts for an hour.
           expr: |-

@@ -30,6 +30,7 @@ import dev.paxoskv.node.cli.members.MemberCommand;
 import dev.paxoskv.node.cli.members.StatusCommand;
 import dev.paxoskv.node.cli.node.LocalCommand;
 import dev.paxoskv.node.cli.node.NodeCommand;
+import dev.paxoskv.node.cli.offline.ReadmitCommand;
 import dev.paxoskv.node.cli.offline.RecoverCommand;
 import dev.paxoskv.node.cli.offline.SnapshotCommand;
 import dev.paxoskv.node.cli.revert.DiffCommand;
@@ -95,6 +96,7 @@ final class Subcommands {
             "snapshot",
             "archive",
             "recover",
+            "readmit",
             "shell",
             "completion",
             "help",
@@ -158,6 +160,7 @@ final class Subcommands {
             case "snapshot" -> SnapshotCommand.commandLine(console);
             case "archive" -> ArchiveCommand.commandLine(console);
             case "recover" -> new RecoverCommand(console);
+            case "readmit" -> new ReadmitCommand(console);
             case "shell" -> new ShellCommand(console, AllCommands::new);
             case "completion" -> new CompletionCommand(console);
             case "help" -> new HelpCommand(new AllCommands(console));

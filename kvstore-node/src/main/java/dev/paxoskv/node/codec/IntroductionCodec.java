@@ -41,7 +41,9 @@ public final class IntroductionCodec {
                 .setName(introduction.name())
                 .setLabel(introduction.label())
                 .addAllList(lines(introduction.list()))
-                .setPledgedTo(introduction.pledgedTo().value());
+                .setPledgedTo(introduction.pledgedTo().value())
+                .setServes(introduction.serves())
+                .setReplacedCluster(StandingCodec.encode(introduction.replaced()));
         Membership membership = introduction.membership();
         if (membership != null) {
             out.setGenesis(Bytes.wrap(membership.genesis().encoded()));
@@ -66,7 +68,13 @@ public final class IntroductionCodec {
      */
     public static Introduction decode(IdentifyReply in) {
         return introduction(
-                in.getMemberId(), in.getName(), in.getLabel(), in.getListList(), membership(in), in.getPledgedTo());
+                        in.getMemberId(),
+                        in.getName(),
+                        in.getLabel(),
+                        in.getListList(),
+                        membership(in),
+                        in.getPledgedTo())
+                .running(in.getServes(), StandingCodec.cluster(in.getReplacedCluster()));
     }
 
     private static Introduction introduction(

@@ -44,6 +44,7 @@ import java.util.function.Consumer;
  * @param auditFile where it writes the audit log; empty for none
  * @param formation how it gets a cluster
  * @param foundingDelay how long it listens for members of an existing cluster before it founds one
+ * @param exitsWhenExcluded whether the process ends when the node is out for good
  * @param isStrictReconfig whether it rejects changes of the members that endanger the quorum
  * @param engine the name of the storage engine
  * @param storage how it uses its data directory
@@ -74,6 +75,7 @@ public record NodeConfig(
         Optional<Path> auditFile,
         FormationPlan formation,
         Duration foundingDelay,
+        boolean exitsWhenExcluded,
         boolean isStrictReconfig,
         String engine,
         StorageOptions storage,
@@ -133,6 +135,7 @@ public record NodeConfig(
                     settings.auditFile(),
                     formation,
                     settings.cluster().foundingDelay(),
+                    settings.cluster().exitWhenExcluded(),
                     settings.cluster().strictReconfigCheck(),
                     settings.engine().strip().toLowerCase(Locale.ROOT),
                     storage,

@@ -360,6 +360,11 @@ public interface NodeSettings {
         @WithConverter(DurationSetting.class)
         Duration foundingDelay();
 
+        /** Whether the process ends when its member was removed, or its directory was wiped or rolled back. */
+        @WithDefault("false")
+        @WithConverter(StrictBoolean.class)
+        boolean exitWhenExcluded();
+
         /** Peer addresses of nodes that may know a cluster: {@code host:3000,host:3001}. */
         Optional<String> seeds();
     }

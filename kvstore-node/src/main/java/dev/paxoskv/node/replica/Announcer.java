@@ -95,16 +95,4 @@ final class Announcer {
             listener.configurationChanged(lastSettled, latest);
         }
     }
-
-    void removed(String text) {
-        LOG.warnf("%s: %s", name, text);
-    }
-
-    void diverged(Effect.Diverged diverged) {
-        LOG.errorf(
-                "%s: the state of member %s differs from this one's after log index %d, and no majority decides which is correct. Compare"
-                        + " the members' hashes, and replace the member that differs",
-                name, diverged.member(), diverged.slot());
-        listener.diverged(diverged.member(), diverged.slot());
-    }
 }

@@ -6,7 +6,9 @@ import dev.paxoskv.node.paxos.Input;
 import dev.paxoskv.node.paxos.Recovered;
 import dev.paxoskv.node.paxos.model.AcceptedEntry;
 import dev.paxoskv.node.paxos.model.Configuration;
+import dev.paxoskv.node.paxos.model.Entry;
 import dev.paxoskv.node.paxos.model.Genesis;
+import dev.paxoskv.node.paxos.standing.Digest;
 import dev.paxoskv.node.replica.ApplyJobs.Job;
 import dev.paxoskv.node.replica.core.ChosenQueue;
 import dev.paxoskv.node.replica.core.ChosenQueue.Chosen;
@@ -43,7 +45,7 @@ final class ApplyLoop implements Worker.Task {
     private static final int GROUP_BYTES = 1 << 20;
     private static final int COMPACTION_SLICE = 2_000;
 
-    /** The members compare their digests at multiples of this slot. */
+    /** Archives and members of older versions compare digests at multiples of this slot. */
     static final int DIGEST_EVERY = 1024;
 
     /** The pause before it checks a slot again that is being repaired. */
@@ -67,6 +69,7 @@ final class ApplyLoop implements Worker.Task {
     private final CoreLoop core;
     private final ApplyJobs jobs;
     private final ResultReporter results;
+    private final ReplicaListener listener;
     private volatile StateMachine machine;
     private final SortedMap<Long, Configuration> configurationsAtStart;
     private EntryApplier entryApplier;
@@ -123,6 +126,7 @@ final class ApplyLoop implements Worker.Task {
         this.log = log;
         log.applied(machine.appliedSlot(), machine.chainHash());
         this.core = core;
+        this.listener = listener;
         this.jobs = new ApplyJobs(queue);
         this.results = new ResultReporter(storage.member(), () -> this.machine, core, listener);
         this.applied = machine.appliedSlot();
@@ -130,6 +134,9 @@ final class ApplyLoop implements Worker.Task {
         this.genesis = genesis;
         this.configurationsAtStart = recovered.configurations().headMap(met + 1);
         this.entryApplier = entryApplier(machine, genesis, configurationsAtStart);
+        if (storage.isLoaded()) {
+            reportLoaded(machine);
+        }
     }
 
     private static EntryApplier entryApplier(
@@ -202,6 +209,7 @@ final class ApplyLoop implements Worker.Task {
     private void loadAtStart() {
         long begun = System.nanoTime();
         machine = installer.load(machine);
+        reportLoaded(machine);
         entryApplier = entryApplier(machine, genesis, configurationsAtStart);
         load.published();
         LOG.infof(
@@ -272,6 +280,7 @@ final class ApplyLoop implements Worker.Task {
                 StateMachine installed = installer.load(machine);
                 applied = header.slot();
                 log.applied(applied, installed.chainHash());
+                reportLoaded(installed);
                 machine = installed;
                 load.published();
                 met = applied;
@@ -349,6 +358,8 @@ final class ApplyLoop implements Worker.Task {
             entryApplier.apply(chosen.slot(), chosen.entry(), results);
             applied = chosen.slot();
             met = applied;
+            Digest digest = new Digest(applied, machine.chainHash());
+            listener.evidence(standing -> standing.comparison().applied(digest, chosen.entry() instanceof Entry.NoOp));
             checkpoints.applied(applied, size);
             bytes += size;
             if (bytes >= GROUP_BYTES || applied % DIGEST_EVERY == 0) {
@@ -357,6 +368,13 @@ final class ApplyLoop implements Worker.Task {
             }
         }
         finishGroup();
+    }
+
+    private void reportLoaded(StateMachine state) {
+        if (!repair.isNeeded()) {
+            Digest digest = new Digest(applied, state.chainHash());
+            listener.evidence(standing -> standing.comparison().loaded(digest));
+        }
     }
 
     private void meetAgain(Chosen chosen) {

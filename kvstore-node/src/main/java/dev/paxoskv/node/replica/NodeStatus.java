@@ -5,6 +5,8 @@ import dev.paxoskv.node.paxos.model.Ballot;
 import dev.paxoskv.node.paxos.model.Genesis;
 import dev.paxoskv.node.paxos.model.Member;
 import dev.paxoskv.node.paxos.model.MemberId;
+import dev.paxoskv.node.paxos.standing.Exclusion;
+import dev.paxoskv.node.paxos.standing.Verdict;
 import dev.paxoskv.node.replica.space.SpaceStatus;
 import java.util.List;
 import java.util.Optional;
@@ -29,6 +31,7 @@ import java.util.Optional;
  * @param pendingReads the number of unconfirmed reads of its clients
  * @param storedBytes the size of its data directory
  * @param space the space for its data
+ * @param verdict whether it may serve
  */
 public record NodeStatus(
         State state,
@@ -47,22 +50,30 @@ public record NodeStatus(
         int pendingWrites,
         int pendingReads,
         long storedBytes,
-        SpaceStatus space) {
-
-    /** Whether this node can serve linearizable requests now, as far as it knows. */
-    public boolean isReady() {
-        return state == State.SERVING
-                && detail.isEmpty()
-                && sessionOpen
-                && !leader.equals(Ballot.ZERO)
-                && space.state() != SpaceStatus.State.STALLED;
-    }
-
-    /** Returns this status with a reason why the node serves no linearizable requests. */
-    public NodeStatus withDetail(String reason) {
-        return new NodeStatus(
+        SpaceStatus space,
+        Verdict verdict) {
+    /** Creates the status of a node against which nothing is known. */
+    public NodeStatus(
+            State state,
+            String detail,
+            MemberId member,
+            String name,
+            Optional<Genesis> genesis,
+            Role role,
+            Ballot leader,
+            Ballot promised,
+            long commitIndex,
+            long appliedIndex,
+            long revision,
+            List<Member> members,
+            boolean sessionOpen,
+            int pendingWrites,
+            int pendingReads,
+            long storedBytes,
+            SpaceStatus space) {
+        this(
                 state,
-                reason,
+                detail,
                 member,
                 name,
                 genesis,
@@ -77,7 +88,65 @@ public record NodeStatus(
                 pendingWrites,
                 pendingReads,
                 storedBytes,
-                space);
+                space,
+                Verdict.IN);
+    }
+
+    /** Whether this node can serve linearizable requests now, as far as it knows. */
+    public boolean isReady() {
+        return state == State.SERVING
+                && detail.isEmpty()
+                && sessionOpen
+                && !leader.equals(Ballot.ZERO)
+                && space.state() != SpaceStatus.State.STALLED;
+    }
+
+    /** Returns this status with a reason why the node serves no linearizable requests. */
+    public NodeStatus withDetail(String reason) {
+        return with(reason, verdict);
+    }
+
+    /** Returns this status under a verdict. A node that is out names no leader, because it may lead a cluster of its own. */
+    public NodeStatus under(Verdict current) {
+        Exclusion exclusion = current.exclusion();
+        return with(exclusion == null || state == State.FAILED ? detail : exclusion.text(), current);
+    }
+
+    private NodeStatus with(String reason, Verdict current) {
+        return new NodeStatus(
+                state,
+                reason,
+                member,
+                name,
+                genesis,
+                current.isOut() ? Role.FOLLOWER : role,
+                current.isOut() ? Ballot.ZERO : leader,
+                promised,
+                commitIndex,
+                appliedIndex,
+                revision,
+                members,
+                sessionOpen,
+                pendingWrites,
+                pendingReads,
+                storedBytes,
+                space,
+                current);
+    }
+
+    /** Whether this node serves at least stale reads. */
+    public boolean serves() {
+        return state == State.SERVING && !verdict.isOut();
+    }
+
+    /** Whether the data of this node is damaged, or is in doubt because it differs from that of a member. */
+    public boolean isCorrupt() {
+        return state == State.REPAIRING || corruptMembers().contains(member);
+    }
+
+    /** See {@link Verdict#corrupt}. */
+    public List<MemberId> corruptMembers() {
+        return verdict.corrupt(member);
     }
 
     /** Returns the leader, if the members include one. */
@@ -93,7 +162,7 @@ public record NodeStatus(
         STARTING,
         /** It has no cluster yet, or must not join the one that it found. */
         UNFORMED,
-        /** It is a member of its cluster and serves requests, at least stale reads. */
+        /** It is a member of its cluster and serves at least stale reads, unless its verdict forbids that. */
         SERVING,
         /**
          * It is a member of its cluster, but its data is damaged. It serves no reads and writes until it has a copy

@@ -4,9 +4,10 @@ import dev.paxoskv.node.paxos.Effect.Role;
 import dev.paxoskv.node.paxos.ElectionCause;
 import dev.paxoskv.node.paxos.model.Ballot;
 import dev.paxoskv.node.paxos.model.Configuration;
-import dev.paxoskv.node.paxos.model.MemberId;
+import dev.paxoskv.node.paxos.standing.Standing;
 import dev.paxoskv.node.statemachine.command.Operation;
 import dev.paxoskv.node.statemachine.command.Reply;
+import java.util.function.Consumer;
 
 /** Receives the events of a replica, for metrics. Called on the replica's threads; must not block or throw. */
 public interface ReplicaListener {
@@ -63,13 +64,8 @@ public interface ReplicaListener {
      */
     default void installed(long slot) {}
 
-    /**
-     * Another member's state differs from this one's.
-     *
-     * @param member the member
-     * @param slot the slot after which they differed
-     */
-    default void diverged(MemberId member, long slot) {}
+    /** The replica has evidence for the decision whether the node may serve. It must be known when this returns. */
+    default void evidence(Consumer<Standing> evidence) {}
 
     /** A client's request was rejected because too many are pending. */
     default void overloaded() {}

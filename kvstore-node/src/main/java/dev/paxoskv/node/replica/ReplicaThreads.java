@@ -10,6 +10,9 @@ import dev.paxoskv.node.paxos.model.MemberId;
 import dev.paxoskv.node.paxos.session.SessionEffect;
 import dev.paxoskv.node.paxos.session.SessionNode;
 import dev.paxoskv.node.paxos.session.WallClock;
+import dev.paxoskv.node.paxos.standing.Advice;
+import dev.paxoskv.node.paxos.standing.Digest;
+import dev.paxoskv.node.paxos.standing.Standing;
 import dev.paxoskv.node.replica.NodeStatus.State;
 import dev.paxoskv.node.replica.core.ChosenQueue;
 import dev.paxoskv.node.replica.core.CoreLoop;
@@ -374,15 +377,14 @@ final class ReplicaThreads {
 
         @Override
         public void removed(Effect.Removed removed) {
-            String text = Failures.removed(storage.member(), removed.epoch());
-            if (phase.enter(State.REMOVED, text)) {
-                announcer.removed(text);
-            }
+            phase.enter(State.REMOVED, Advice.removed(storage.member()));
+            listener.evidence(Standing::retire);
         }
 
         @Override
-        public void diverged(Effect.Diverged diverged) {
-            announcer.diverged(diverged);
+        public void peerDigest(Effect.PeerDigest heard) {
+            List<Digest> digests = List.of(new Digest(heard.slot(), heard.hash()));
+            listener.evidence(standing -> standing.comparison().heard(heard.member(), digests));
         }
 
         @Override

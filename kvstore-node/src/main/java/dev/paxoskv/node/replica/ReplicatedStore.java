@@ -1,5 +1,6 @@
 package dev.paxoskv.node.replica;
 
+import dev.paxoskv.node.paxos.standing.Exclusion;
 import dev.paxoskv.node.replica.request.RequestFuture;
 import dev.paxoskv.node.statemachine.AuthState;
 import dev.paxoskv.node.statemachine.ReadView;
@@ -56,6 +57,11 @@ public interface ReplicatedStore {
 
     /** Returns the current status of this node, without waiting. */
     NodeStatus status();
+
+    /** Why this node serves no client; null if it does. The node itself can still read its stale state. Very cheap. */
+    default @Nullable Exclusion exclusion() {
+        return null;
+    }
 
     /** Ends this node's alarm of the data quota, and returns whether there was one. */
     default boolean disarm() {

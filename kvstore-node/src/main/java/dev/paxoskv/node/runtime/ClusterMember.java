@@ -5,7 +5,6 @@ import dev.paxoskv.node.config.NodeConfig;
 import dev.paxoskv.node.memory.MemoryPlan;
 import dev.paxoskv.node.paxos.Recovered;
 import dev.paxoskv.node.paxos.formation.Formation;
-import dev.paxoskv.node.paxos.formation.FormationPlan;
 import dev.paxoskv.node.paxos.formation.FormationStatus;
 import dev.paxoskv.node.paxos.formation.Introduction;
 import dev.paxoskv.node.paxos.formation.Introduction.Membership;
@@ -15,6 +14,8 @@ import dev.paxoskv.node.paxos.model.Configurations;
 import dev.paxoskv.node.paxos.model.Genesis;
 import dev.paxoskv.node.paxos.model.Member;
 import dev.paxoskv.node.paxos.model.MemberId;
+import dev.paxoskv.node.paxos.standing.Standing;
+import dev.paxoskv.node.paxos.standing.Verdict;
 import dev.paxoskv.node.replica.NodeStatus;
 import dev.paxoskv.node.replica.NodeStatus.State;
 import dev.paxoskv.node.replica.Replica;
@@ -27,26 +28,23 @@ import dev.paxoskv.node.storage.HistoryFile;
 import dev.paxoskv.node.storage.NodeStorage;
 import dev.paxoskv.node.storage.StorageEngines;
 import dev.paxoskv.node.transport.AddressBook;
-import dev.paxoskv.node.transport.Exclusion;
 import dev.paxoskv.node.transport.HistoryKeeper;
 import dev.paxoskv.node.transport.LocalMember;
 import dev.paxoskv.node.transport.PeerChannels;
 import dev.paxoskv.node.transport.PeerEndpoint;
 import dev.paxoskv.node.transport.PeerTransport;
+import dev.paxoskv.node.transport.SharedStanding;
 import dev.paxoskv.node.transport.formation.ClusterDiscovery;
 import dev.paxoskv.node.transport.formation.FormationRunner;
 import dev.paxoskv.node.transport.formation.PeerIdentify;
 import dev.paxoskv.node.watch.Watches;
 import java.security.SecureRandom;
 import java.time.Duration;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
 import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
@@ -77,6 +75,8 @@ final class ClusterMember implements RenewalBackup {
     private @Nullable NodeStorage storage;
     private @Nullable Scrubber scrubber;
     private @Nullable HistoryKeeper history;
+    private volatile @Nullable SharedStanding standing;
+    private Consumer<Verdict> verdicts = _ -> {};
     private @Nullable Chronicle chronicle;
     private @Nullable FormationRunner formation;
     private volatile @Nullable ClusterDiscovery discovery;
@@ -108,12 +108,14 @@ final class ClusterMember implements RenewalBackup {
     }
 
     /**
-     * Opens the data directory, and continues in the background: forms or joins the cluster, and serves.
+     * Opens the data directory.
      *
+     * @param obedient gets the verdict on this node before this returns, and each later one
      * @throws dev.paxoskv.node.storage.StorageException if the data directory cannot be used
      * @throws dev.paxoskv.node.config.ConfigException if it belongs to another cluster or node than the configured one
      */
-    void start(Chronicle events) {
+    void open(Chronicle events, Consumer<Verdict> obedient) {
+        verdicts = obedient;
         chronicle = events;
         NodeStorage opened = StorageEngines.named(config.engine())
                 .openUnloaded(config.dataDirectory(), config.storage().withListener(metrics));
@@ -141,12 +143,32 @@ final class ClusterMember implements RenewalBackup {
         Claims claims = new Claims(service, address -> identify(runner, address));
         endpoint.serveIdentity(asker -> {
             claims.askedBy(asker);
-            return runner.introduce(asker);
+            return running(runner.introduce(asker));
         });
         if (membership.isEmpty() && config.foundingDelay().isPositive()) {
-            endpoint.reportForeignCallers(runner::calledBy);
+            endpoint.reportForeignCallers((address, _) -> runner.calledBy(address));
         }
+        metrics.exclusion(() -> Optional.ofNullable(service.exclusion()));
+        membership.ifPresentOrElse(
+                found -> loadStanding(opened, found).follow(obedient),
+                () -> runner.follow(status -> obedient.accept(Standing.verdict(status))));
+    }
+
+    /**
+     * Continues in the background: forms or joins the cluster, and serves. The peer port must be open, so that of two nodes
+     * that start together and ask each other, at least one gets an answer.
+     */
+    void start() {
         starter.start();
+    }
+
+    private Introduction running(Introduction formed) {
+        SharedStanding known = standing;
+        return known == null
+                ? formed
+                : formed.running(
+                        service.status().isReady(),
+                        known.get(now -> now.others().replaced()).orElse(null));
     }
 
     private CompletableFuture<Introduction> identify(FormationRunner runner, String address) {
@@ -204,8 +226,9 @@ final class ClusterMember implements RenewalBackup {
             runner.awaitCallers(config.foundingDelay());
             runner.run().ifPresent(membership -> serve(runner, membership));
             ClusterDiscovery searching = discovery;
-            if (searching != null) {
-                searching.run(this::isLost, DISCOVERY_INTERVAL);
+            PeerTransport started = transport;
+            if (searching != null && started != null) {
+                searching.run(this::isLost, DISCOVERY_INTERVAL, started::hint);
             }
         } catch (InterruptedException stopping) {
             Thread.currentThread().interrupt();
@@ -218,18 +241,6 @@ final class ClusterMember implements RenewalBackup {
     private boolean isLost() {
         NodeStatus status = service.status();
         return status.state() == State.SERVING && status.leader().equals(Ballot.ZERO);
-    }
-
-    /** Addresses of nodes that may know a newer configuration: the configured nodes, and the known members. */
-    private Set<String> acquaintances(FormationRunner runner) {
-        Set<String> addresses = new LinkedHashSet<>(config.formation().seeds());
-        config.formation().list().peers().forEach(listed -> addresses.add(listed.peer()));
-        Membership known = runner.introduction().membership();
-        if (known != null) {
-            known.latest().members().forEach(member -> addresses.add(member.peerAddress()));
-        }
-        addresses.remove(config.formation().own().peer());
-        return addresses;
     }
 
     private synchronized void serve(FormationRunner runner, Membership membership) {
@@ -246,10 +257,14 @@ final class ClusterMember implements RenewalBackup {
         Recovered recovered = opened.recovered();
         AddressBook book =
                 AddressBook.atStart(Configurations.of(genesis, recovered.configurations()), recovered.chosenUpTo());
-        HistoryKeeper keeper = history(self, opened);
-        history = keeper;
-        PeerTransport started =
-                new PeerTransport(self, book, keeper.start(), endpoint, channels, config.transport(), metrics);
+        SharedStanding saved = standing;
+        SharedStanding judge = saved == null ? loadStanding(opened, membership) : saved;
+        ClusterDiscovery searching =
+                new ClusterDiscovery(identify, config.formation(), () -> running(runner.introduction()), judge);
+        discovery = searching;
+        endpoint.reportForeignCallers(searching);
+        searching.askBeforeServing();
+        PeerTransport started = new PeerTransport(self, book, judge, endpoint, channels, config.transport(), metrics);
         DirectorySize size = new DirectorySize(config.dataDirectory());
         SpaceQuota space = new SpaceQuota(opened.space(), size::bytes, config.space(), System::nanoTime);
         planMemory(space);
@@ -267,15 +282,17 @@ final class ClusterMember implements RenewalBackup {
                         random::nextLong,
                         space,
                         onFailure,
-                        new ReplicaEvents(metrics, started, runner, watches, Objects.requireNonNull(chronicle))));
+                        new ReplicaEvents(
+                                metrics, started, runner, watches, Objects.requireNonNull(chronicle), judge)));
         transport = started;
         replica = running;
         running.start();
         started.start(running, running.snapshots(), space);
         started.hint(membership.latest());
-        discovery = new ClusterDiscovery(identify, runner::introduction, () -> acquaintances(runner), started);
-        watchExclusions(runner, started);
         service.serve(running);
+        if (saved == null) {
+            judge.follow(verdicts);
+        }
         var _ = running.loaded().thenRun(() -> loaded.complete(null));
         AutoCompaction compacting = new AutoCompaction(
                 service,
@@ -293,20 +310,16 @@ final class ClusterMember implements RenewalBackup {
         LOG.infof("%s: member %s of cluster %s", config.name(), opened.member(), genesis.cluster());
     }
 
-    private void watchExclusions(FormationRunner runner, PeerTransport started) {
-        SecondCluster second = new SecondCluster(runner::introduction, address -> identify(runner, address));
-        // in a managed cluster, an administrator has asked for the founding
-        endpoint.reportForeignCallers(
-                config.formation().mode() == FormationPlan.Mode.MANAGED ? _ -> {} : second::calledBy);
-        Supplier<Optional<Exclusion>> exclusion = () -> started.exclusion().or(second::exclusion);
-        service.excludeWhile(exclusion);
-        metrics.exclusion(exclusion);
-    }
-
-    private HistoryKeeper history(LocalMember self, NodeStorage opened) {
+    private SharedStanding loadStanding(NodeStorage opened, Membership membership) {
         HistoryFile file = new HistoryFile(config.dataDirectory());
         boolean hasDirectory = opened.journalEnd() > 0;
-        return new HistoryKeeper(self, opened::journalEnd, file::read, hasDirectory ? file::write : _ -> {});
+        HistoryKeeper keeper = new HistoryKeeper(
+                opened.member(), opened::journalEnd, file::read, hasDirectory ? file::write : _ -> {});
+        history = keeper;
+        SharedStanding kept = keeper.start();
+        kept.report(now -> now.configured(List.of(membership.latest())));
+        standing = kept;
+        return kept;
     }
 
     private void planMemory(SpaceQuota space) {

@@ -4,6 +4,7 @@ import dev.paxoskv.node.insight.Vitals;
 import dev.paxoskv.node.paxos.Effect.Role;
 import dev.paxoskv.node.paxos.model.Ballot;
 import dev.paxoskv.node.paxos.model.MemberId;
+import dev.paxoskv.node.paxos.standing.Exclusion;
 import dev.paxoskv.node.replica.NodeStatus;
 import dev.paxoskv.node.replica.ReplicaListener;
 import dev.paxoskv.node.replica.ReplicatedStore;
@@ -16,7 +17,6 @@ import dev.paxoskv.node.service.metrics.EtcdMetrics;
 import dev.paxoskv.node.statemachine.LeaseTable;
 import dev.paxoskv.node.statemachine.ReadView;
 import dev.paxoskv.node.storage.StorageListener;
-import dev.paxoskv.node.transport.Exclusion;
 import dev.paxoskv.node.transport.TransportListener;
 import dev.paxoskv.node.watch.Watches;
 import io.micrometer.core.instrument.Counter;
@@ -296,8 +296,7 @@ final class NodeMetrics implements StorageListener, TransportListener, ReplicaLi
         countEvent("paxoskv.snapshots.installed");
     }
 
-    @Override
-    public void diverged(MemberId member, long slot) {
+    void diverged(MemberId member) {
         countEvent("paxoskv.state.diverged", "peer", member.toString());
     }
 
@@ -359,8 +358,7 @@ final class NodeMetrics implements StorageListener, TransportListener, ReplicaLi
                                             .isPresent()
                                     ? 1
                                     : 0)
-                    .description(
-                            "1 while this node stays out because its data directory is a copy, or has a second cluster")
+                    .description("1 while this node serves no clients for this reason")
                     .tag("reason", cause.name().toLowerCase(Locale.ROOT))
                     .register(registry);
         }

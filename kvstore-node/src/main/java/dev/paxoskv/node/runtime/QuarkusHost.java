@@ -80,15 +80,13 @@ public final class QuarkusHost extends Application {
             node.stop();
             throw e;
         }
-        if (node.hasFailed()) {
-            Quarkus.asyncExit(1); // it failed before Quarkus could be told to stop
-        }
+        node.exitCode().ifPresent(Quarkus::asyncExit); // it ended before Quarkus could be told to stop
     }
 
     @Override
     protected void doStop() {
         try {
-            if (!node.hasFailed()) {
+            if (node.exitCode().isEmpty()) {
                 Arc.container().select(KubeletProbes.class).get().awaitNext();
             }
             node.leave();

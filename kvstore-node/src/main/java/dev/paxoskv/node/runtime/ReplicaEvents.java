@@ -4,18 +4,25 @@ import dev.paxoskv.node.paxos.Effect.Role;
 import dev.paxoskv.node.paxos.ElectionCause;
 import dev.paxoskv.node.paxos.model.Ballot;
 import dev.paxoskv.node.paxos.model.Configuration;
-import dev.paxoskv.node.paxos.model.MemberId;
+import dev.paxoskv.node.paxos.standing.Standing;
 import dev.paxoskv.node.replica.ReplicaListener;
 import dev.paxoskv.node.service.Chronicle;
 import dev.paxoskv.node.statemachine.command.Operation;
 import dev.paxoskv.node.statemachine.command.Reply;
 import dev.paxoskv.node.transport.PeerTransport;
+import dev.paxoskv.node.transport.SharedStanding;
 import dev.paxoskv.node.transport.formation.FormationRunner;
 import dev.paxoskv.node.watch.Watches;
+import java.util.function.Consumer;
 
 /** Forwards events of a replica to the metrics and the timeline, configurations to the transport, and new states to the watchers. */
 record ReplicaEvents(
-        NodeMetrics metrics, PeerTransport transport, FormationRunner formation, Watches watches, Chronicle chronicle)
+        NodeMetrics metrics,
+        PeerTransport transport,
+        FormationRunner formation,
+        Watches watches,
+        Chronicle chronicle,
+        SharedStanding standing)
         implements ReplicaListener {
 
     @Override
@@ -61,8 +68,8 @@ record ReplicaEvents(
     }
 
     @Override
-    public void diverged(MemberId member, long slot) {
-        metrics.diverged(member, slot);
+    public void evidence(Consumer<Standing> evidence) {
+        standing.report(evidence);
     }
 
     @Override

@@ -31,6 +31,9 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
@@ -77,7 +80,8 @@ public final class Server {
     private final ReadyFile readyFile = new ReadyFile(
             System.getenv().getOrDefault(ReadyFile.VARIABLE, ""),
             () -> service.status().isReady());
-    private volatile boolean failed;
+    private final Consequences consequences;
+    private volatile @Nullable Integer exitCode;
 
     private Server(NodeConfig config, NodeTls tls, AuditLog audit) {
         MeterRegistry registry = Metrics.globalRegistry; // Quarkus adds its own registry to this one
@@ -113,6 +117,16 @@ public final class Server {
         endpoint.serveReports(services.overview()::answer);
         watches.notifyBy(ProgressRule.of(config.progressInterval(), config.retention(), config.maxRevisions()));
         etcd = new EtcdServer(services, new RequestMetrics(registry), etcdMetrics, tls, audit, knownHosts);
+        consequences = new Consequences(
+                service,
+                watches,
+                etcd::dismissClients,
+                metrics::diverged,
+                config.exitsWhenExcluded() ? this::exitExcluded : _ -> {},
+                new ScheduledThreadPoolExecutor(
+                        1,
+                        Thread.ofPlatform().name("paxos-standing").daemon(true).factory(),
+                        new ThreadPoolExecutor.DiscardPolicy()));
         peers = new PeerServer(
                 config.binds().peers(), endpoint, config.transport().maxFrameBytes(), channels);
     }
@@ -136,7 +150,7 @@ public final class Server {
             started.watches.start();
             // meanwhile, the node opens its data, which takes long if there are many keys
             Thread.ofPlatform().name("etcd-prepare").daemon(true).start(() -> started.etcd.prepare(ports));
-            started.node.start(started.services.overview().chronicle());
+            started.node.open(started.services.overview().chronicle(), started.consequences);
             started.services.overview().chronicle().start();
             if (!config.engine().equals("memory")) {
                 started.tokenUses.start();
@@ -146,6 +160,7 @@ public final class Server {
             }
             started.leases.start();
             started.peers.start();
+            started.node.start();
             started.listenWhenLoaded(ports);
             started.gc.start(GC_INTERVAL, MemoryPlan.ofProcess()::usedDataBytes);
             started.openAccess.start();
@@ -268,13 +283,22 @@ public final class Server {
 
     private void fail(String reason) {
         LOG.fatalf("stopping the node: %s", reason);
-        failed = true;
-        Quarkus.asyncExit(1);
+        exit(1);
     }
 
-    /** Whether the node cannot continue, so that the process has to end. */
-    boolean hasFailed() {
-        return failed;
+    private void exitExcluded(int code) {
+        LOG.warnf("stopping the node: %s", service.status().detail());
+        exit(code);
+    }
+
+    private void exit(int code) {
+        exitCode = code;
+        Quarkus.asyncExit(code);
+    }
+
+    /** Present if the node cannot continue, so that the process has to end. */
+    Optional<Integer> exitCode() {
+        return Optional.ofNullable(exitCode);
     }
 
     /** Transfers the leadership, if another member can lead, and asks gRPC clients to connect to other members. */
@@ -287,6 +311,7 @@ public final class Server {
     /** Stops everything. Requests that are in progress get a few seconds. */
     void stop() {
         current = null;
+        consequences.close();
         gc.close();
         openAccess.close();
         readyFile.close();

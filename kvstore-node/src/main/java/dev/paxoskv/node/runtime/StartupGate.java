@@ -9,6 +9,8 @@ import dev.paxoskv.node.paxos.model.ClusterId;
 import dev.paxoskv.node.paxos.model.Member;
 import dev.paxoskv.node.paxos.model.MemberId;
 import dev.paxoskv.node.paxos.model.Stamp;
+import dev.paxoskv.node.paxos.standing.Exclusion;
+import dev.paxoskv.node.paxos.standing.Verdict;
 import dev.paxoskv.node.replica.ClusterAdmin;
 import dev.paxoskv.node.replica.ClusterView;
 import dev.paxoskv.node.replica.LogService;
@@ -19,6 +21,7 @@ import dev.paxoskv.node.replica.Replica;
 import dev.paxoskv.node.replica.ReplicatedStore;
 import dev.paxoskv.node.replica.SnapshotHandle;
 import dev.paxoskv.node.replica.SnapshotService;
+import dev.paxoskv.node.replica.request.Failures;
 import dev.paxoskv.node.replica.request.RequestException;
 import dev.paxoskv.node.replica.space.SpaceStatus;
 import dev.paxoskv.node.snapshot.SnapshotFormat;
@@ -27,7 +30,6 @@ import dev.paxoskv.node.statemachine.ReadView;
 import dev.paxoskv.node.statemachine.command.Operation;
 import dev.paxoskv.node.statemachine.command.Principal;
 import dev.paxoskv.node.statemachine.command.Reply;
-import dev.paxoskv.node.transport.Exclusion;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -37,7 +39,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The store and the cluster for clients, from the start of the process. Rejects requests with the reason until the replica
- * runs.
+ * runs, and while the node is out.
  */
 public final class StartupGate implements ReplicatedStore, ClusterAdmin, NodeAdmin, SnapshotService, LogService {
     /** The status of a node that has not opened its data, or does not take part in its cluster yet. */
@@ -47,7 +49,7 @@ public final class StartupGate implements ReplicatedStore, ClusterAdmin, NodeAdm
 
     private volatile @Nullable Replica replica;
     private volatile @Nullable NodeAdmin admin;
-    private volatile Supplier<Optional<Exclusion>> exclusion = Optional::empty;
+    private volatile Verdict verdict = Verdict.IN;
     private volatile Supplier<NodeStatus> before = () -> notServing(State.STARTING, MemberId.NONE, "", STARTING);
 
     /** The status of a node without a replica. */
@@ -83,13 +85,18 @@ public final class StartupGate implements ReplicatedStore, ClusterAdmin, NodeAdm
     }
 
     /** Rejects requests that need a quorum, and reports the reason, while the node must stay out of its cluster. */
-    void excludeWhile(Supplier<Optional<Exclusion>> reason) {
-        exclusion = reason;
+    void obey(Verdict current) {
+        verdict = current;
+    }
+
+    @Override
+    public @Nullable Exclusion exclusion() {
+        return verdict.exclusion();
     }
 
     /** Returns the replica, unless there is none or it must stay out. */
     private @Nullable Replica admitted() {
-        return exclusion.get().isPresent() ? null : replica;
+        return verdict.isOut() ? null : replica;
     }
 
     /** Sends all further requests to this replica. */
@@ -124,7 +131,7 @@ public final class StartupGate implements ReplicatedStore, ClusterAdmin, NodeAdm
     @Override
     public NodeStatus status() {
         Replica running = replica;
-        return running == null ? before.get() : explained(running.status());
+        return explained(running == null ? before.get() : running.status());
     }
 
     @Override
@@ -134,12 +141,9 @@ public final class StartupGate implements ReplicatedStore, ClusterAdmin, NodeAdm
     }
 
     private NodeStatus explained(NodeStatus status) {
-        return exclusion
-                .get()
-                .filter(_ -> status.state() == State.SERVING)
-                .map(reason -> status.withDetail(reason.text()))
-                .orElseGet(
-                        () -> status.isReady() && awaitsPromotion(status) ? status.withDetail(NO_VOTER_YET) : status);
+        Verdict current = verdict;
+        NodeStatus judged = current.equals(Verdict.IN) ? status : status.under(current);
+        return judged.isReady() && awaitsPromotion(judged) ? judged.withDetail(NO_VOTER_YET) : judged;
     }
 
     /** Tools that have added a voter count on its vote as soon as it is ready. */
@@ -202,7 +206,7 @@ public final class StartupGate implements ReplicatedStore, ClusterAdmin, NodeAdm
     }
 
     private Replica running() {
-        Replica running = replica;
+        Replica running = admitted();
         if (running == null) {
             throw notServing();
         }
@@ -253,11 +257,7 @@ public final class StartupGate implements ReplicatedStore, ClusterAdmin, NodeAdm
     }
 
     private RequestException notServing() {
-        return new RequestException(
-                RequestException.Kind.NOT_SERVING,
-                exclusion
-                                .get()
-                                .map(Exclusion::text)
-                                .orElseGet(() -> before.get().detail()) + "; nothing was done");
+        Exclusion exclusion = exclusion();
+        return Failures.excluded(exclusion == null ? before.get().detail() : exclusion.text());
     }
 }

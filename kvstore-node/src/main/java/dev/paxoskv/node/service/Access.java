@@ -1,7 +1,9 @@
 package dev.paxoskv.node.service;
 
+import dev.paxoskv.node.paxos.standing.Exclusion;
 import dev.paxoskv.node.replica.ReplicatedStore;
 import dev.paxoskv.node.replica.ReplicatedStore.Consistency;
+import dev.paxoskv.node.replica.request.Failures;
 import dev.paxoskv.node.replica.request.RequestException;
 import dev.paxoskv.node.replica.request.StoreException;
 import dev.paxoskv.node.service.auth.ProtectedAdministrationException;
@@ -216,16 +218,17 @@ final class Access {
         });
     }
 
-    /** A state that rejects what the client may not read. */
+    /** A state that rejects what the client may not read. The verdict counts after the wait, which may have changed it. */
     CompletableFuture<ReadView> state(RequestContext request, Consistency consistency) {
         Principal client = request.principal();
-        CompletableFuture<ReadView> state = request.await(node.read(consistency, client));
-        return client.equals(Principal.UNCHECKED)
-                ? state.thenApply(view -> {
-                    requireCheckedLogin(request, view.auth());
-                    return view;
-                })
-                : state;
+        return request.await(node.read(consistency, client)).thenApply(view -> {
+            Exclusion exclusion = node.exclusion();
+            if (exclusion != null) {
+                throw Failures.excluded(exclusion.text());
+            }
+            requireCheckedLogin(request, view.auth());
+            return view;
+        });
     }
 
     /** Prepares an answer in {@link Parts}, each of which takes a turn. */

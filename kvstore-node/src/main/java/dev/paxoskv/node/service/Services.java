@@ -143,6 +143,11 @@ public final class Services implements AutoCloseable {
         return access.node().status();
     }
 
+    /** Whether the node serves no client, because it does not belong to its cluster. Very cheap. */
+    public boolean isOut() {
+        return access.node().exclusion() != null;
+    }
+
     /** Runs other long work of a port on the threads for long reads. Rejects a task if the queue is full. */
     public Executor workers() {
         return access.reads();

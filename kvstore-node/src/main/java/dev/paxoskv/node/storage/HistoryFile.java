@@ -16,7 +16,7 @@ import java.util.Arrays;
 import java.util.Set;
 import java.util.zip.CRC32C;
 
-/** The file of a data directory that helps to detect rolled-back members. A directory is complete without it. */
+/** The file of a data directory with the evidence for and against its member. A directory is complete without it. */
 public record HistoryFile(Path directory) {
     /** The name of the file. */
     public static final String NAME = "paxoskv.history";

@@ -3,6 +3,7 @@ package dev.paxoskv.node.transport;
 import dev.paxoskv.node.paxos.message.Envelope;
 import dev.paxoskv.node.paxos.model.ClusterId;
 import dev.paxoskv.node.paxos.model.MemberId;
+import dev.paxoskv.node.paxos.standing.Advice;
 import dev.paxoskv.peer.v1.ConnectReply;
 import dev.paxoskv.peer.v1.Handshake;
 
@@ -50,11 +51,7 @@ sealed interface Admission {
                             + " was replaced, remove the old member and add the new one");
         }
         if (book.removed().contains(from)) {
-            return new Denied(
-                    ConnectReply.Reason.REASON_REMOVED_MEMBER,
-                    "member " + from
-                            + " was removed from the cluster. To use its machine again, start it"
-                            + " with an empty data directory and add it as a new member");
+            return new Denied(ConnectReply.Reason.REASON_REMOVED_MEMBER, Advice.removed(from));
         }
         if (book.peer(from).isEmpty() && !roomForGuests) {
             return new Denied(

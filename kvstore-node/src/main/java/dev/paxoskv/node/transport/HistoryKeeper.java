@@ -1,11 +1,11 @@
 package dev.paxoskv.node.transport;
 
-import dev.paxoskv.node.paxos.formation.JournalHistory.State;
+import dev.paxoskv.node.codec.StandingCodec;
 import dev.paxoskv.node.paxos.model.MemberId;
-import dev.paxoskv.peer.v1.SavedHistory;
+import dev.paxoskv.node.paxos.standing.Standing;
+import dev.paxoskv.node.paxos.standing.Standing.State;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.TreeMap;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
@@ -13,7 +13,7 @@ import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps the state of a {@link RollbackGuard} across restarts. It saves changes on a thread of its own, so that neither a
+ * Keeps the state of a {@link SharedStanding} across restarts. It saves changes on a thread of its own, so that neither a
  * start nor a vote waits for it, and a full volume only delays it. Thread-safe.
  */
 public final class HistoryKeeper implements AutoCloseable {
@@ -28,7 +28,7 @@ public final class HistoryKeeper implements AutoCloseable {
 
     private final MemberId member;
     private final Writer writer;
-    private final RollbackGuard guard;
+    private final SharedStanding standing;
     private final Semaphore wakeUps = new Semaphore(0);
     private final Thread thread;
     private volatile boolean closed;
@@ -50,32 +50,27 @@ public final class HistoryKeeper implements AutoCloseable {
      *
      * @param journalEnd the durable end of the journal
      */
-    public HistoryKeeper(LocalMember self, LongSupplier journalEnd, Reader reader, Writer writer) {
-        this.member = self.member();
+    public HistoryKeeper(MemberId member, LongSupplier journalEnd, Reader reader, Writer writer) {
+        this.member = member;
         this.writer = writer;
-        guard = new RollbackGuard(self, load(member, reader), journalEnd, wakeUps::release);
+        standing = new SharedStanding(member, load(member, reader), journalEnd);
+        standing.follow(_ -> wakeUps.release());
         thread = Thread.ofPlatform().name("paxos-history").daemon(true).unstarted(this::keep);
     }
 
     private static State load(MemberId member, Reader reader) {
         try {
-            SavedHistory found = SavedHistory.parseFrom(reader.read());
-            if (found.getMember() == member.value()) { // a recovery gives the directory to a new member
-                return new State(
-                        new TreeMap<>(found.getWritersMap()),
-                        found.getMarksList().stream().map(RollbackGuard::decode).toList(),
-                        found.getRolledBack());
-            }
+            return StandingCodec.decode(member, reader.read());
         } catch (IOException unreadable) {
             LOG.warnf("cannot read the history that detects rolled-back members; starting a new one: %s", unreadable);
         }
         return State.empty();
     }
 
-    /** Starts to save, and returns the guard for the transport. */
-    public RollbackGuard start() {
+    /** Starts to save, and returns what it saves. */
+    public SharedStanding start() {
         thread.start();
-        return guard;
+        return standing;
     }
 
     private void keep() {
@@ -94,20 +89,13 @@ public final class HistoryKeeper implements AutoCloseable {
     }
 
     private void save() {
-        State state = guard.state();
+        State state = standing.get(Standing::state);
         if (state.equals(saved)) {
             return;
         }
         try {
-            writer.write(SavedHistory.newBuilder()
-                    .setMember(member.value())
-                    .putAllWriters(state.writers())
-                    .addAllMarks(
-                            state.marks().stream().map(RollbackGuard::encode).toList())
-                    .setRolledBack(state.rolledBack())
-                    .build()
-                    .toByteArray());
-            guard.saved();
+            writer.write(StandingCodec.encode(member, state));
+            standing.report(now -> now.journal().saved());
             saved = state;
             failing = false;
         } catch (IOException failure) {

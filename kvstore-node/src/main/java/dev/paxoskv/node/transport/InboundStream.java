@@ -33,8 +33,8 @@ final class InboundStream implements StreamObserver<ConnectRequest> {
     private static final Logger LOG = Logger.getLogger(InboundStream.class);
 
     /** The rejections after which it is certain that the caller has reached the member that it expects. */
-    private static final Set<Reason> WITH_INSTANCE =
-            Set.of(Reason.REASON_VERIFYING, Reason.REASON_OTHER_ADDRESS, Reason.REASON_ROLLED_BACK);
+    private static final Set<Reason> WITH_INSTANCE = Set.of(
+            Reason.REASON_VERIFYING, Reason.REASON_OTHER_ADDRESS, Reason.REASON_ROLLED_BACK, Reason.REASON_DIVERGED);
 
     private final InboundStreams streams;
     private final StreamObserver<ConnectReply> replies;
@@ -89,10 +89,9 @@ final class InboundStream implements StreamObserver<ConnectRequest> {
 
     private void probe(Probe probe) {
         if (!from.equals(MemberId.NONE)) {
-            if (!isStillAdmitted()) {
+            if (!isStillAdmitted() || !believes(probe.getMarksList(), probe.getDigestsList())) {
                 return;
             }
-            heard(probe.getMarksList());
             streams.guests()
                     .hasSpace(
                             from,
@@ -104,7 +103,7 @@ final class InboundStream implements StreamObserver<ConnectRequest> {
             streams.guests().tokenUses().heard().accept(probe.getUsedTokensList());
         }
         reply(ConnectReply.newBuilder()
-                .setProbe(probe.toBuilder().clearUsedTokens().clearMarks())
+                .setProbe(probe.toBuilder().clearUsedTokens().clearMarks().clearDigests())
                 .build());
     }
 
@@ -115,12 +114,14 @@ final class InboundStream implements StreamObserver<ConnectRequest> {
         return !closed;
     }
 
-    private void heard(List<Mark> marks) {
+    /** Takes the evidence of a member, and ends the stream if that separates the two. A guest has proven nothing. */
+    private boolean believes(List<Mark> marks, List<PeerMessage.StateDigest> digests) {
+        SharedStanding standing = identities().standing();
         if (located) {
-            identities().rollbacks().heard(marks);
-        } else {
-            identities().rollbacks().checkOwn(marks);
+            standing.heard(from, marks, digests);
         }
+        standing.separationFrom(from).ifPresent(denied -> reject(denied, streams.epoch()));
+        return !closed;
     }
 
     private PeerIdentities identities() {
@@ -154,13 +155,12 @@ final class InboundStream implements StreamObserver<ConnectRequest> {
         if (from.equals(MemberId.NONE)) {
             throw new MalformedException("a frame before the handshake");
         }
-        if ((!located || identities().rollbacks().isRolledBack()) && !isStillAdmitted()) {
+        Frame frame = request.getFrame();
+        if ((!located && !isStillAdmitted())
+                || !believes(frame.hasMark() ? List.of(frame.getMark()) : List.of(), List.of(frame.getDigest()))) {
             return;
         }
-        if (request.getFrame().hasMark()) {
-            heard(List.of(request.getFrame().getMark()));
-        }
-        List<Envelope> envelopes = decode(request.getFrame());
+        List<Envelope> envelopes = decode(frame);
         streams.listener().received(from, envelopes.size(), request.getSerializedSize());
         try {
             streams.handler().received(envelopes);
@@ -178,7 +178,9 @@ final class InboundStream implements StreamObserver<ConnectRequest> {
             if (decoded instanceof Message.Forward forward) {
                 forward.commands().forEach(InboundStream::requireOperation);
             }
-            envelopes.add(new Envelope(self.cluster(), from, self.member(), version, decoded));
+            if (located || !(decoded instanceof Message.Removed)) {
+                envelopes.add(new Envelope(self.cluster(), from, self.member(), version, decoded));
+            }
         }
         return envelopes;
     }
@@ -211,7 +213,8 @@ final class InboundStream implements StreamObserver<ConnectRequest> {
                 .setConfigEpoch(epoch);
         if (WITH_INSTANCE.contains(denied.reason())) {
             // without marks, because a copy that lags would tell its administrator to replace the original
-            rejected.setInstance(identities().instanceFor(MemberId.NONE));
+            rejected.setInstance(identities().instanceFor(new MemberId(handshake.getFromMember())).toBuilder()
+                    .clearMarks());
         }
         reply(ConnectReply.newBuilder().setRejected(rejected).build());
         close(Status.OK);

@@ -42,6 +42,12 @@ final class InboundStreams {
     /** Maximum number of rejected callers to remember for the log. */
     private static final int MAX_REJECTED = 64;
 
+    /** The rejections of callers that may know better where this node belongs. */
+    private static final Set<ConnectReply.Reason> FOREIGN = Set.of(
+            ConnectReply.Reason.REASON_OTHER_CLUSTER,
+            ConnectReply.Reason.REASON_OTHER_MEMBER,
+            ConnectReply.Reason.REASON_UNKNOWN_MEMBER);
+
     private final LocalMember self;
     private final TransportOptions options;
     private final TransportListener listener;
@@ -71,7 +77,7 @@ final class InboundStreams {
         /** A member or a guest has connected, so it can be reached. */
         void connected(MemberId member, Caller caller);
 
-        /** A member of another cluster was rejected. */
+        /** A caller was rejected that is unknown, or expects another cluster or member. */
         void foreignCall(Handshake hello, Caller caller);
 
         /** A guest's stream was accepted. */
@@ -179,7 +185,7 @@ final class InboundStreams {
     /** Decides about a handshake. An accepted stream replaces an older one of the same member. */
     Admission admit(InboundStream stream, Handshake hello) {
         if (admit(hello, stream.caller()) instanceof Admission.Denied denied) {
-            if (denied.reason() == ConnectReply.Reason.REASON_OTHER_CLUSTER) {
+            if (FOREIGN.contains(denied.reason())) {
                 guests.foreignCall(hello, stream.caller());
             }
             return denied;

@@ -60,6 +60,17 @@ final class KnownPeers {
         return !known.address().equals(address);
     }
 
+    /** Whether this node has only the member's word for this address. */
+    boolean hasMoved(MemberId member, String address) {
+        Move move = moves.get(member);
+        return move != null && move.peer().address().equals(address);
+    }
+
+    /** Forgets the address that a member has reported. */
+    void withdraw(MemberId member) {
+        moves.remove(member);
+    }
+
     /** Adds a guest. Returns false if it is a member. */
     boolean came(Peer guest) {
         boolean unknown = book.peer(guest.member()).isEmpty();

@@ -11,6 +11,7 @@ import dev.paxoskv.peer.v1.Handshake;
 import dev.paxoskv.peer.v1.Instance;
 import dev.paxoskv.peer.v1.Mark;
 import dev.paxoskv.peer.v1.PeerGrpc;
+import dev.paxoskv.peer.v1.PeerMessage;
 import dev.paxoskv.peer.v1.Probe;
 import io.grpc.Attributes;
 import io.grpc.CallOptions;
@@ -67,6 +68,9 @@ final class OutboundStream implements ClientResponseObserver<ConnectRequest, Con
 
         /** Returns the marks of all members. */
         List<Mark> marks();
+
+        /** Returns digests of the history of this member. */
+        List<PeerMessage.StateDigest> digests();
 
         /** The peer rejects this member. The end of the stream follows. */
         void rejected(ConnectReply.Rejected rejected);
@@ -233,6 +237,7 @@ final class OutboundStream implements ClientResponseObserver<ConnectRequest, Con
                         .setNumber(probe)
                         .addAllUsedTokens(usedTokens)
                         .addAllMarks(owner.marks())
+                        .addAllDigests(owner.digests())
                         .setNoSpace(space.isFull())
                         .setRequestBytes(space.requestBytes())
                         .setTxnOperations(space.txnOperations())

@@ -24,7 +24,7 @@ import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
 import java.net.SocketAddress;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Consumer;
+import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -35,7 +35,7 @@ public final class PeerEndpoint extends PeerGrpc.PeerImplBase {
     private static final int MAX_ADDRESS_LENGTH = 300;
 
     private volatile @Nullable UnaryOperator<Introduction> identity;
-    private volatile @Nullable Consumer<String> foreignCallers;
+    private volatile @Nullable Inquiry foreignCallers;
     private volatile @Nullable InboundStreams streams;
     private volatile @Nullable SnapshotStreams snapshots;
     private volatile @Nullable RenewalBackup renewals;
@@ -53,16 +53,28 @@ public final class PeerEndpoint extends PeerGrpc.PeerImplBase {
         identity = answer;
     }
 
-    /** Sets who gets the peer addresses of members that call from a cluster which this node is not in; must not block. */
-    public void reportForeignCallers(Consumer<String> listener) {
+    /** Finds out who runs at a peer address. */
+    public interface Inquiry {
+        /** Must not block. If it asks and gets an answer, it passes on this node's introduction and that answer. */
+        void ask(String address, BiConsumer<Introduction, Introduction> answered);
+    }
+
+    /** Sets who gets the peer addresses of nodes that are not in this node's cluster, but call it or answer for a member. */
+    public void reportForeignCallers(Inquiry listener) {
         foreignCallers = listener;
     }
 
-    void foreignCall(Handshake hello, Caller caller) {
-        Consumer<String> listener = foreignCallers;
+    void foreignCall(Handshake hello, Caller caller, BiConsumer<Introduction, Introduction> answered) {
         String address = Handshakes.printable(hello.getPeerAddress(), MAX_ADDRESS_LENGTH);
-        if (listener != null && !ListedPeer.host(address).isEmpty() && caller.isAt(address)) {
-            listener.accept(address);
+        if (!ListedPeer.host(address).isEmpty() && caller.isAt(address)) {
+            inquire(address, answered);
+        }
+    }
+
+    void inquire(String address, BiConsumer<Introduction, Introduction> answered) {
+        Inquiry listener = foreignCallers;
+        if (listener != null) {
+            listener.ask(address, answered);
         }
     }
 
@@ -217,7 +229,7 @@ public final class PeerEndpoint extends PeerGrpc.PeerImplBase {
         public void onNext(ConnectRequest request) {
             if (awaitsHello) {
                 awaitsHello = false;
-                foreignCall(request.getHello(), caller);
+                foreignCall(request.getHello(), caller, (_, _) -> {});
                 reject();
             }
         }

@@ -6,8 +6,10 @@ import dev.paxoskv.node.paxos.formation.MemberLocations;
 import dev.paxoskv.node.paxos.formation.MemberLocations.Claim;
 import dev.paxoskv.node.paxos.formation.MemberLocations.Origin;
 import dev.paxoskv.node.paxos.model.MemberId;
+import dev.paxoskv.node.paxos.standing.Advice;
+import dev.paxoskv.node.paxos.standing.Exclusion.Cause;
+import dev.paxoskv.node.paxos.standing.Standing;
 import dev.paxoskv.node.transport.Admission.Denied;
-import dev.paxoskv.node.transport.Exclusion.Cause;
 import dev.paxoskv.peer.v1.ConnectReply;
 import dev.paxoskv.peer.v1.ConnectReply.Reason;
 import dev.paxoskv.peer.v1.Handshake;
@@ -18,21 +20,24 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.Optional;
 import java.util.SequencedMap;
+import java.util.Set;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps copied and rolled-back data directories out, at both ends of a handshake: applies {@link MemberLocations} and the
- * {@link RollbackGuard}. Thread-safe.
+ * Checks the process at the other end of a handshake: applies {@link MemberLocations}, and passes the evidence of members to
+ * the {@link SharedStanding}. Thread-safe.
  */
 final class PeerIdentities {
     private static final int MAX_SUSPECTS = 64;
     private static final int MAX_ADDRESS_LENGTH = 300;
+    private static final int MAX_TEXT_LENGTH = 1500;
 
     /** Within this many probes, a connection to a process that has ended fails, and its successor is called. */
     private static final int PROBES_TO_VERIFY = 6;
 
     private final LocalMember self;
-    private final RollbackGuard rollbacks;
+    private final SharedStanding standing;
     private final TransportListener listener;
     private final long verificationNanos;
     private final MemberLocations locations = new MemberLocations();
@@ -40,26 +45,28 @@ final class PeerIdentities {
     /** When each process was first rejected. */
     private final SequencedMap<Claim, Long> suspects = new LinkedHashMap<>();
 
-    private volatile @Nullable String displacement;
+    /** The peers that are no guests. */
+    private Set<MemberId> members = Set.of();
 
-    PeerIdentities(LocalMember self, RollbackGuard rollbacks, TransportOptions options, TransportListener listener) {
+    PeerIdentities(LocalMember self, SharedStanding standing, TransportOptions options, TransportListener listener) {
         this.self = self;
-        this.rollbacks = rollbacks;
+        this.standing = standing;
         this.listener = listener;
         verificationNanos = PROBES_TO_VERIFY * options.probeInterval().toNanos();
     }
 
-    RollbackGuard rollbacks() {
-        return rollbacks;
+    SharedStanding standing() {
+        return standing;
     }
 
     /** Describes this process to a peer. */
     Instance instanceFor(MemberId peer) {
         return Instance.newBuilder()
-                .setProcess(rollbacks.process())
+                .setProcess(standing.process())
                 .setStartedAt(self.address())
-                .setRolledBack(rollbacks.isRolledBack())
-                .addAllMarks(rollbacks.marksOf(peer))
+                .setRolledBack(standing.isRolledBack())
+                .addAllMarks(standing.marksOf(peer))
+                .addAllDigests(standing.digestsFor(peer))
                 .build();
     }
 
@@ -77,13 +84,23 @@ final class PeerIdentities {
                 return Optional.of(elsewhere(claim, origin, listed.get()));
             }
             suspects.remove(claim);
+            standing.met(from, hello.getInstance());
+        } else if (!standing.isRolledBack() && standing.isContradictedBy(hello.getInstance())) {
+            return Optional.of(new Denied(
+                    Reason.REASON_UNKNOWN_MEMBER,
+                    "the configuration that " + self.name() + " knows has no member " + from
+                            + ", and the two have different histories"));
         }
-        rollbacks.checkOwn(hello.getInstance().getMarksList());
         if (hello.getInstance().getRolledBack()) {
             listener.rejected(Cause.ROLLED_BACK);
-            return Optional.of(new Denied(Reason.REASON_ROLLED_BACK, RollbackGuard.explain(from)));
+            return Optional.of(new Denied(Reason.REASON_ROLLED_BACK, Advice.rolledBack(from)));
         }
-        return ownRollback().map(text -> new Denied(Reason.REASON_ROLLED_BACK, text));
+        return standing.separationFrom(from);
+    }
+
+    /** Whether a caller may tell this node of a new address. A copy must not draw it away from a member that still answers. */
+    synchronized boolean mayMove(MemberId member, Instance caller) {
+        return !caller.getRolledBack() && !locations.isOccupied(member, caller.getProcess());
     }
 
     private Denied elsewhere(Claim claim, @Nullable InetAddress origin, String listed) {
@@ -116,9 +133,22 @@ final class PeerIdentities {
         } else if (!locations.isMember(claim(peer.member(), callee, detour, peer.address()), peer.address())) {
             return Optional.of("the node there was started with another address");
         }
-        displacement = null;
-        rollbacks.checkOwn(callee.getMarksList());
-        return ownRollback();
+        if (members.contains(peer.member())) {
+            locatedBy(peer.member(), callee);
+
+        } else if (standing.isContradictedBy(callee)) {
+            return Optional.of("it is no member, and has a different history");
+        }
+        Optional<String> separation = standing.separationFrom(peer.member()).map(Denied::text);
+        if (separation.isEmpty()) {
+            standing.report(now -> now.acceptedBy(peer.member()));
+        }
+        return separation;
+    }
+
+    private void locatedBy(MemberId member, Instance callee) {
+        standing.met(member, callee);
+        standing.report(Standing::located);
     }
 
     /** A peer has rejected this node. That shows who answers at its address, so two nodes can verify each other. */
@@ -126,43 +156,49 @@ final class PeerIdentities {
         if (detour == null && rejected.hasInstance()) {
             locations.answered(
                     peer.member(), peer.address(), rejected.getInstance().getProcess());
-            if (rejected.getReason() != Reason.REASON_VERIFYING) {
-                displacement = rejected.getReason() == Reason.REASON_OTHER_ADDRESS ? rejected.getText() : null;
+            if (!members.contains(peer.member())) {
+                return;
+            }
+            if (rejected.getReason() == Reason.REASON_OTHER_ADDRESS) {
+                standing.report(now -> now.displaced(Handshakes.printable(rejected.getText(), MAX_TEXT_LENGTH)));
+            } else if (rejected.getReason() != Reason.REASON_VERIFYING) {
+                locatedBy(peer.member(), rejected.getInstance());
             }
         }
     }
 
-    /** Explains a peer's rejection in a few words, for the status of that peer; empty if it concerns no copy. */
+    /** Explains a peer's rejection in a few words, for the status of that peer; empty if it is an ordinary one. */
     Optional<String> summarize(Reason rejection) {
         if (rejection == Reason.REASON_OTHER_ADDRESS) {
             return Optional.of("it knows " + self.name() + " by another address, and rejects this node as a copy");
         }
-        String directory = rollbacks.isRolledBack() ? "the data directory of " + self.name() : "its data directory";
+        if (rejection == Reason.REASON_DIVERGED) {
+            return Optional.of("its data differs from that of " + self.name());
+        }
+        if (rejection == Reason.REASON_OTHER_CLUSTER) {
+            return Optional.of("its address answers for another cluster");
+        }
+        String directory = standing.isRolledBack() ? "the data directory of " + self.name() : "its data directory";
         return rejection == Reason.REASON_ROLLED_BACK ? Optional.of(directory + " was rolled back") : Optional.empty();
     }
 
     synchronized void disconnected(MemberId peer) {
         locations.disconnected(peer);
+        standing.report(now -> now.disconnected(peer));
     }
 
-    synchronized void members(Collection<MemberId> peers, Collection<MemberId> removed) {
+    synchronized void peers(Collection<MemberId> peers, KnownPeers known) {
         locations.retain(peers);
-        rollbacks.removed(removed);
-    }
-
-    /** Returns why a peer has rejected the address of this node, unless one has accepted it since. */
-    Optional<String> displacement() {
-        return Optional.ofNullable(displacement);
-    }
-
-    /** Returns the explanation if this node's directory was rolled back. */
-    Optional<String> ownRollback() {
-        return rollbacks.isRolledBack() ? Optional.of(RollbackGuard.explain(self.member())) : Optional.empty();
+        members = peers.stream().filter(peer -> known.member(peer).isPresent()).collect(Collectors.toSet());
+        standing.report(now -> {
+            now.journal().removed(known.book().removed());
+            now.configured(known.newest().configurations());
+        });
     }
 
     /** An older version does not describe itself. It is believed, unless the member is known to have been upgraded. */
     private Claim claim(MemberId member, Instance instance, @Nullable InetAddress origin, String listed) {
-        return instance.getProcess() == 0 && rollbacks.marksOf(member).isEmpty()
+        return instance.getProcess() == 0 && standing.marksOf(member).isEmpty()
                 ? new Claim(member, 0, listed, Origin.UNKNOWN)
                 : new Claim(
                         member,

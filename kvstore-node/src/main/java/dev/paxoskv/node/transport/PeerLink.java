@@ -12,6 +12,7 @@ import dev.paxoskv.peer.v1.Frame;
 import dev.paxoskv.peer.v1.Handshake;
 import dev.paxoskv.peer.v1.Instance;
 import dev.paxoskv.peer.v1.Mark;
+import dev.paxoskv.peer.v1.PeerMessage;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.time.Duration;
@@ -81,6 +82,9 @@ final class PeerLink implements OutboundStream.Owner {
 
         /** A peer reports that this node was removed from the cluster by the configuration of this epoch. */
         void removed(MemberId by, long epoch);
+
+        /** A node of another cluster answers at the address of a peer. */
+        void foundOtherCluster(String address);
 
         /** A peer reports the IP address from which another member is connected to it. */
         void origin(MemberId member, InetAddress address);
@@ -315,7 +319,12 @@ final class PeerLink implements OutboundStream.Owner {
 
     @Override
     public List<Mark> marks() {
-        return home.identities().rollbacks().all();
+        return home.identities().standing().marks();
+    }
+
+    @Override
+    public List<PeerMessage.StateDigest> digests() {
+        return home.identities().standing().digestsFor(peer.member());
     }
 
     @Override
@@ -326,6 +335,8 @@ final class PeerLink implements OutboundStream.Owner {
         }
         if (rejected.getReason() == ConnectReply.Reason.REASON_REMOVED_MEMBER) {
             home.removed(peer.member(), rejected.getConfigEpoch());
+        } else if (rejected.getReason() == ConnectReply.Reason.REASON_OTHER_CLUSTER) {
+            home.foundOtherCluster(peer.address());
         }
     }
 
@@ -383,13 +394,12 @@ final class PeerLink implements OutboundStream.Owner {
         drainScheduled.set(false);
         OutboundStream to = stream;
         if (to != null && to.isReady()) {
-            home.identities().ownRollback().ifPresent(to::end);
+            home.identities().standing().separationFrom(peer.member()).ifPresent(denied -> to.end(denied.text()));
             to.reportChangeOfSpace();
             to.probeIfSoonDue();
         }
         while (to != null && to.isReady() && frames.hasNext()) {
-            Frame.Builder frame = frames.next(to.version())
-                    .setMark(home.identities().rollbacks().own());
+            Frame.Builder frame = home.identities().standing().stamp(frames.next(to.version()));
             ConnectRequest request = ConnectRequest.newBuilder().setFrame(frame).build();
             to.send(request);
             listener.sent(

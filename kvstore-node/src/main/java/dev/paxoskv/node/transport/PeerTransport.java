@@ -5,6 +5,7 @@ import dev.paxoskv.node.paxos.message.Envelope;
 import dev.paxoskv.node.paxos.message.Message;
 import dev.paxoskv.node.paxos.model.Configuration;
 import dev.paxoskv.node.paxos.model.MemberId;
+import dev.paxoskv.node.paxos.standing.Standing;
 import dev.paxoskv.node.replica.peers.InboundHandler;
 import dev.paxoskv.node.replica.peers.MemberSpace;
 import dev.paxoskv.node.replica.peers.PeerNetwork;
@@ -71,7 +72,7 @@ public final class PeerTransport implements PeerNetwork, RenewalBackup, PeerRepo
      *
      * @param self the identity of this node
      * @param book its peers
-     * @param rollbacks the history of its data directory
+     * @param standing takes the evidence of its peers
      * @param endpoint the service on the peer port
      * @param channels creates the connections; the caller closes it after {@link #stop}
      * @param options limits and times
@@ -80,14 +81,14 @@ public final class PeerTransport implements PeerNetwork, RenewalBackup, PeerRepo
     public PeerTransport(
             LocalMember self,
             AddressBook book,
-            RollbackGuard rollbacks,
+            SharedStanding standing,
             PeerEndpoint endpoint,
             PeerChannels channels,
             TransportOptions options,
             TransportListener listener) {
         this.self = self;
         this.known = new KnownPeers(book);
-        this.identities = new PeerIdentities(self, rollbacks, options, listener);
+        this.identities = new PeerIdentities(self, standing, options, listener);
         this.endpoint = endpoint;
         this.channels = channels;
         this.options = options;
@@ -215,20 +216,6 @@ public final class PeerTransport implements PeerNetwork, RenewalBackup, PeerRepo
         return member.equals(self.member()) || (link != null && link.isConnectedFor(time));
     }
 
-    /** Returns why this node stays out of its cluster; empty if it does not. */
-    public Optional<Exclusion> exclusion() {
-        return identities
-                .displacement()
-                .filter(_ -> links.values().stream().noneMatch(PeerLink::isConnected) && needsOtherVoters())
-                .map(text -> new Exclusion(Exclusion.Cause.OTHER_ADDRESS, text))
-                .or(() -> identities.ownRollback().map(text -> new Exclusion(Exclusion.Cause.ROLLED_BACK, text)));
-    }
-
-    /** The only voter serves at any address, because no other member could record its move. */
-    private synchronized boolean needsOtherVoters() {
-        return known.newest().configurations().stream().noneMatch(each -> each.isMajority(List.of(self.member())));
-    }
-
     private synchronized Handshake hello(MemberId to) {
         String address = known.member(self.member()).map(Peer::address).orElse(self.address());
         AddressBook newest = known.newest();
@@ -260,7 +247,36 @@ public final class PeerTransport implements PeerNetwork, RenewalBackup, PeerRepo
             }
         }
         links = Map.copyOf(now);
-        identities.members(now.keySet(), known.book().removed());
+        identities.peers(now.keySet(), known);
+    }
+
+    /** Calls a member at the address that it reports. */
+    private synchronized void follow(MemberId member, Handshake hello) {
+        if (known.reported(member, hello.getConfigEpoch(), hello.getPeerAddress())) {
+            connect();
+            reviewMove(member, hello.getPeerAddress());
+        }
+    }
+
+    /** The report of a move counts only while the member is connected there, because the caller may have been a copy. */
+    private void reviewMove(MemberId member, String address) {
+        var _ = channels.loop()
+                .schedule(
+                        () -> keepOrWithdraw(member, address),
+                        options.connectTimeout().toNanos(),
+                        TimeUnit.NANOSECONDS);
+    }
+
+    private synchronized void keepOrWithdraw(MemberId member, String address) {
+        if (!known.hasMoved(member, address)) {
+            return;
+        }
+        if (isConnectedFor(member, Duration.ZERO)) {
+            reviewMove(member, address);
+        } else {
+            known.withdraw(member);
+            connect();
+        }
     }
 
     private void letGo(MemberId member, PeerLink link, Map<MemberId, PeerLink> now) {
@@ -347,10 +363,8 @@ public final class PeerTransport implements PeerNetwork, RenewalBackup, PeerRepo
                         Reason.REASON_CERTIFICATE, "the certificate of the caller's connection is expired or revoked"));
             }
             MemberId from = new MemberId(hello.getFromMember());
-            synchronized (PeerTransport.this) {
-                if (known.reported(from, hello.getConfigEpoch(), hello.getPeerAddress())) {
-                    connect();
-                }
+            if (identities.mayMove(from, hello.getInstance())) {
+                follow(from, hello);
             }
             Optional<Admission.Denied> denied = identities.checkCaller(hello, caller, addressOf(from));
             PeerLink link = links.get(from);
@@ -379,7 +393,24 @@ public final class PeerTransport implements PeerNetwork, RenewalBackup, PeerRepo
 
         @Override
         public void foreignCall(Handshake hello, Caller caller) {
-            endpoint.foreignCall(hello, caller);
+            SharedStanding standing = identities.standing();
+            if (hello.getClusterId() != self.cluster().value()) {
+                endpoint.foreignCall(hello, caller, (_, _) -> {});
+                return;
+            }
+            boolean accuses =
+                    hello.getToMember() != self.member().value() || standing.isContradictedBy(hello.getInstance());
+            // clients may have certificates too, so over TLS a stranger is heard only where no member can speak
+            if (accuses
+                    && !standing.verdict().isOut()
+                    && (caller.certificate() == null || standing.get(Standing::isOnItsOwn))) {
+                endpoint.foreignCall(hello, caller, (own, answer) -> standing.testified(hello, own, answer));
+            }
+        }
+
+        @Override
+        public void foundOtherCluster(String address) {
+            endpoint.inquire(address, (_, _) -> {});
         }
 
         @Override
@@ -408,8 +439,10 @@ public final class PeerTransport implements PeerNetwork, RenewalBackup, PeerRepo
         /** The peer accepts no message that could carry this response, so the rejection itself is the response. */
         @Override
         public void removed(MemberId by, long epoch) {
-            handler.received(List.of(new Envelope(
-                    self.cluster(), by, self.member(), Envelope.PROTOCOL_VERSION, new Message.Removed(epoch))));
+            if (addressOf(by).isPresent()) {
+                handler.received(List.of(new Envelope(
+                        self.cluster(), by, self.member(), Envelope.PROTOCOL_VERSION, new Message.Removed(epoch))));
+            }
         }
 
         @Override

@@ -1,6 +1,7 @@
 package dev.paxoskv.node.transport;
 
 import dev.paxoskv.node.paxos.model.MemberId;
+import dev.paxoskv.node.paxos.standing.Exclusion;
 
 /** Receives the events of the transport, for metrics. Called on its threads and on those of its callers; must not block. */
 public interface TransportListener {

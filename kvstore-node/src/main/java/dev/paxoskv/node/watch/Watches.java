@@ -247,6 +247,11 @@ public final class Watches implements AutoCloseable {
         clients.forEach(WatchOutbox::end);
     }
 
+    /** Ends the streams and waits of all current clients. */
+    public void endAll() {
+        clients.forEach(WatchOutbox::end);
+    }
+
     /** Ends all watchers: their clients can continue at another node. */
     @Override
     public void close() {

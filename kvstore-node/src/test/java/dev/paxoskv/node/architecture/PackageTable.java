@@ -24,6 +24,7 @@ final class PackageTable {
             entry("paxos.message", Set.of("paxos.model")),
             entry("paxos", Set.of("paxos.model", "paxos.message")),
             entry("paxos.formation", Set.of("paxos.model")),
+            entry("paxos.standing", Set.of("paxos.model", "paxos.formation")),
             entry("paxos.preference", Set.of("paxos.model")),
             entry("paxos.session", Set.of("paxos.model", "paxos.message", "paxos")),
             entry("statemachine", Set.of("packed")),
@@ -37,6 +38,7 @@ final class PackageTable {
             entry(
                     "recovery",
                     Set.of(
+                            "paxos.standing",
                             "apply",
                             "paxos.model",
                             "paxos",
@@ -49,7 +51,7 @@ final class PackageTable {
             entry("archive", Set.of("apply", "input", "paxos.model", "statemachine", "storage", "snapshot", "codec")),
             entry("apply", Set.of("paxos.model", "paxos.session", "statemachine")),
             entry("watch", Set.of("statemachine", "memory")),
-            entry("codec", Set.of("paxos.model", "paxos.message", "paxos.formation", "statemachine")),
+            entry("codec", Set.of("paxos.standing", "paxos.model", "paxos.message", "paxos.formation", "statemachine")),
             entry("insight", Set.of("input", "browse", "paxos.model", "replica", "statemachine")),
             entry("fairness", Set.of("statemachine")),
             entry("browse", Set.of("statemachine")),
@@ -64,6 +66,7 @@ final class PackageTable {
             entry(
                     "transport",
                     Set.of(
+                            "paxos.standing",
                             "paxos.model",
                             "paxos.message",
                             "paxos.formation",
@@ -76,6 +79,7 @@ final class PackageTable {
             entry(
                     "replica",
                     Set.of(
+                            "paxos.standing",
                             "apply",
                             "paxos.model",
                             "paxos.message",
@@ -99,6 +103,7 @@ final class PackageTable {
             entry(
                     "service",
                     Set.of(
+                            "paxos.standing",
                             "fairness",
                             "paxos.preference",
                             "scope",
@@ -187,6 +192,7 @@ final class PackageTable {
             entry(
                     "runtime",
                     Set.of(
+                            "paxos.standing",
                             "executable",
                             "network",
                             "fairness",

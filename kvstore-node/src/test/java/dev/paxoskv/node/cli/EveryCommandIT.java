@@ -264,6 +264,7 @@ class EveryCommandIT {
         tour.run("""
                 log dump ~/n1
                 recover --data-dir ~/n1 --dry-run
+                readmit --data-dir ~/n1
                 recover --data-dir ~/n1 --acknowledge-data-loss %s --cluster-id 00000000000000ab
                 """.formatted(CommandTour.json(found).path("cluster_id").asText()));
     }

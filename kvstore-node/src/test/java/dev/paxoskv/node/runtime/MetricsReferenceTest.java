@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.paxoskv.node.api.LocalKeyValueService;
 import dev.paxoskv.node.paxos.model.MemberId;
+import dev.paxoskv.node.paxos.standing.Exclusion;
 import dev.paxoskv.node.replica.ReplicaOptions;
 import dev.paxoskv.node.replica.lease.LeaseKeeper;
 import dev.paxoskv.node.replica.peers.RenewalBackup;
@@ -11,7 +12,6 @@ import dev.paxoskv.node.replica.space.DataMemory;
 import dev.paxoskv.node.service.Turns;
 import dev.paxoskv.node.service.metrics.RequestMetrics;
 import dev.paxoskv.node.tls.TestCertificates;
-import dev.paxoskv.node.transport.Exclusion;
 import dev.paxoskv.node.transport.TransportListener.Drop;
 import dev.paxoskv.node.watch.Watches;
 import io.micrometer.core.instrument.Meter;
@@ -79,7 +79,7 @@ class MetricsReferenceTest {
         metrics.stateRepaired();
         metrics.fileDamaged("the store file", 4096, false);
         metrics.installed(8);
-        metrics.diverged(peer, 9);
+        metrics.diverged(peer);
         metrics.dropped(peer, Drop.QUEUE_FULL, 1);
         metrics.exclusion(Optional::empty);
         metrics.rejected(Exclusion.Cause.ROLLED_BACK);

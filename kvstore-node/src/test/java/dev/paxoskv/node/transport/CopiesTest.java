@@ -4,15 +4,20 @@ import static dev.paxoskv.node.transport.PeerTransportTest.OPTIONS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.paxoskv.node.cluster.Await;
+import dev.paxoskv.node.paxos.formation.Introduction.Membership;
 import dev.paxoskv.node.paxos.formation.MemberLocations.Origin;
 import dev.paxoskv.node.paxos.message.Message;
 import dev.paxoskv.node.paxos.model.Configuration;
+import dev.paxoskv.node.paxos.model.Genesis;
 import dev.paxoskv.node.paxos.model.Member;
-import dev.paxoskv.node.transport.Exclusion.Cause;
+import dev.paxoskv.node.paxos.standing.Digest;
+import dev.paxoskv.node.paxos.standing.Exclusion;
+import dev.paxoskv.node.paxos.standing.Exclusion.Cause;
 import java.net.InetAddress;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -78,16 +83,69 @@ class CopiesTest {
         TestNode moved = node(2);
         moved.start(peer.peer());
         awaitExclusion(moved, Cause.OTHER_ADDRESS);
-        Configuration after = new Configuration(
-                2,
-                Stream.of(peer, moved)
-                        .map(each -> new Member(
-                                each.self.member(), each.self.name(), Member.Role.VOTER, each.address(), "h:1", "g:1"))
-                        .toList());
+        Configuration after = configuration(2, peer, moved);
         (peerKnows ? peer : moved).transport().members(after, after);
+        if (!peerKnows) {
+            awaitRejection();
+            exchange(peer, member); // the word of a caller does not displace a member that answers
+            member.stop();
+            exchange(peer, moved);
+            member.start(peer.peer());
+        }
         awaitExclusion(member, Cause.OTHER_ADDRESS);
         exchange(peer, moved);
         assertThat(report(moved, peer)).doesNotContain("copy");
+    }
+
+    @Test
+    void aReportedMoveEndsWithItsCaller() {
+        TestNode copy = node(2);
+        peer.start(member.peer());
+        copy.start(peer.peer());
+        copy.transport().members(configuration(2, peer, copy), configuration(2, peer, copy));
+        exchange(peer, copy);
+        copy.stop();
+        member.start(peer.peer());
+        exchange(peer, member);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void membersWithDifferentDataPartWithoutTrafficAndRememberIt(boolean connectedBefore) {
+        if (connectedBefore) {
+            connect();
+        } else {
+            peer.start();
+            member.start();
+        }
+        apply(peer, 10_000, 1);
+        apply(member, 3, 2);
+        peer.transport().update(AddressBook.of(List.of(member.peer())));
+        member.transport().update(AddressBook.of(List.of(peer.peer())));
+
+        assertThat(awaitExclusion(member, Cause.DIVERGED)).contains("only copy", "aside");
+        awaitExclusion(peer, Cause.DIVERGED);
+        awaitReport(peer, member, "its data differs");
+        peer.stop();
+        member.stop();
+        member.start();
+        assertThat(member.standing.verdict().differing()).containsExactly(peer.self.member());
+    }
+
+    @Test
+    void anUnknownCallerShowsARollbackOnlyAfterItHasAnswered() throws InterruptedException {
+        member.journalEnd = 200;
+        connect();
+        member.stop();
+        member.journalEnd = 100;
+        Genesis genesis = new Genesis(TestNode.CLUSTER, 8, configuration(1, member));
+        member.start();
+        member.endpoint.reportForeignCallers(member.discovery(Membership.of(genesis)));
+        peer.events.awaitDisconnected("different histories");
+        assertThat(member.exclusion()).isEmpty();
+
+        peer.endpoint.serveIdentity(_ -> peer.introduction(new Membership(genesis, configuration(3, member, peer))));
+        awaitExclusion(member, Cause.ROLLED_BACK);
     }
 
     @Test
@@ -102,13 +160,13 @@ class CopiesTest {
         member.start(peer.peer());
         assertThat(awaitExclusion(member, Cause.ROLLED_BACK)).contains("member remove");
         Await.until("the peer knows", TestNode.PATIENCE, () -> peer.events.rejections.contains(Cause.ROLLED_BACK));
-        assertThat(peer.transport().exclusion()).isEmpty();
+        assertThat(peer.exclusion()).isEmpty();
         awaitReport(peer, member, "its data directory was rolled back");
         awaitReport(member, peer, "the data directory of " + member.self.name() + " was rolled back");
         peer.stop();
         member.stop();
         member.start();
-        assertThat(member.transport().exclusion()).map(Exclusion::cause).contains(Cause.ROLLED_BACK);
+        assertThat(member.exclusion()).map(Exclusion::cause).contains(Cause.ROLLED_BACK);
     }
 
     @Test
@@ -141,6 +199,25 @@ class CopiesTest {
         assertThat(PeerIdentities.compare(InetAddress.ofLiteral(origin), host)).isEqualTo(expected);
     }
 
+    private static void apply(TestNode node, int slots, long hash) {
+        node.standing.report(now -> LongStream.rangeClosed(1, slots)
+                .forEach(slot -> now.comparison().applied(new Digest(slot, hash), false)));
+    }
+
+    private static Configuration configuration(long epoch, TestNode... voters) {
+        return new Configuration(
+                epoch,
+                Stream.of(voters)
+                        .map(each -> new Member(
+                                each.self.member(), each.self.name(), Member.Role.VOTER, each.address(), "h:1", "g:1"))
+                        .toList());
+    }
+
+    private void awaitRejection() {
+        peer.events.rejections.clear();
+        Await.until("the caller is rejected again", TestNode.PATIENCE, () -> !peer.events.rejections.isEmpty());
+    }
+
     private void connect() {
         peer.start(member.peer());
         member.start(peer.peer());
@@ -158,8 +235,8 @@ class CopiesTest {
                             .flatMap(List::stream)
                             .anyMatch(envelope -> envelope.message().equals(message)));
         });
-        assertThat(a.transport().exclusion()).isEmpty();
-        assertThat(b.transport().exclusion()).isEmpty();
+        assertThat(a.exclusion()).isEmpty();
+        assertThat(b.exclusion()).isEmpty();
     }
 
     private static void awaitReport(TestNode asking, TestNode asked, String reason) {
@@ -174,7 +251,7 @@ class CopiesTest {
         Await.until(
                 "the node stays out: " + cause,
                 TestNode.PATIENCE,
-                () -> node.transport().exclusion().map(Exclusion::cause).equals(Optional.of(cause)));
-        return node.transport().exclusion().orElseThrow().text();
+                () -> node.exclusion().map(Exclusion::cause).equals(Optional.of(cause)));
+        return node.exclusion().orElseThrow().text();
     }
 }

@@ -1,6 +1,7 @@
 package dev.paxoskv.node.transport;
 
 import dev.paxoskv.node.paxos.model.MemberId;
+import dev.paxoskv.node.paxos.standing.Exclusion;
 import java.util.EnumMap;
 import java.util.Map;
 import java.util.Set;

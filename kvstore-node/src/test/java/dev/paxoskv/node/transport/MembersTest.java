@@ -7,10 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
 import dev.paxoskv.node.cluster.Await;
-import dev.paxoskv.node.paxos.formation.Introduction;
 import dev.paxoskv.node.paxos.formation.Introduction.Membership;
-import dev.paxoskv.node.paxos.formation.ListedPeer;
-import dev.paxoskv.node.paxos.formation.PeerList;
 import dev.paxoskv.node.paxos.message.Envelope;
 import dev.paxoskv.node.paxos.message.Message;
 import dev.paxoskv.node.paxos.model.ClusterId;
@@ -20,7 +17,6 @@ import dev.paxoskv.node.paxos.model.Member;
 import dev.paxoskv.node.paxos.model.MemberId;
 import dev.paxoskv.node.transport.TransportListener.Drop;
 import dev.paxoskv.node.transport.formation.ClusterDiscovery;
-import dev.paxoskv.node.transport.formation.PeerIdentify;
 import dev.paxoskv.peer.v1.ConnectReply.Reason;
 import dev.paxoskv.peer.v1.ConnectRequest;
 import dev.paxoskv.peer.v1.Handshake;
@@ -214,19 +210,16 @@ class MembersTest {
             Genesis genesis = new Genesis(TestNode.CLUSTER, 8, configuration(1, List.of(), lost));
             Genesis foreign = new Genesis(new ClusterId(9), 8, configuration(1, List.of(), stranger));
             Configuration without = configuration(6, List.of(lost.self.member()), member);
-            stranger.endpoint.serveIdentity(_ -> introduction(stranger, Membership.of(foreign)));
-            member.endpoint.serveIdentity(_ -> introduction(member, new Membership(genesis, without)));
+            stranger.endpoint.serveIdentity(_ -> stranger.introduction(Membership.of(foreign)));
+            member.endpoint.serveIdentity(_ -> member.introduction(new Membership(genesis, without)));
             member.start();
             member.transport().members(without, without);
             lost.start();
-            ClusterDiscovery discovery = new ClusterDiscovery(
-                    new PeerIdentify(lost.channels),
-                    () -> introduction(lost, Membership.of(genesis)),
-                    () -> List.of(stranger.address(), "127.0.0.1:1", member.address()),
-                    lost.transport());
+            ClusterDiscovery discovery =
+                    lost.discovery(Membership.of(genesis), stranger.address(), "127.0.0.1:1", member.address());
             Thread watching = Thread.ofPlatform().daemon().start(() -> {
                 try {
-                    discovery.run(() -> true, Duration.ofMillis(20));
+                    discovery.run(() -> true, Duration.ofMillis(20), lost.transport()::hint);
                 } catch (InterruptedException stopped) {
                     Thread.currentThread().interrupt();
                 }
@@ -238,12 +231,6 @@ class MembersTest {
             watching.join(TestNode.PATIENCE.toMillis());
             assertThat(watching.isAlive()).isFalse();
         }
-    }
-
-    private static Introduction introduction(TestNode node, Membership membership) {
-        ListedPeer line = new ListedPeer(1, node.address(), "http:1", "grpc:1");
-        return new Introduction(
-                node.self.member(), node.self.name(), 1, new PeerList(List.of(line)), membership, MemberId.NONE);
     }
 
     @Test

@@ -1,20 +1,29 @@
 package dev.paxoskv.node.transport;
 
 import dev.paxoskv.node.network.Listener;
-import dev.paxoskv.node.paxos.formation.JournalHistory;
+import dev.paxoskv.node.paxos.formation.FormationPlan;
+import dev.paxoskv.node.paxos.formation.Introduction;
+import dev.paxoskv.node.paxos.formation.Introduction.Membership;
+import dev.paxoskv.node.paxos.formation.ListedPeer;
+import dev.paxoskv.node.paxos.formation.PeerList;
 import dev.paxoskv.node.paxos.message.Envelope;
 import dev.paxoskv.node.paxos.message.Message;
 import dev.paxoskv.node.paxos.model.ClusterId;
 import dev.paxoskv.node.paxos.model.MemberId;
+import dev.paxoskv.node.paxos.standing.Exclusion;
+import dev.paxoskv.node.paxos.standing.Standing;
 import dev.paxoskv.node.replica.peers.InboundHandler;
 import dev.paxoskv.node.replica.peers.MemberSpace;
 import dev.paxoskv.node.replica.peers.SnapshotServer;
 import dev.paxoskv.node.replica.peers.SpaceExchange;
 import dev.paxoskv.node.tls.NodeTls;
+import dev.paxoskv.node.transport.formation.ClusterDiscovery;
+import dev.paxoskv.node.transport.formation.PeerIdentify;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -61,6 +70,7 @@ final class TestNode implements AutoCloseable {
     private volatile byte[] savedHistory = new byte[0];
     private @Nullable HistoryKeeper history;
     private final TransportOptions options;
+    SharedStanding standing;
     private PeerServer server;
     private PeerTransport transport;
 
@@ -78,8 +88,8 @@ final class TestNode implements AutoCloseable {
         listen(0);
         this.self = new LocalMember(cluster, new MemberId(member), "n" + member, address());
         this.startedAt = address();
-        RollbackGuard unused = new RollbackGuard(self, JournalHistory.State.empty(), () -> 0, () -> {});
-        this.transport = new PeerTransport(self, AddressBook.EMPTY, unused, endpoint, channels, options, events);
+        standing = new SharedStanding(self.member(), Standing.State.empty(), () -> 0);
+        this.transport = new PeerTransport(self, AddressBook.EMPTY, standing, endpoint, channels, options, events);
     }
 
     private void listen(int port) {
@@ -108,15 +118,33 @@ final class TestNode implements AutoCloseable {
         return transport;
     }
 
+    Optional<Exclusion> exclusion() {
+        return Optional.ofNullable(standing.verdict().exclusion());
+    }
+
+    /** Returns a discovery for this node as a member of a cluster. */
+    ClusterDiscovery discovery(Membership cluster, String... seeds) {
+        Introduction own = introduction(cluster);
+        FormationPlan plan =
+                new FormationPlan(FormationPlan.Mode.STATIC, self.name(), 1, own.list(), List.of(seeds), 8);
+        return new ClusterDiscovery(new PeerIdentify(channels), plan, () -> own, standing);
+    }
+
+    Introduction introduction(Membership cluster) {
+        PeerList list = new PeerList(List.of(new ListedPeer(1, address(), "http:1", "grpc:1")));
+        return new Introduction(self.member(), self.name(), 1, list, cluster, MemberId.NONE);
+    }
+
     void start(Peer... peers) {
         start(batches::add, peers);
     }
 
     void start(InboundHandler handler, Peer... peers) {
         LocalMember started = new LocalMember(self.cluster(), self.member(), self.name(), startedAt);
-        history = new HistoryKeeper(started, () -> journalEnd, () -> savedHistory, bytes -> savedHistory = bytes);
+        history = new HistoryKeeper(self.member(), () -> journalEnd, () -> savedHistory, bytes -> savedHistory = bytes);
+        standing = history.start();
         transport = new PeerTransport(
-                started, AddressBook.of(List.of(peers)), history.start(), endpoint, channels, options, events);
+                started, AddressBook.of(List.of(peers)), standing, endpoint, channels, options, events);
         transport.start(handler, (peer, capture) -> snapshots.open(peer, capture), space);
     }
 

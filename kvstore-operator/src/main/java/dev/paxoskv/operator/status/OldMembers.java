@@ -27,9 +27,10 @@ final class OldMembers {
             THIRD_RELEASE,
             Pattern.compile("console"),
             AFTER_THIRD_RELEASE,
-            Pattern.compile("advertise-client-urls|cluster-(founding-delay|members|strict-reconfig-check)"
-                    + "|decompress-bodies|grpc-on-http-port|leader-priority|listen-|login-|max-request-bytes"
-                    + "|max-txn-ops|member-|memory-limit|peer-tls-|storage-data-quota|watch-progress-interval"));
+            Pattern.compile(
+                    "advertise-client-urls|cluster-(exit-when-excluded|founding-delay|members|strict-reconfig-check)"
+                            + "|decompress-bodies|grpc-on-http-port|leader-priority|listen-|login-|max-request-bytes"
+                            + "|max-txn-ops|member-|memory-limit|peer-tls-|storage-data-quota|watch-progress-interval"));
 
     private record Setting(String name, int level, boolean isUsed) {}
 

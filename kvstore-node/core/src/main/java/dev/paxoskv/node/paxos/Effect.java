@@ -151,13 +151,8 @@ public sealed interface Effect {
      */
     record Removed(long epoch) implements Effect {}
 
-    /**
-     * Another member's state differs from this one's, and no majority decides which is correct.
-     *
-     * @param member the member
-     * @param slot the last slot applied when they differed
-     */
-    record Diverged(MemberId member, long slot) implements Effect {}
+    /** Another member has announced its {@link Input.Digest}. Members of older versions offer no other digests. */
+    record PeerDigest(MemberId member, long slot, long hash) implements Effect {}
 
     /**
      * The node cannot continue: stop it, and report the reason.

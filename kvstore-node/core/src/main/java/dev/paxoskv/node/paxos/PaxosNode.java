@@ -60,7 +60,7 @@ public final class PaxosNode {
     private long now;
     private Effect.Role reportedRole = Effect.Role.FOLLOWER;
     private Ballot reportedLeader = Ballot.ZERO;
-    private final DivergenceCheck audit;
+
     private long reportedConfiguration = -1;
     private long heardSettled;
     private boolean removed;
@@ -91,7 +91,7 @@ public final class PaxosNode {
         this.proposer = new Proposer(tuning, outbox, acceptor, learner, configurations);
         this.history = new BallotHistory(tuning);
         this.election = new Election(tuning, outbox, history, proposer::reasonToLeave);
-        this.audit = new DivergenceCheck(outbox, configurations);
+
         election.noteBallot(recovered.promised());
         this.checkedChosen = recovered.chosenUpTo();
     }
@@ -138,7 +138,7 @@ public final class PaxosNode {
                 proposer.onConnectionRefused(member);
             }
             case Input.Clock(var stamp) -> proposer.onClock(stamp);
-            case Input.Digest(long slot, long hash) -> audit.own(slot, hash, learner.chosenUpTo());
+            case Input.Digest(long slot, long hash) -> announce(new StateDigest(slot, hash));
         }
         reportConfiguration();
         reportLeadership();
@@ -214,7 +214,7 @@ public final class PaxosNode {
             }
             case TimeoutNow(Ballot offered) -> onTimeoutNow(from, offered);
             case Removed(long epoch) -> onRemoved(epoch);
-            case StateDigest digest -> audit.onDigest(from, digest);
+            case StateDigest(long slot, long hash) -> outbox.add(new Effect.PeerDigest(from, slot, hash));
             // the session layers handle these messages before they get here
             case Forward forward -> {}
             case ForwardRejected rejected -> {}
@@ -294,6 +294,14 @@ public final class PaxosNode {
     private void onFetch(MemberId from, FetchChosen fetch) {
         int bytes = Math.clamp(fetch.maxBytes(), 1, Learner.answerBytes(tuning));
         outbox.add(new Effect.ServePage(from, fetch.from(), bytes, tuning.pageBytes(), learner.chosenUpTo()));
+    }
+
+    private void announce(StateDigest digest) {
+        for (MemberId member : configurations.activeMembers(learner.chosenUpTo() + 1)) {
+            if (!member.equals(self)) {
+                outbox.send(member, digest);
+            }
+        }
     }
 
     // time

@@ -16,6 +16,8 @@ import dev.paxoskv.node.paxos.session.SessionEffect;
 import dev.paxoskv.node.paxos.session.SessionInput;
 import dev.paxoskv.node.paxos.session.SessionNode;
 import dev.paxoskv.node.paxos.session.WallClock;
+import dev.paxoskv.node.paxos.standing.Digest;
+import dev.paxoskv.node.paxos.standing.Standing;
 import dev.paxoskv.node.simulation.clients.Operations;
 import dev.paxoskv.node.simulation.faults.Tamper;
 import dev.paxoskv.node.statemachine.command.Reply;
@@ -43,6 +45,7 @@ public final class NodeProcess {
     private final Recovered recovered;
     private final SessionNode<Reply> core;
     private final Applier applier;
+    private final Standing standing;
     private final Map<Long, Requester> requesters = new TreeMap<>();
     private final Map<Long, Consumer<ChangeOutcome>> administrators = new TreeMap<>();
     private final Deque<SessionInput<Reply>> inbox = new ArrayDeque<>();
@@ -85,6 +88,7 @@ public final class NodeProcess {
         wallClock = new WallClock(node::millis, () -> TimeUnit.MILLISECONDS.toNanos(world.millis()));
         applier = new Applier(world, node, this, state);
         MemberId self = node.id();
+        standing = new Standing(self, Standing.State.empty(), 1, 0);
         core = new SessionNode<>(
                 world.tuning(),
                 world.cast().genesis(),
@@ -204,6 +208,21 @@ public final class NodeProcess {
                 return;
             }
             execute(effect);
+        }
+        if (alive && input instanceof SessionInput.Protocol<Reply>(Input.Digest(long slot, long hash))) {
+            standing.comparison().applied(new Digest(slot, hash), false);
+            judge();
+        }
+    }
+
+    /** This network does not separate members with different data, so a member that a majority would reject is stopped. */
+    private void judge() {
+        List<MemberId> differing = standing.verdict().differing();
+        differing.forEach(other -> world.oracles().diverged(node, other));
+        if (!differing.isEmpty() && status().configuration().isMajority(differing)) {
+            standing.configured(List.of(status().configuration()));
+            Violation.require(standing.verdict().isOut(), "audit", () -> node.name() + " serves against a majority");
+            execute(new Effect.Halt("its data differs from that of a majority"));
         }
     }
 
@@ -334,7 +353,10 @@ public final class NodeProcess {
                 world.oracles().removed(node);
                 node.toldRemoved();
             }
-            case Effect.Diverged(MemberId other, long slot) -> world.oracles().diverged(node, other);
+            case Effect.PeerDigest(MemberId other, long slot, long hash) -> {
+                standing.comparison().heard(other, List.of(new Digest(slot, hash)));
+                judge();
+            }
             case Effect.Changed changed -> throw new Violation("session layer", "passes on " + changed);
             case Effect.ReadReady ready -> throw new Violation("session layer", "passes on " + ready);
             case Effect.ReadRejected rejected -> throw new Violation("session layer", "passes on " + rejected);

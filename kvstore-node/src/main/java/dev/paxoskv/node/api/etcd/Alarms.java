@@ -4,35 +4,40 @@ import dev.paxoskv.etcd.AlarmMember;
 import dev.paxoskv.etcd.AlarmRequest;
 import dev.paxoskv.etcd.AlarmType;
 import dev.paxoskv.node.paxos.model.MemberId;
-import dev.paxoskv.node.replica.space.SpaceStatus;
+import dev.paxoskv.node.replica.NodeStatus;
 import java.util.List;
+import java.util.stream.Stream;
 
-/** The members without space, as etcd's alarm {@code NOSPACE}. */
+/** etcd's alarms: {@code NOSPACE} for members without space, and {@code CORRUPT} for members with different data. */
 final class Alarms {
     private Alarms() {}
 
     /** Returns the requested alarms: of one member or, for 0, of all members; of one type or, for {@code NONE}, of all types. */
-    static List<AlarmMember> listed(SpaceStatus space, AlarmRequest request) {
-        if (request.getAlarm() != AlarmType.NONE && request.getAlarm() != AlarmType.NOSPACE) {
-            return List.of();
-        }
-        return space.fullMembers().stream()
-                .filter(member -> request.getMemberID() == 0 || request.getMemberID() == member.value())
-                .map(Alarms::alarm)
+    static List<AlarmMember> listed(NodeStatus status, AlarmRequest request) {
+        return all(status)
+                .filter(alarm -> request.getAlarm() == AlarmType.NONE || request.getAlarm() == alarm.getAlarm())
+                .filter(alarm -> request.getMemberID() == 0 || request.getMemberID() == alarm.getMemberID())
                 .toList();
     }
 
-    static AlarmMember alarm(MemberId member) {
+    private static Stream<AlarmMember> all(NodeStatus status) {
+        return Stream.concat(
+                status.space().fullMembers().stream().map(member -> alarm(member, AlarmType.NOSPACE)),
+                status.corruptMembers().stream().map(member -> alarm(member, AlarmType.CORRUPT)));
+    }
+
+    static AlarmMember alarm(MemberId member, AlarmType type) {
         return AlarmMember.newBuilder()
                 .setMemberID(member.value())
-                .setAlarm(AlarmType.NOSPACE)
+                .setAlarm(type)
                 .build();
     }
 
     /** Returns the alarms as etcd's status lists them among its errors. */
-    static List<String> texts(SpaceStatus space) {
-        return space.fullMembers().stream()
-                .map(member -> "memberID:" + Long.toUnsignedString(member.value()) + " alarm:NOSPACE")
+    static List<String> texts(NodeStatus status) {
+        return all(status)
+                .map(alarm -> "memberID:" + Long.toUnsignedString(alarm.getMemberID()) + " alarm:"
+                        + alarm.getAlarm().name())
                 .toList();
     }
 }

@@ -3,6 +3,7 @@ package dev.paxoskv.node.api.etcd;
 import dev.paxoskv.node.api.etcd.http.HttpPort;
 import dev.paxoskv.node.api.etcd.limits.ClientLimits;
 import dev.paxoskv.node.api.etcd.limits.ConnectionLimit;
+import dev.paxoskv.node.api.limits.GrpcDoor;
 import dev.paxoskv.node.network.Listener;
 import dev.paxoskv.node.network.PortProtocols;
 import dev.paxoskv.node.network.Sockets;
@@ -23,7 +24,7 @@ record ClientPort(Listener listener, Server server) {
 
     /** Returns a server with the protocols and the limits of a socket, but without threads and services. */
     static NettyServerBuilder builder(
-            Listener listener, HttpPort http, NodeTls tls, ClientLimits limits, GrpcShedding shedding) {
+            Listener listener, HttpPort http, NodeTls tls, ClientLimits limits, GrpcShedding shedding, GrpcDoor door) {
         PortProtocols plain = http.protocols(shedding::guard);
         PortProtocols protocols = switch (listener.security()) {
             case PLAIN -> plain;
@@ -34,7 +35,7 @@ record ClientPort(Listener listener, Server server) {
                 .serve(NettyServerBuilder.forAddress(listener.address()))
                 .channelFactory(() -> {
                     ServerChannel port = Sockets.newPort(listener);
-                    port.pipeline().addLast(new ConnectionLimit(http.limits().budgets()));
+                    port.pipeline().addLast(new ConnectionLimit(http.limits().budgets(), door));
                     return port;
                 })
                 .withChildOption(ChannelOption.SO_KEEPALIVE, listener.isUnix() ? null : true)

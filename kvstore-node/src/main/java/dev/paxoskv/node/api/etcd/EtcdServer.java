@@ -8,8 +8,10 @@ import dev.paxoskv.node.api.etcd.http.WebPageGuard;
 import dev.paxoskv.node.api.etcd.limits.CallLimits;
 import dev.paxoskv.node.api.etcd.limits.ClientLimits;
 import dev.paxoskv.node.api.etcd.limits.CountedCalls;
+import dev.paxoskv.node.api.etcd.limits.Dismissal;
 import dev.paxoskv.node.api.etcd.limits.LeaderRequirement;
 import dev.paxoskv.node.api.etcd.limits.MalformedMessages;
+import dev.paxoskv.node.api.limits.GrpcDoor;
 import dev.paxoskv.node.api.limits.MemoryLimits;
 import dev.paxoskv.node.api.limits.PortBudgets;
 import dev.paxoskv.node.api.limits.UnreadAnswers;
@@ -79,6 +81,8 @@ public final class EtcdServer {
     private final ClientLimits limits;
     private final AuditLog audit;
     private final KnownHosts hosts;
+    private final GrpcDoor door;
+    private final Dismissal dismissal;
     private @Nullable Running prepared;
     private @Nullable Running running;
     private boolean stopped;
@@ -118,6 +122,8 @@ public final class EtcdServer {
         this.tls = tls;
         this.audit = audit;
         this.hosts = hosts;
+        door = new GrpcDoor(services::isOut);
+        dismissal = new Dismissal(services::isOut);
     }
 
     /**
@@ -183,6 +189,17 @@ public final class EtcdServer {
     public synchronized Served served() {
         return Objects.requireNonNull(running == null ? prepared : running, "the client gRPC server is not running")
                 .served;
+    }
+
+    /** Must see the connections of each other port that serves gRPC. */
+    public GrpcDoor door() {
+        return door;
+    }
+
+    /** Sends the gRPC clients of all ports to other members, because this node is out. */
+    public void dismissClients() {
+        door.clear();
+        dismissal.endStreams();
     }
 
     /** Accepts no more connections, and tells all clients to use another node for their next calls. Active calls continue. */
@@ -263,7 +280,7 @@ public final class EtcdServer {
             health = new HealthService(its.services::status, loops, workers);
             List<ServerServiceDefinition> services = Stream.concat(
                             its.adapters(loops, workers, ports).stream(), Stream.of(health.bindService()))
-                    .map(service -> ServerInterceptors.intercept(service, leader, callLimits))
+                    .map(service -> ServerInterceptors.intercept(service, its.dismissal, leader, callLimits))
                     .toList();
             GrpcMetrics calls = its.etcdMetrics.calls();
             WebPageGuard guard = new WebPageGuard(its.hosts, its.audit);
@@ -292,7 +309,7 @@ public final class EtcdServer {
 
         private ClientPort port(Listener listener, HttpPort other, List<ServerServiceDefinition> grpc, EtcdServer its) {
             GrpcShedding shedding = new GrpcShedding(its.services.keyValues().shedding());
-            Server server = ClientPort.builder(listener, other, its.tls, its.limits, shedding)
+            Server server = ClientPort.builder(listener, other, its.tls, its.limits, shedding, its.door)
                     .bossEventLoopGroup(acceptor)
                     .workerEventLoopGroup(workers)
                     .maxInboundMessageSize(its.services.largestRequest().messageBytes())

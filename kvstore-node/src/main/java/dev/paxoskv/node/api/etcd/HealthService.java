@@ -48,7 +48,7 @@ final class HealthService extends HealthGrpc.HealthImplBase {
     }
 
     private ServingStatus status() {
-        return node.get().state() == NodeStatus.State.SERVING ? ServingStatus.SERVING : ServingStatus.NOT_SERVING;
+        return node.get().serves() ? ServingStatus.SERVING : ServingStatus.NOT_SERVING;
     }
 
     @Override

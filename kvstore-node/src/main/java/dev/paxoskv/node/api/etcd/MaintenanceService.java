@@ -6,6 +6,7 @@ import com.google.protobuf.UnsafeByteOperations;
 import dev.paxoskv.etcd.AlarmMember;
 import dev.paxoskv.etcd.AlarmRequest;
 import dev.paxoskv.etcd.AlarmResponse;
+import dev.paxoskv.etcd.AlarmType;
 import dev.paxoskv.etcd.DefragmentRequest;
 import dev.paxoskv.etcd.DefragmentResponse;
 import dev.paxoskv.etcd.DowngradeInfo;
@@ -116,8 +117,8 @@ final class MaintenanceService extends MaintenanceGrpc.MaintenanceImplBase {
     }
 
     /**
-     * Lists the members without space. Clients cannot raise alarms, and can disarm only this node's alarm of the data quota.
-     * The others are measurements, which end when there is space.
+     * Lists the {@link Alarms}. Clients cannot raise alarms, and can disarm only this node's alarm of the data quota.
+     * The others are measurements, which end with their cause.
      */
     @Override
     public void alarm(AlarmRequest request, StreamObserver<AlarmResponse> observer) {
@@ -127,7 +128,7 @@ final class MaintenanceService extends MaintenanceGrpc.MaintenanceImplBase {
             if (request.getAction() == AlarmRequest.AlarmAction.ACTIVATE) {
                 throw invalid("clients cannot activate alarms");
             }
-            AlarmMember own = Alarms.alarm(status.member());
+            AlarmMember own = Alarms.alarm(status.member(), AlarmType.NOSPACE);
             boolean disarmed = request.getAction() == AlarmRequest.AlarmAction.DEACTIVATE
                     && request.getMemberID() == own.getMemberID()
                     && request.getAlarm() == own.getAlarm()
@@ -135,7 +136,7 @@ final class MaintenanceService extends MaintenanceGrpc.MaintenanceImplBase {
             List<AlarmMember> ended = disarmed ? List.of(own) : List.of();
             return AlarmResponse.newBuilder()
                     .setHeader(headers.at(status.revision()))
-                    .addAllAlarms(lists ? Alarms.listed(status.space(), request) : ended)
+                    .addAllAlarms(lists ? Alarms.listed(status, request) : ended)
                     .build();
         });
     }
@@ -225,7 +226,7 @@ final class MaintenanceService extends MaintenanceGrpc.MaintenanceImplBase {
         if (!status.isReady()) {
             response.addErrors(status.detail().isEmpty() ? "etcdserver: no leader" : status.detail());
         }
-        return response.addAllErrors(Alarms.texts(status.space())).build();
+        return response.addAllErrors(Alarms.texts(status)).build();
     }
 
     /**

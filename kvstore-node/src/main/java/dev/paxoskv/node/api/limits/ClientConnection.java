@@ -60,6 +60,10 @@ public final class ClientConnection {
         return scope;
     }
 
+    boolean hasLoop() {
+        return channel.isRegistered();
+    }
+
     public EventLoop loop() {
         return channel.eventLoop();
     }

@@ -35,7 +35,7 @@ public record EtcdProbe(boolean good, boolean json, String body) {
      * @param excluded the names of the alarms and checks to ignore
      */
     public static Optional<EtcdProbe> of(String path, boolean local, Collection<String> excluded, NodeStatus status) {
-        boolean serving = status.state() == State.SERVING;
+        boolean serving = status.serves();
         return switch (path) {
             case "/version" -> Optional.of(json(true, new Versions(API_VERSION, API_VERSION, API_VERSION)));
             case "/health" ->
@@ -45,7 +45,7 @@ public record EtcdProbe(boolean good, boolean json, String body) {
                 Optional.of(text(excluded.contains("linearizable_read") ? serving : status.isReady(), status));
             case "/readyz/linearizable_read" -> Optional.of(text(status.isReady(), status));
             case "/readyz/serializable_read" -> Optional.of(text(serving, status));
-            case "/readyz/data_corruption" -> Optional.of(text(status.state() != State.REPAIRING, status));
+            case "/readyz/data_corruption" -> Optional.of(text(!status.isCorrupt(), status));
             case "/readyz/non_learner" ->
                 Optional.of(
                         isLearner(status)

@@ -35,6 +35,7 @@ final class Translation {
         }
         ClusterFlags.translate(flags, settings, warnings);
         SecurityFlags.translate(flags, settings);
+        settings.setDefault("cluster.exit-when-excluded", true);
         timing(flags, settings);
         compaction(flags, settings);
         if (flags.number("quota-backend-bytes") > 0) {

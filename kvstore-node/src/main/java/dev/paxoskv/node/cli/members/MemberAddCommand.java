@@ -85,7 +85,7 @@ public final class MemberAddCommand extends ClientCommand {
             throw new CommandFailure(
                     ExitCode.CONFLICT,
                     "the node at " + address + " belongs to another cluster, " + node.cluster() + ", not to " + own
-                            + "; start it with an empty data directory to add it to this one");
+                            + "; move its data aside, and start it with an empty data directory to add it to this one");
         }
     }
 

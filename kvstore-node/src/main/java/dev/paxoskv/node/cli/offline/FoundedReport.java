@@ -54,7 +54,7 @@ final class FoundedReport {
                         + founded.origin().revision() + ", one member: " + founded.member() + "\n"
                         + "with the data of " + text(founded.origin())
                         + "Start a node on it. Then add other nodes with empty data directories: 'paxoskv member"
-                        + " add'.";
+                        + " add'. Do not repeat this command for them: each run creates a cluster of its own.";
             case AlreadyCreated before ->
                 (before.interrupted()
                                 ? "An earlier run was interrupted near its end; it is complete now: "

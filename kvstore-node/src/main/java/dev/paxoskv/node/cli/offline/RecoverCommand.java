@@ -8,9 +8,11 @@ import dev.paxoskv.node.cli.common.CommandFailure;
 import dev.paxoskv.node.cli.common.Console;
 import dev.paxoskv.node.cli.common.ExitCode;
 import dev.paxoskv.node.paxos.model.ClusterId;
+import dev.paxoskv.node.paxos.model.MemberId;
 import dev.paxoskv.node.recovery.AlreadyCreated;
 import dev.paxoskv.node.recovery.QuorumLoss;
 import dev.paxoskv.node.recovery.Recovery;
+import dev.paxoskv.node.recovery.SavedStanding;
 import dev.paxoskv.node.recovery.Survivor;
 import dev.paxoskv.node.storage.StorageEngine;
 import dev.paxoskv.node.storage.StorageException;
@@ -94,20 +96,33 @@ public final class RecoverCommand implements Callable<Integer> {
             }
             Optional<AlreadyCreated> before = QuorumLoss.before(directory, storage, wanted);
             if (before.isPresent()) {
+                if (before.get().interrupted() && acknowledged != null) {
+                    replace(before.get().member(), lostCluster(acknowledged));
+                }
                 FoundedReport.print(console, founding.output(), before.get());
                 return ExitCode.OK;
             }
             try (QuorumLoss loss = QuorumLoss.in(directory, storage)) {
                 requireAcknowledgement(loss.survivor());
-                tell(loss.createCluster(
-                        loss.survivor().genesis().cluster(),
-                        founding.founder(loss.survivor().founder()),
-                        founding.cluster(),
-                        founding.bump(console)));
+                ClusterId lost = loss.survivor().genesis().cluster();
+                Recovery recovery = loss.createCluster(
+                        lost, founding.founder(loss.survivor().founder()), founding.cluster(), founding.bump(console));
+                replace(recovery.founded().member(), lost);
+                tell(recovery);
                 return ExitCode.OK;
             }
         } catch (StorageException rejected) {
             throw new CommandFailure(ExitCode.ERROR, String.valueOf(rejected.getMessage()));
+        }
+    }
+
+    private void replace(MemberId founder, ClusterId lost) {
+        try {
+            SavedStanding.replaces(directory, founder, lost);
+        } catch (IOException failure) {
+            console.err()
+                    .println("paxoskv: warning: old members that return will not notice this recovery: "
+                            + Causes.of(failure));
         }
     }
 
@@ -177,6 +192,7 @@ public final class RecoverCommand implements Callable<Integer> {
         ObjectNode json = FoundedReport.json(recovery.founded());
         recovery.kept().ifPresent(kept -> json.put("kept", kept.toString()));
         String text = describe(recovery.survivor()) + "\n" + FoundedReport.text(recovery.founded())
+                + "\nKeep the old members off, and take their addresses from all clients: together they could still serve the old data."
                 + recovery.kept()
                         .map(kept -> "\nThe old data is kept in " + kept)
                         .orElse("");

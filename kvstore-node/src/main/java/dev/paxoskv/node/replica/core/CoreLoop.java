@@ -92,8 +92,8 @@ public final class CoreLoop implements Worker.Task {
         /** This member was removed from its cluster. */
         void removed(Effect.Removed removed);
 
-        /** Another member's state differs from this one's. */
-        void diverged(Effect.Diverged diverged);
+        /** Another member has announced its digest. */
+        void peerDigest(Effect.PeerDigest digest);
 
         /** A client's request was rejected and had no effect. */
         void rejected(SessionEffect.Failure failure);
@@ -373,7 +373,7 @@ public final class CoreLoop implements Worker.Task {
                 outlets.removed(removed);
                 outlets.statusDue(node);
             }
-            case Effect.Diverged diverged -> outlets.diverged(diverged);
+            case Effect.PeerDigest digest -> outlets.peerDigest(digest);
             case Effect.Halt(String reason) -> throw new NodeHaltedException(reason);
             case Effect.Changed changed -> throw unexpected(effect);
             case Effect.ReadReady ready -> throw unexpected(effect);

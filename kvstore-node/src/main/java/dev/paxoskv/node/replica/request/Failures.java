@@ -1,6 +1,5 @@
 package dev.paxoskv.node.replica.request;
 
-import dev.paxoskv.node.paxos.model.MemberId;
 import dev.paxoskv.node.paxos.session.SessionEffect.Failure;
 import dev.paxoskv.node.replica.request.RequestException.Kind;
 
@@ -51,10 +50,8 @@ public final class Failures {
                 Kind.NOT_SERVING, "nothing was done, because " + state + ". Retry, or use another node");
     }
 
-    /** The status of a removed node. */
-    public static String removed(MemberId member, long epoch) {
-        return "this node, member " + member + ", was removed from its cluster by configuration " + epoch
-                + " or earlier; its data is kept. To use this machine again, start the"
-                + " node with an empty data directory and add it as a new member";
+    /** The answer of a node that is out. */
+    public static RequestException excluded(String reason) {
+        return new RequestException(Kind.NOT_SERVING, reason + "; nothing was done");
     }
 }

@@ -142,7 +142,7 @@ public final class Membership {
                     Kind.NODE_MISMATCH,
                     "the node at " + candidate.peerAddress() + " belongs to another cluster, "
                             + found.cluster().orElseThrow()
-                            + "; start it with an empty data directory to add it to this one");
+                            + "; move its data aside, and start it with an empty data directory to add it to this one");
         }
     }
 

@@ -1,77 +1,127 @@
 package dev.paxoskv.node.transport.formation;
 
+import dev.paxoskv.node.paxos.formation.FormationPlan;
 import dev.paxoskv.node.paxos.formation.Introduction;
 import dev.paxoskv.node.paxos.formation.Introduction.Membership;
-import dev.paxoskv.node.paxos.model.ClusterId;
-import dev.paxoskv.node.transport.PeerTransport;
+import dev.paxoskv.node.paxos.model.Configuration;
+import dev.paxoskv.node.paxos.model.MemberId;
+import dev.paxoskv.node.paxos.standing.OtherClusters;
+import dev.paxoskv.node.transport.PeerEndpoint;
+import dev.paxoskv.node.transport.SharedStanding;
 import java.time.Duration;
-import java.util.Collection;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * Looks for the cluster of a member that has no leader. All other members may have been replaced, or have new addresses, or
- * this member may have been removed. Asks all known addresses, and passes newer configurations to the transport.
- * Thread-safe.
+ * Asks other nodes for their clusters. A member without a leader may have been removed, or all other members may have been
+ * replaced or have new addresses. A lone member may run beside the cluster that its clients mean. Thread-safe.
  */
-public final class ClusterDiscovery {
+public final class ClusterDiscovery implements PeerEndpoint.Inquiry {
+    private static final Duration TIMEOUT = Duration.ofSeconds(3);
+
+    /** The limit for open questions that strangers have caused. */
+    private static final int MAX_INQUIRIES = 4;
+
     private final PeerIdentify identify;
+    private final FormationPlan plan;
     private final Supplier<Introduction> self;
-    private final Supplier<Collection<String>> addresses;
-    private final PeerTransport transport;
+    private final SharedStanding standing;
+    private final Set<String> inquiries = ConcurrentHashMap.newKeySet();
     private final CountDownLatch stopped = new CountDownLatch(1);
 
     /**
      * Creates an inactive discovery.
      *
      * @param identify asks nodes for their identity
+     * @param plan has the configured addresses
      * @param self this node, a member of a cluster
-     * @param addresses the addresses to ask
-     * @param transport receives newer configurations of the cluster
+     * @param standing takes the evidence of other clusters
      */
     public ClusterDiscovery(
-            PeerIdentify identify,
-            Supplier<Introduction> self,
-            Supplier<Collection<String>> addresses,
-            PeerTransport transport) {
+            PeerIdentify identify, FormationPlan plan, Supplier<Introduction> self, SharedStanding standing) {
         this.identify = identify;
+        this.plan = plan;
         this.self = self;
-        this.addresses = addresses;
-        this.transport = transport;
+        this.standing = standing;
+    }
+
+    /** A lone member needs no other node to serve, so it first waits for the answers of those in its settings. */
+    public void askBeforeServing() {
+        if (OtherClusters.isLone(plan, own())) {
+            askAll(_ -> {}).join();
+        }
     }
 
     /**
-     * Asks in rounds while the node has no leader. Returns after {@link #stop} was called.
+     * Asks in rounds while the node is alone or has no leader. Returns after {@link #stop} was called.
      *
      * @param lost whether the node has no leader
      * @param interval the length of a round
+     * @param hints receives configurations of this node's cluster
      */
-    public void run(BooleanSupplier lost, Duration interval) throws InterruptedException {
+    public void run(BooleanSupplier lost, Duration interval, Consumer<Configuration> hints)
+            throws InterruptedException {
         while (!stopped.await(interval.toNanos(), TimeUnit.NANOSECONDS)) {
-            if (lost.getAsBoolean()) {
-                ask(interval);
+            if (lost.getAsBoolean() || OtherClusters.isLone(plan, own())) {
+                var _ = askAll(hints);
             }
         }
     }
 
-    private void ask(Duration timeout) {
-        Introduction me = self.get().asStranger();
-        Membership mine = me.membership();
-        if (mine != null) {
-            for (String address : addresses.get()) {
-                var _ = identify.ask(address, me, timeout)
-                        .thenAccept(answer -> heard(answer, mine.genesis().cluster()));
-            }
+    /** A configuration says who may vote, so it is believed only from an address in the settings or in the log. */
+    private CompletableFuture<Void> askAll(Consumer<Configuration> hints) {
+        MemberId member = self.get().member();
+        Set<String> trusted = new LinkedHashSet<>(plan.contacts());
+        own().latest().members().stream()
+                .filter(each -> !each.id().equals(member))
+                .forEach(each -> trusted.add(each.peerAddress()));
+        Set<String> all = new LinkedHashSet<>(trusted);
+        all.addAll(standing.get(now -> now.others().addresses()));
+        List<CompletableFuture<Void>> answers = new ArrayList<>();
+        for (String address : all) {
+            answers.add(question(address, (_, answer) -> {
+                Membership theirs = answer.membership();
+                if (trusted.contains(address)
+                        && theirs != null
+                        && theirs.genesis().cluster().equals(own().genesis().cluster())) {
+                    hints.accept(theirs.latest());
+                }
+            }));
+        }
+        return CompletableFuture.allOf(answers.toArray(CompletableFuture[]::new));
+    }
+
+    @Override
+    public void ask(String address, BiConsumer<Introduction, Introduction> answered) {
+        if (inquiries.size() < MAX_INQUIRIES && inquiries.add(address)) {
+            var _ = question(address, answered).whenComplete((_, _) -> inquiries.remove(address));
         }
     }
 
-    private void heard(Introduction answer, ClusterId cluster) {
-        Membership theirs = answer.membership();
-        if (theirs != null && theirs.genesis().cluster().equals(cluster)) {
-            transport.hint(theirs.latest());
-        }
+    /** Completes within the timeout, also without an answer. */
+    private CompletableFuture<Void> question(String address, BiConsumer<Introduction, Introduction> answered) {
+        return identify.ask(address, self.get().asStranger(), TIMEOUT)
+                .thenAccept(answer -> {
+                    Introduction me = self.get();
+                    standing.report(now -> now.answered(plan, me, address, answer));
+                    answered.accept(me, answer);
+                })
+                .exceptionally(_ -> null);
+    }
+
+    private Membership own() {
+        return Objects.requireNonNull(self.get().membership());
     }
 
     /** Ends {@link #run}. */

@@ -43,6 +43,7 @@ public final class FormationRunner {
     private volatile boolean stopped;
     private volatile @Nullable RuntimeException failure;
     private String lastText = "";
+    private volatile Consumer<FormationStatus> listener = _ -> {};
 
     /** Whether a question has timed out since the last round began. */
     private final AtomicBoolean timedOut = new AtomicBoolean();
@@ -74,6 +75,12 @@ public final class FormationRunner {
         synchronized (formation) {
             return formation.status();
         }
+    }
+
+    /** Passes the state to a listener, now and after each change until the node has a cluster. Call it before {@link #run}. */
+    public void follow(Consumer<FormationStatus> changes) {
+        listener = changes;
+        changes.accept(status());
     }
 
     /** Responds to a peer: {@code PeerEndpoint.serveIdentity}. Does not block. */
@@ -274,6 +281,7 @@ public final class FormationRunner {
         FormationStatus status = status();
         if (!status.text().equals(lastText) && status.phase() != Phase.FORMED) {
             lastText = status.text();
+            listener.accept(status);
             switch (status.phase()) {
                 case WAITING, JOINING -> LOG.info(status.text());
                 case MISMATCH, TAKEN, REJECTED, REMOVED -> LOG.warn(status.text());

@@ -9,6 +9,10 @@ import dev.paxoskv.node.api.LocalKeyValueService;
 import dev.paxoskv.node.cli.CommandLineRun;
 import dev.paxoskv.node.cli.FakeNode;
 import dev.paxoskv.node.cli.common.ExitCode;
+import dev.paxoskv.node.codec.StandingCodec;
+import dev.paxoskv.node.paxos.formation.JournalMark;
+import dev.paxoskv.node.paxos.model.MemberId;
+import dev.paxoskv.node.paxos.standing.Standing;
 import dev.paxoskv.node.replica.SnapshotHandle;
 import dev.paxoskv.node.snapshot.SnapshotStream;
 import dev.paxoskv.node.snapshot.etcd.EtcdSnapshots;
@@ -16,6 +20,7 @@ import dev.paxoskv.node.statemachine.ReadView;
 import dev.paxoskv.node.statemachine.StateMachine;
 import dev.paxoskv.node.statemachine.command.Limits;
 import dev.paxoskv.node.statemachine.command.Operation.Put;
+import dev.paxoskv.node.storage.HistoryFile;
 import dev.paxoskv.node.storage.NodeStorage;
 import dev.paxoskv.node.storage.StorageEngines;
 import dev.paxoskv.node.storage.StorageOptions;
@@ -312,6 +317,32 @@ class SnapshotCommandsTest {
                 .isGreaterThan(founded.path("revision").asLong());
         assertThat(Path.of(recovered.path("kept").asText())).isDirectory();
         assertThat(recover(data, cluster).errors()).contains("Nothing was changed");
+        assertThat(StandingCodec.decode(member(recovered), new HistoryFile(data).read())
+                        .others()
+                        .replaced())
+                .hasToString(cluster);
+    }
+
+    private static MemberId member(JsonNode founded) {
+        return new MemberId(Long.parseUnsignedLong(founded.path("member_id").asText(), 16));
+    }
+
+    @Test
+    void readmitEndsAnExclusionOnlyIfForced() throws IOException {
+        Path data = directory.resolve("data");
+        MemberId member = member(json(restore(Files.write(directory.resolve("backup"), snapshot), data, "-o", "json")));
+        Standing standing = new Standing(member, Standing.State.empty(), 1, 0);
+        standing.journal().heard(new JournalMark(member, 1, 0), 0);
+        new HistoryFile(data).write(StandingCodec.encode(member, standing.state()));
+        List<String> readmit = List.of("readmit", "--data-dir", data.toString());
+
+        assertThat(run(readmit).errors()).contains("was rolled back", "--force");
+        assertThat(run(readmit).exitCode()).isEqualTo(ExitCode.ERROR);
+        assertThat(run(readmit, "--force").exitCode()).isEqualTo(ExitCode.OK);
+        assertThat(run(readmit).exitCode()).isEqualTo(ExitCode.OK);
+        assertThat(run(List.of("readmit", "--force", "--data-dir", directory.toString()))
+                        .exitCode())
+                .isEqualTo(ExitCode.ERROR);
     }
 
     @Test

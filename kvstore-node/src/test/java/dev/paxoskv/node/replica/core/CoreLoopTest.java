@@ -264,7 +264,7 @@ class CoreLoopTest {
         public void removed(Effect.Removed removed) {}
 
         @Override
-        public void diverged(Effect.Diverged diverged) {}
+        public void peerDigest(Effect.PeerDigest digest) {}
 
         @Override
         public void rejected(SessionEffect.Failure failure) {}

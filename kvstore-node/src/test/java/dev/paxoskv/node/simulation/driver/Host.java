@@ -7,6 +7,8 @@ import dev.paxoskv.node.paxos.model.ClusterId;
 import dev.paxoskv.node.paxos.model.Configuration;
 import dev.paxoskv.node.paxos.model.Genesis;
 import dev.paxoskv.node.paxos.model.MemberId;
+import dev.paxoskv.node.paxos.standing.Digest;
+import dev.paxoskv.node.paxos.standing.Standing;
 import dev.paxoskv.node.replica.Replica;
 import dev.paxoskv.node.replica.ReplicaDependencies;
 import dev.paxoskv.node.replica.ReplicaListener;
@@ -30,6 +32,7 @@ import java.util.List;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -57,6 +60,8 @@ final class Host {
     private boolean holdsLoads;
     private boolean loading;
     private long appliedSlot;
+    private Standing standing;
+    private boolean rolledBack;
 
     Host(Cluster cluster, SeededRandom dice, int index, FormedVolumes.Formed formed) {
         this.cluster = cluster;
@@ -64,6 +69,7 @@ final class Host {
         this.dice = dice;
         this.index = index;
         this.id = formed.member();
+        this.standing = new Standing(id, Standing.State.empty(), 1, 0);
         this.admitted = index < Cluster.NODES;
         this.disk = new DiskFaults(scheduler, dice.split(), cluster.plan().diskNanos());
         this.volume = formed.volume().copy(disk);
@@ -94,6 +100,7 @@ final class Host {
     /** Sets the volume of the next process. */
     void replaceVolume(SimulatedVolume other) {
         volume = other;
+        rolledBack = true;
         volume.leaveFree(VOLUME_BYTES);
     }
 
@@ -143,6 +150,7 @@ final class Host {
             Genesis genesis = storage.genesis().orElseThrow();
             SpaceQuota guard =
                     new SpaceQuota(storage.space(), () -> 0, cluster.plan().space(), scheduler::nanoTime);
+            standing = new Standing(id, standing.state(), 1, 0);
             Replica next = new Replica(
                     cluster.plan().replica(),
                     storage,
@@ -398,8 +406,18 @@ final class Host {
         }
 
         @Override
-        public void diverged(MemberId member, long slot) {
-            cluster.violated("state hashes", "n" + index + " differs from " + member + " after slot " + slot);
+        public void evidence(Consumer<Standing> evidence) {
+            evidence.accept(standing);
+            List<Digest> offered = standing.comparison().offer(id);
+            // the worst case for false alarms: each digest reaches all members at once, also after a start or a
+            // snapshot
+            for (Host other : cluster.hosts()) {
+                other.standing.comparison().heard(id, offered);
+                if (!other.standing.verdict().differing().isEmpty()
+                        && cluster.hosts().stream().noneMatch(host -> host.rolledBack)) {
+                    cluster.violated("state hashes", "n" + other.index + ": " + other.standing.verdict());
+                }
+            }
         }
 
         @Override

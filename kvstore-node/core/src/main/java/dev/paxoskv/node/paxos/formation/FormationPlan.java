@@ -1,6 +1,7 @@
 package dev.paxoskv.node.paxos.formation;
 
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * The settings for forming or joining a cluster. Once the node has a cluster, only the addresses are used, to find
@@ -54,6 +55,13 @@ public record FormationPlan(Mode mode, String name, int label, PeerList list, Li
     /** Returns the node's own line of the list. */
     public ListedPeer own() {
         return list.line(label).orElseThrow();
+    }
+
+    /** The peer addresses of the other listed nodes, and the seeds. */
+    public List<String> contacts() {
+        return Stream.concat(list.peers().stream().map(ListedPeer::peer), seeds.stream())
+                .filter(address -> !address.equals(own().peer()))
+                .toList();
     }
 
     boolean isCoordinator() {

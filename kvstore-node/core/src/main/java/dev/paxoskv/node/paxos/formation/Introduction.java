@@ -1,6 +1,7 @@
 package dev.paxoskv.node.paxos.formation;
 
 import dev.paxoskv.node.paxos.model.Change;
+import dev.paxoskv.node.paxos.model.ClusterId;
 import dev.paxoskv.node.paxos.model.Configuration;
 import dev.paxoskv.node.paxos.model.Genesis;
 import dev.paxoskv.node.paxos.model.Member;
@@ -17,6 +18,8 @@ import org.jspecify.annotations.Nullable;
  * @param list its configured list
  * @param membership its cluster, if it has one
  * @param pledgedTo the coordinator that it waits for; none if it is the coordinator or has stored a genesis
+ * @param serves whether it is ready for clients; false if its version does not say so
+ * @param replaced the cluster from which its own was recovered, if it knows one
  */
 public record Introduction(
         MemberId member,
@@ -24,7 +27,24 @@ public record Introduction(
         int label,
         PeerList list,
         @Nullable Membership membership,
-        MemberId pledgedTo) {
+        MemberId pledgedTo,
+        boolean serves,
+        @Nullable ClusterId replaced) {
+    /** Creates an introduction with what the formation knows. */
+    public Introduction(
+            MemberId member,
+            String name,
+            int label,
+            PeerList list,
+            @Nullable Membership membership,
+            MemberId pledgedTo) {
+        this(member, name, label, list, membership, pledgedTo, false, null);
+    }
+
+    /** Returns this introduction with what only a running member knows. */
+    public Introduction running(boolean isReady, @Nullable ClusterId lost) {
+        return new Introduction(member, name, label, list, membership, pledgedTo, isReady, lost);
+    }
 
     /**
      * A cluster as one of its members knows it.

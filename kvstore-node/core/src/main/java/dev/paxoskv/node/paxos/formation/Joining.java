@@ -105,7 +105,7 @@ final class Joining {
 
     private String removed(ClusterId cluster) {
         return "member " + self + " was removed from cluster " + cluster
-                + ". To use this machine again, start it"
+                + ". To use this machine again, move the directory aside, start the node"
                 + " with an empty data directory and add the new member";
     }
 
@@ -148,6 +148,6 @@ final class Joining {
         return "cluster " + cluster + " counts the votes of member " + member
                 + ", but this data directory has lost the"
                 + " promises of that member. Remove the member (paxoskv member remove " + member
-                + "), start this node with an empty data directory, and add it as a new member";
+                + "), move the directory aside, start this node with an empty data directory, and add it as a new member";
     }
 }

@@ -101,9 +101,14 @@ public final class JournalHistory {
     public void heard(JournalMark mark, long journalEnd) {
         if (!mark.member().equals(self)) {
             remember(mark);
-        } else if (mark.position() > journalEnd || hasOtherWriter(mark)) {
+        } else if (lacks(mark, journalEnd)) {
             rolledBack = true;
         }
+    }
+
+    /** Whether a mark of this member would show a rollback, if it were believed. */
+    public boolean lacks(JournalMark mark, long journalEnd) {
+        return mark.member().equals(self) && (mark.position() > journalEnd || hasOtherWriter(mark));
     }
 
     /** Whether this member has lost durable data, so that it must never take part again. */

@@ -59,6 +59,12 @@ public final class MemberLocations {
         return answer.process() == claim.process() || (!answer.connected() && wasStartedAt(claim, listed));
     }
 
+    /** Whether another process than this one is connected as the member. */
+    public boolean isOccupied(MemberId member, long process) {
+        Answer answer = answers.get(member);
+        return answer != null && answer.connected() && answer.process() != process;
+    }
+
     private static boolean wasStartedAt(Claim claim, String listed) {
         boolean same = ListedPeer.same(claim.address(), listed);
         return switch (claim.origin()) {

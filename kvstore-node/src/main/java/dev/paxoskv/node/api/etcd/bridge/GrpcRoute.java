@@ -2,6 +2,7 @@ package dev.paxoskv.node.api.etcd.bridge;
 
 import dev.paxoskv.node.api.etcd.EtcdServer;
 import dev.paxoskv.node.api.etcd.bridge.BridgedCall.Received;
+import dev.paxoskv.node.api.limits.GrpcDoor;
 import dev.paxoskv.node.network.GrpcRequests;
 import io.grpc.Context;
 import io.grpc.MethodDescriptor;
@@ -9,6 +10,7 @@ import io.grpc.MethodDescriptor.Marshaller;
 import io.grpc.ServerMethodDefinition;
 import io.grpc.ServerServiceDefinition;
 import io.grpc.Status;
+import io.netty.channel.socket.SocketChannel;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
@@ -30,12 +32,20 @@ final class GrpcRoute {
 
     private final EtcdServer.Served served;
     private final boolean isEnabled;
+    private final GrpcDoor door;
 
     GrpcRoute(
             EtcdServer server,
             @ConfigProperty(name = "grpc-on-http-port.enabled", defaultValue = "true") boolean isEnabled) {
         this.isEnabled = isEnabled;
         served = server.served();
+        door = server.door();
+    }
+
+    void accepted(@Observes SocketChannel connection) {
+        if (isEnabled && connection.isOpen()) {
+            door.accepted(connection);
+        }
     }
 
     void register(@Observes Router router) {

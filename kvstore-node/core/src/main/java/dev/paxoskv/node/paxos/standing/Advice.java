@@ -1,0 +1,83 @@
+package dev.paxoskv.node.paxos.standing;
+
+import dev.paxoskv.node.paxos.model.ClusterId;
+import dev.paxoskv.node.paxos.model.Member;
+import dev.paxoskv.node.paxos.model.MemberId;
+import java.util.Collection;
+
+/** Tells administrators why a node is out, and what to do. Any directory may have the only copy of a write, so none is deleted. */
+public final class Advice {
+    private static final String REJOIN = "move its data directory aside, start it with an empty one (with --join, or"
+            + " --initial-cluster-state=existing), and add it with 'paxoskv member add'";
+    private static final String WITHOUT_QUORUM = " If the other members have no quorum, stop all members, and run"
+            + " 'paxoskv recover' on the one whose data you want to keep";
+    private static final String READMIT =
+            " To keep this node's cluster instead, stop the nodes of the other one for good,"
+                    + " stop this node, and run 'paxoskv readmit' on its directory";
+
+    private Advice() {}
+
+    /** Says why a member stays out, in the same words on both sides. */
+    public static String rolledBack(MemberId member) {
+        return "the data directory of member " + member
+                + " was rolled back: it lacks data that the member had on disk, so it must not vote. Start the node with"
+                + " its newest directory. If that is lost, " + replace(member);
+    }
+
+    /** Explains a removal, on either side. */
+    public static String removed(MemberId member) {
+        return "member " + member
+                + " was removed from the cluster; its data is kept. To use its machine again, stop the" + " node, "
+                + REJOIN;
+    }
+
+    /** Explains a difference without taking a side. */
+    public static String difference(MemberId member, Collection<MemberId> others) {
+        return "the data of member " + member + " differs from that of " + names(others)
+                + ". Keep the data directories, because each may have the only copy of a write";
+    }
+
+    static String diverged(MemberId member, Collection<MemberId> others, long slot) {
+        return difference(member, others) + ". No majority has confirmed this node's data at log index " + slot
+                + ". Start all members. If this node stays out, " + replace(member);
+    }
+
+    static String founded(String address, ClusterId cluster, Member lost) {
+        return "this node has founded a second cluster on an empty data directory, and rejects requests: the node at "
+                + address + " lists " + lost.name() + " as member " + lost.id() + " of cluster " + cluster
+                + ". Start this node with the directory of that member. If that is lost, run 'paxoskv member remove "
+                + lost.id() + "' there, stop this node, " + REJOIN + "." + READMIT;
+    }
+
+    static String restored(String address, ClusterId cluster, boolean isSibling) {
+        String found = "this node was restored as a second cluster, and rejects requests: the node at " + address
+                + " belongs to cluster " + cluster;
+        return isSibling
+                ? found
+                        + ", which was restored too. Each restore creates a cluster of its own, so keep only one node: the"
+                        + " one that serves, or else any. Stop each other node, " + REJOIN + "." + READMIT
+                : found + ", which serves and expects this node. To join it, run 'paxoskv member remove' there if it"
+                        + " lists this node, stop this node, " + REJOIN + "." + READMIT;
+    }
+
+    static String replaced(String address, ClusterId cluster) {
+        return "this node belongs to a second cluster, and rejects requests: 'paxoskv recover' has replaced its cluster"
+                + " with cluster " + cluster + " at " + address + ". To join that one, stop this node, " + REJOIN + "."
+                + READMIT;
+    }
+
+    static String leftOver(String address, ClusterId cluster) {
+        return "this node belongs to a second cluster, and rejects requests: it reaches no quorum, and the restored cluster "
+                + cluster + " serves at " + address + ". To join that one, stop this node, " + REJOIN
+                + ". To keep this node's cluster instead, start a majority of its members";
+    }
+
+    private static String replace(MemberId member) {
+        return "run 'paxoskv member remove " + member + "', stop the node, " + REJOIN + "." + WITHOUT_QUORUM;
+    }
+
+    private static String names(Collection<MemberId> members) {
+        return String.join(
+                " and ", members.stream().map(member -> "member " + member).toList());
+    }
+}

@@ -1,0 +1,250 @@
+package dev.paxoskv.node.paxos.standing;
+
+import dev.paxoskv.node.paxos.formation.FormationPlan;
+import dev.paxoskv.node.paxos.formation.FormationStatus;
+import dev.paxoskv.node.paxos.formation.Introduction;
+import dev.paxoskv.node.paxos.formation.Introduction.Membership;
+import dev.paxoskv.node.paxos.formation.JournalHistory;
+import dev.paxoskv.node.paxos.formation.JournalMark;
+import dev.paxoskv.node.paxos.formation.ListedPeer;
+import dev.paxoskv.node.paxos.model.ClusterId;
+import dev.paxoskv.node.paxos.model.Configuration;
+import dev.paxoskv.node.paxos.model.Member;
+import dev.paxoskv.node.paxos.model.MemberId;
+import dev.paxoskv.node.paxos.standing.Exclusion.Cause;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decides whether a node may serve (protocol, "Who may serve"). Guards only report evidence to it, and ports only obey its
+ * {@link #verdict}. Not thread-safe.
+ */
+public final class Standing {
+    private final MemberId self;
+    private final JournalHistory journal;
+    private final Comparison comparison;
+    private final OtherClusters others;
+    private final Set<MemberId> accepting = new TreeSet<>();
+
+    /** The last settled configuration and the newest one. */
+    private List<Configuration> configurations = List.of();
+
+    private boolean leaving;
+    private boolean retired;
+    private String displacement;
+
+    /**
+     * The evidence that outlives a process.
+     *
+     * @param retired whether the removal of this member is settled
+     * @param displacement why a member has rejected the address of this node; empty if none has
+     */
+    public record State(
+            JournalHistory.State journal,
+            Comparison.State comparison,
+            OtherClusters.State others,
+            boolean retired,
+            String displacement) {
+        /** The state of a directory that has saved none. */
+        public static State empty() {
+            return replacing(null);
+        }
+
+        /** The state of a directory whose cluster was just recovered from another one. */
+        public static State replacing(@Nullable ClusterId lost) {
+            return new State(
+                    JournalHistory.State.empty(),
+                    new Comparison.State(List.of(), 0, new TreeMap<>()),
+                    new OtherClusters.State(List.of(), List.of(), lost),
+                    false,
+                    "");
+        }
+
+        /**
+         * The state after an administrator has overruled the evidence. The known other clusters never count again. Members
+         * that still have evidence bring it back.
+         */
+        public State readmitted() {
+            return new State(
+                    new JournalHistory.State(journal.writers(), journal.marks(), false),
+                    new Comparison.State(comparison.digests(), comparison.completeAfter(), new TreeMap<>()),
+                    others.ignoringAll(),
+                    false,
+                    "");
+        }
+    }
+
+    /**
+     * Continues with the saved evidence of a member.
+     *
+     * @param process the random id of this process
+     * @param journalEnd the end of the journal before this process promises or accepts anything
+     */
+    public Standing(MemberId self, State saved, long process, long journalEnd) {
+        this.self = self;
+        journal = new JournalHistory(self, saved.journal(), process, journalEnd);
+        comparison = new Comparison(saved.comparison());
+        others = new OtherClusters(saved.others());
+        retired = saved.retired();
+        displacement = saved.displacement();
+    }
+
+    /** Returns the state to save. */
+    public State state() {
+        return new State(journal.state(), comparison.state(), others.state(), retired, displacement);
+    }
+
+    /** Takes the evidence of a rollback. */
+    public JournalHistory journal() {
+        return journal;
+    }
+
+    /** Takes the evidence of different data. */
+    public Comparison comparison() {
+        return comparison;
+    }
+
+    /** The clusters that this node knows beside its own. */
+    public OtherClusters others() {
+        return others;
+    }
+
+    /** Sets the configurations that matter now, the newest one last. */
+    public void configured(List<Configuration> current) {
+        configurations = current;
+        if (!current.isEmpty()) {
+            leaving = current.getLast().isRemoved(self);
+            comparison.forget(current.getLast().removed());
+        }
+    }
+
+    /** The removal of this member is settled. */
+    public void retire() {
+        retired = true;
+    }
+
+    /** A member does not find this node at its address. */
+    public void displaced(String explanation) {
+        displacement = explanation;
+    }
+
+    /** A member has found this node at its address. */
+    public void located() {
+        displacement = "";
+    }
+
+    /** A member takes the messages of this node, until it is {@link #disconnected}. */
+    public void acceptedBy(MemberId member) {
+        accepting.add(member);
+        if (isMajorityWith(accepting)) {
+            others.reachedQuorum();
+        }
+    }
+
+    public void disconnected(MemberId member) {
+        accepting.remove(member);
+        comparison.discount(member);
+    }
+
+    /** The node at an address has answered this one, which has these settings and this introduction. */
+    public void answered(FormationPlan plan, Introduction own, String address, Introduction answer) {
+        others.answered(plan, own, isMajorityWith(accepting), address, answer);
+    }
+
+    /** Whether this node reaches no other member that it needs, and that could tell it of a rollback. */
+    public boolean isOnItsOwn() {
+        return accepting.isEmpty() || isOnlyVoter();
+    }
+
+    /**
+     * Takes the evidence of a caller that this node's configuration lacks, if the answer at the caller's address proves it: the
+     * caller is a member of this cluster, which expects a member at this node's address. A copy of the cluster expects none.
+     *
+     * @param marks the caller's marks of this member
+     */
+    public void testified(
+            Introduction own, String address, Introduction answer, List<JournalMark> marks, long journalEnd) {
+        Membership mine = Objects.requireNonNull(own.membership());
+        Membership theirs = answer.membership();
+        if (theirs == null
+                || !theirs.genesis().equals(mine.genesis())
+                || at(theirs, address).noneMatch(answer.member()::equals)) {
+            return;
+        }
+        List<MemberId> expected = Stream.concat(
+                        mine.latest().member(self).map(Member::peerAddress).stream(),
+                        own.line().map(ListedPeer::peer).stream())
+                .flatMap(here -> at(theirs, here))
+                .toList();
+        if (expected.contains(self)) {
+            marks.stream().filter(mark -> mark.member().equals(self)).forEach(mark -> journal.heard(mark, journalEnd));
+        } else if (!expected.isEmpty() && theirs.latest().isRemoved(self)) {
+            retire();
+        }
+    }
+
+    private static Stream<MemberId> at(Membership cluster, String address) {
+        return cluster.latest().members().stream()
+                .filter(member -> ListedPeer.same(member.peerAddress(), address))
+                .map(Member::id);
+    }
+
+    /** Returns the verdict on a node that has no cluster. */
+    public static Verdict verdict(FormationStatus formation) {
+        Cause cause = switch (formation.phase()) {
+            case WAITING, MISMATCH, JOINING, FORMED -> Cause.NOT_ADDED;
+            case TAKEN, REJECTED -> Cause.WIPED;
+            case REMOVED -> Cause.REMOVED;
+        };
+        return new Verdict(new Exclusion(cause, formation.text(), cause != Cause.NOT_ADDED), List.of());
+    }
+
+    /** Returns the verdict on this member. Cheap if nothing speaks against it. */
+    public Verdict verdict() {
+        List<MemberId> differing = comparison.differing();
+        Exclusion exclusion = exclusion(differing);
+        return exclusion == null && differing.isEmpty() ? Verdict.IN : new Verdict(exclusion, differing);
+    }
+
+    /** Of several causes, the first one has the right advice. For example, a copy must not advise to replace its original. */
+    private @Nullable Exclusion exclusion(List<MemberId> differing) {
+        if (retired || leaving) {
+            return new Exclusion(Cause.REMOVED, Advice.removed(self), retired);
+        }
+        Optional<String> rival = others.reason();
+        if (rival.isPresent()) {
+            return new Exclusion(Cause.SECOND_CLUSTER, rival.get(), false);
+        }
+        // the only voter serves at any address, because no other member could record its move
+        if (!displacement.isEmpty() && accepting.isEmpty() && !isOnlyVoter()) {
+            return new Exclusion(Cause.OTHER_ADDRESS, displacement, false);
+        }
+        if (journal.isRolledBack()) {
+            return new Exclusion(Cause.ROLLED_BACK, Advice.rolledBack(self), true);
+        }
+        return differing.isEmpty()
+                        || isMajorityWith(comparison.confirming().stream()
+                                .filter(accepting::contains)
+                                .toList())
+                ? null
+                : new Exclusion(Cause.DIVERGED, Advice.diverged(self, differing, comparison.disputedSlot()), false);
+    }
+
+    private boolean isOnlyVoter() {
+        return configurations.stream().anyMatch(each -> each.isMajority(List.of(self)));
+    }
+
+    private boolean isMajorityWith(Collection<MemberId> members) {
+        List<MemberId> side = new ArrayList<>(members);
+        side.add(self);
+        return !configurations.isEmpty() && configurations.getLast().isMajority(side);
+    }
+}

@@ -1,0 +1,226 @@
+package dev.paxoskv.node.paxos.standing;
+
+import static dev.paxoskv.node.paxos.standing.TestMember.address;
+import static dev.paxoskv.node.paxos.standing.TestMember.voter;
+import static dev.paxoskv.node.paxos.standing.TestMember.voters;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.paxoskv.node.paxos.formation.FormationPlan;
+import dev.paxoskv.node.paxos.formation.FormationStatus;
+import dev.paxoskv.node.paxos.formation.Introduction;
+import dev.paxoskv.node.paxos.formation.Introduction.Membership;
+import dev.paxoskv.node.paxos.formation.JournalMark;
+import dev.paxoskv.node.paxos.formation.ListedPeer;
+import dev.paxoskv.node.paxos.formation.PeerList;
+import dev.paxoskv.node.paxos.model.Change;
+import dev.paxoskv.node.paxos.model.ClusterId;
+import dev.paxoskv.node.paxos.model.Configuration;
+import dev.paxoskv.node.paxos.model.Genesis;
+import dev.paxoskv.node.paxos.model.MemberId;
+import dev.paxoskv.node.paxos.standing.Exclusion.Cause;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class StandingTest {
+    private static final Membership OLD = cluster(7, voters(3));
+    private static final List<JournalMark> LOST = List.of(new JournalMark(new MemberId(1), 200, 0));
+
+    /** A node on a host, with the hosts of its static list. */
+    private static final class Node {
+        final TestMember member;
+        final FormationPlan plan;
+        final Membership cluster;
+        boolean serves;
+
+        Node(int id, int host, Membership cluster, int... listed) {
+            this.cluster = cluster;
+            member = new TestMember(id, cluster.latest());
+            PeerList list = new PeerList(IntStream.concat(IntStream.of(host), IntStream.of(listed))
+                    .distinct()
+                    .sorted()
+                    .mapToObj(each -> new ListedPeer(each, address(each), ":2", ":3"))
+                    .toList());
+            plan = new FormationPlan(FormationPlan.Mode.STATIC, "n" + host, host, list, List.of(), 8);
+        }
+
+        Node serving() {
+            serves = true;
+            return this;
+        }
+
+        Introduction introduction() {
+            return new Introduction(
+                    member.id,
+                    plan.name(),
+                    plan.label(),
+                    plan.list(),
+                    cluster,
+                    MemberId.NONE,
+                    serves,
+                    member.standing.others().replaced().orElse(null));
+        }
+
+        Optional<Cause> ask(Node other) {
+            member.standing.answered(plan, introduction(), other.plan.own().peer(), other.introduction());
+            return member.cause();
+        }
+
+        Optional<Cause> findEmpty(int host) {
+            member.standing.answered(
+                    plan,
+                    introduction(),
+                    address(host),
+                    new Introduction(new MemberId(99), "n", 1, plan.list(), null, MemberId.NONE));
+            return member.cause();
+        }
+
+        Optional<Cause> accusedBy(Node other) {
+            member.standing.testified(introduction(), other.plan.own().peer(), other.introduction(), LOST, 100);
+            return member.cause();
+        }
+    }
+
+    private static Membership cluster(long id, Configuration first) {
+        return Membership.of(new Genesis(new ClusterId(id), 8, first));
+    }
+
+    private static Node lone(int host, int epoch, int... listed) {
+        return new Node(
+                10 + host,
+                host,
+                cluster(10L + host, new Configuration(epoch, List.of(voter(10L + host, host)))),
+                listed);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "WAITING, NOT_ADDED, false",
+        "JOINING, NOT_ADDED, false",
+        "TAKEN, WIPED, true",
+        "REJECTED, WIPED, true",
+        "REMOVED, REMOVED, true"
+    })
+    void aNodeWithoutAClusterIsOut(FormationStatus.Phase phase, Cause cause, boolean isFinal) {
+        assertThat(Standing.verdict(new FormationStatus(phase, "why")).exclusion())
+                .isEqualTo(new Exclusion(cause, "why", isFinal));
+    }
+
+    @Test
+    void aRemovalCountsAtOnceButIsFinalOnlyWhenSettled() {
+        TestMember member = new TestMember(1, voters(3));
+        member.standing.configured(List.of(voters(3), voters(3).after(new Change.Remove(member.id))));
+        assertThat(member.standing.verdict().exclusion())
+                .isEqualTo(new Exclusion(Cause.REMOVED, Advice.removed(member.id), false));
+        member.standing.retire();
+        member.restart();
+        assertThat(member.standing.verdict().exclusion())
+                .isEqualTo(new Exclusion(Cause.REMOVED, Advice.removed(member.id), true));
+    }
+
+    @Test
+    void aCopyStaysOutUntilAMemberFindsItAtItsAddress() {
+        TestMember member = new TestMember(1, voters(3));
+        member.standing.displaced("why");
+        member.restart();
+        assertThat(member.cause()).contains(Cause.OTHER_ADDRESS);
+        member.standing.located();
+        assertThat(member.cause()).isEmpty();
+    }
+
+    @Test
+    void aFounderGivesWayUntilAllOldMembersHaveGone() {
+        Node founder = lone(1, 1).serving();
+        assertThat(founder.ask(new Node(2, 2, OLD))).contains(Cause.SECOND_CLUSTER);
+        founder.member.restart();
+        Membership without = new Membership(OLD.genesis(), voters(3).after(new Change.Remove(new MemberId(1))));
+        assertThat(founder.ask(new Node(2, 2, without))).contains(Cause.SECOND_CLUSTER);
+        assertThat(founder.findEmpty(2)).contains(Cause.SECOND_CLUSTER);
+        assertThat(founder.findEmpty(3)).isEmpty();
+    }
+
+    @Test
+    void anAdministratorCanKeepTheSecondCluster() {
+        Node founder = lone(1, 1);
+        assertThat(founder.ask(new Node(2, 2, OLD))).isPresent();
+        founder.member.readmit();
+        assertThat(founder.ask(new Node(2, 2, OLD))).isEmpty();
+    }
+
+    @Test
+    void anIntendedClusterOutlivesLeftoversAndStrangers() {
+        assertThat(lone(4, 1).ask(new Node(2, 2, OLD).serving())).isEmpty();
+        assertThat(lone(1, 2, 2, 3).ask(new Node(2, 2, OLD, 1, 3))).isEmpty();
+        Membership grown =
+                new Membership(lone(1, 1).cluster.genesis(), new Configuration(3, List.of(voter(11, 1), voter(14, 4))));
+        assertThat(new Node(11, 1, grown).ask(new Node(2, 2, OLD).serving())).isEmpty();
+    }
+
+    @Test
+    void ofRestoresOnEachMemberOnlyTheFirstServes() {
+        Node first = lone(1, 2, 2, 3).serving();
+        Node second = lone(2, 2, 1, 3);
+        assertThat(first.ask(second)).isEmpty();
+        assertThat(second.ask(first)).contains(Cause.SECOND_CLUSTER);
+        assertThat(lone(3, 2, 1, 2).ask(second)).contains(Cause.SECOND_CLUSTER);
+        assertThat(first.ask(lone(3, 5, 1, 2).serving()))
+                .as("after a partition")
+                .contains(Cause.SECOND_CLUSTER);
+    }
+
+    @Test
+    void aRehearsalAndItsOriginalBothServe() {
+        Node original = lone(1, 2, 2, 3).serving();
+        assertThat(lone(4, 3, 1, 2).ask(original)).isEmpty();
+        assertThat(original.ask(lone(4, 2, 1, 2).serving())).isEmpty();
+        assertThat(original.ask(lone(2, 2).serving())).isEmpty();
+    }
+
+    @Test
+    void aRestoreInThePlaceOfAMemberGivesWayOnlyToAQuorum() {
+        Node restored = lone(1, 2, 2, 3).serving();
+        Node old = new Node(2, 2, OLD);
+        assertThat(old.ask(restored)).contains(Cause.SECOND_CLUSTER);
+        old.member.standing.acceptedBy(new MemberId(3));
+        assertThat(old.ask(restored)).isEmpty();
+        assertThat(restored.ask(old.serving())).contains(Cause.SECOND_CLUSTER);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 4})
+    void aRecoveryReplacesItsClusterOnlyAtTheAddressOfAMember(int host) {
+        Node recovered = lone(host, 2, 2, 3);
+        recovered.member.standing = new Standing(
+                recovered.member.id, Standing.State.replacing(OLD.genesis().cluster()), 1, 0);
+        Node old = new Node(2, 2, OLD).serving();
+        old.member.standing.acceptedBy(new MemberId(3));
+        assertThat(recovered.ask(old)).isEmpty();
+        assertThat(old.ask(recovered).isPresent()).isEqualTo(host == 1);
+    }
+
+    @Test
+    void anUnknownCallerCountsOnlyIfItsClusterExpectsAMemberHere() {
+        Membership alone = cluster(7, voters(1));
+        Function<Configuration, Optional<Cause>> after =
+                latest -> new Node(1, 1, alone).accusedBy(new Node(2, 2, new Membership(alone.genesis(), latest)));
+        List<MemberId> removed = List.of(new MemberId(1));
+        assertThat(after.apply(voters(3))).contains(Cause.ROLLED_BACK);
+        assertThat(after.apply(new Configuration(9, List.of(voter(5, 1), voter(2, 2)), removed, 1)))
+                .contains(Cause.REMOVED);
+        assertThat(after.apply(voters(1))).as("no member").isEmpty();
+        assertThat(after.apply(new Configuration(9, List.of(voter(1, 4), voter(2, 2)))))
+                .as("of a copy")
+                .isEmpty();
+        assertThat(after.apply(new Configuration(9, List.of(voter(2, 2)), removed, 1)))
+                .as("of a copy")
+                .isEmpty();
+        assertThat(new Node(1, 1, alone).accusedBy(new Node(2, 2, OLD)))
+                .as("another genesis")
+                .isEmpty();
+    }
+}

@@ -1,0 +1,73 @@
+package dev.paxoskv.node.cli.offline;
+
+import dev.paxoskv.node.cli.common.Causes;
+import dev.paxoskv.node.cli.common.CommandFailure;
+import dev.paxoskv.node.cli.common.Console;
+import dev.paxoskv.node.cli.common.ExitCode;
+import dev.paxoskv.node.recovery.SavedStanding;
+import dev.paxoskv.node.storage.StorageEngines;
+import dev.paxoskv.node.storage.StorageException;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/** {@code paxoskv readmit}: ends the exclusion of a stopped node. */
+@Command(
+        name = "readmit",
+        description = "Show why a stopped node is out of service, and overrule that with --force.",
+        footer = {
+            "",
+            "Use it to keep a second cluster whose rival is gone for good. For another cause, it can lose",
+            "acknowledged writes, and members that still have the evidence exclude the node again.",
+            "",
+            "Examples:",
+            "  paxoskv readmit --data-dir data",
+            "  paxoskv readmit --data-dir data --force"
+        })
+public final class ReadmitCommand implements Callable<Integer> {
+    private final Console console;
+
+    @Option(
+            names = {"--data-dir", "--data"},
+            paramLabel = "DIR",
+            required = true,
+            description = "The data directory of the node, which must be stopped.")
+    private Path directory = Path.of("");
+
+    @Option(names = "--force", description = "End the exclusion.")
+    private boolean force;
+
+    public ReadmitCommand(Console console) {
+        this.console = console;
+    }
+
+    @Override
+    public Integer call() {
+        if (!Files.isDirectory(directory)) {
+            throw new CommandFailure(ExitCode.ERROR, "there is no directory " + directory + "; check --data-dir");
+        }
+        Optional<String> reason;
+        try {
+            reason = SavedStanding.readmit(directory, StorageEngines.named(StorageEngines.DEFAULT), force);
+        } catch (StorageException rejected) {
+            throw new CommandFailure(ExitCode.ERROR, String.valueOf(rejected.getMessage()));
+        } catch (IOException failure) {
+            throw new CommandFailure(ExitCode.ERROR, "cannot use " + directory + ": " + Causes.of(failure));
+        }
+        if (reason.isPresent() && !force) {
+            throw new CommandFailure(
+                    ExitCode.ERROR,
+                    reason.get() + ".\nNothing was changed. To let the node serve in spite of this, add --force");
+        }
+        console.out()
+                .println(
+                        reason.isPresent()
+                                ? "The exclusion has ended. Start the node."
+                                : "The node is not excluded; nothing was changed.");
+        return ExitCode.OK;
+    }
+}

@@ -1,0 +1,64 @@
+package dev.paxoskv.node.recovery;
+
+import dev.paxoskv.node.codec.StandingCodec;
+import dev.paxoskv.node.paxos.model.ClusterId;
+import dev.paxoskv.node.paxos.model.Configuration;
+import dev.paxoskv.node.paxos.model.Configurations;
+import dev.paxoskv.node.paxos.model.Genesis;
+import dev.paxoskv.node.paxos.model.MemberId;
+import dev.paxoskv.node.paxos.standing.Advice;
+import dev.paxoskv.node.paxos.standing.Exclusion;
+import dev.paxoskv.node.paxos.standing.Standing;
+import dev.paxoskv.node.storage.HeldDirectory;
+import dev.paxoskv.node.storage.HistoryFile;
+import dev.paxoskv.node.storage.OfflineLog;
+import dev.paxoskv.node.storage.StorageEngine;
+import dev.paxoskv.node.storage.StorageException;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+
+/** The evidence for and against the member of a stopped node. */
+public final class SavedStanding {
+    private SavedStanding() {}
+
+    /** Lets a recovered member tell the members of the lost cluster that they are replaced. */
+    public static void replaces(Path directory, MemberId founder, ClusterId lost) throws IOException {
+        new HistoryFile(directory).write(StandingCodec.encode(founder, Standing.State.replacing(lost)));
+    }
+
+    /**
+     * Returns why the node would not serve after a start, and ends that on request.
+     *
+     * @throws StorageException if the directory is in use or has no cluster, or if its own log has removed the member
+     */
+    public static Optional<String> readmit(Path directory, StorageEngine engine, boolean overrules) throws IOException {
+        try (HeldDirectory held = engine.hold(directory)) {
+            if (held.content() != HeldDirectory.Content.DATA) {
+                throw withoutCluster(directory);
+            }
+            try (OfflineLog data = held.read()) {
+                Genesis genesis = data.genesis().orElseThrow(() -> withoutCluster(directory));
+                Configuration latest = Configurations.of(
+                                genesis, data.recovered().configurations())
+                        .latest();
+                if (latest.isRemoved(data.member())) {
+                    throw new StorageException(Advice.removed(data.member()) + ". A removal cannot be taken back");
+                }
+                HistoryFile file = new HistoryFile(directory);
+                Standing.State saved = StandingCodec.decode(data.member(), file.read());
+                Standing standing = new Standing(data.member(), saved, 0, 0);
+                standing.configured(List.of(latest));
+                if (overrules && standing.verdict().isOut()) {
+                    file.write(StandingCodec.encode(data.member(), saved.readmitted()));
+                }
+                return Optional.ofNullable(standing.verdict().exclusion()).map(Exclusion::text);
+            }
+        }
+    }
+
+    private static StorageException withoutCluster(Path directory) {
+        return new StorageException(directory.toAbsolutePath() + " has no data of a member; check the path");
+    }
+}

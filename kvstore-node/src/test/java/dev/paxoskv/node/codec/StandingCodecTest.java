@@ -1,0 +1,36 @@
+package dev.paxoskv.node.codec;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.paxoskv.node.paxos.formation.JournalHistory;
+import dev.paxoskv.node.paxos.formation.JournalMark;
+import dev.paxoskv.node.paxos.model.ClusterId;
+import dev.paxoskv.node.paxos.model.MemberId;
+import dev.paxoskv.node.paxos.standing.Comparison;
+import dev.paxoskv.node.paxos.standing.Digest;
+import dev.paxoskv.node.paxos.standing.OtherClusters;
+import dev.paxoskv.node.paxos.standing.Standing;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
+
+class StandingCodecTest {
+    @Test
+    void allEvidenceSurvivesButOnlyForItsMember() throws IOException {
+        MemberId self = new MemberId(-1);
+        MemberId other = new MemberId(-2);
+        OtherClusters.Rival rival = new OtherClusters.Rival(new ClusterId(-3), List.of("h:1"), "why", true);
+        Standing.State state = new Standing.State(
+                new JournalHistory.State(new TreeMap<>(Map.of(4L, 5L)), List.of(new JournalMark(other, 6, 7)), true),
+                new Comparison.State(List.of(new Digest(8, -9, true)), 3, new TreeMap<>(Map.of(other, 8L))),
+                new OtherClusters.State(List.of(rival), List.of(new ClusterId(10)), new ClusterId(11)),
+                true,
+                "elsewhere");
+        byte[] saved = StandingCodec.encode(self, state);
+
+        assertThat(StandingCodec.decode(self, saved)).isEqualTo(state);
+        assertThat(StandingCodec.decode(other, saved)).isEqualTo(Standing.State.empty());
+    }
+}

@@ -1,0 +1,93 @@
+package dev.paxoskv.node.runtime;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.paxoskv.node.paxos.model.MemberId;
+import dev.paxoskv.node.paxos.standing.Exclusion;
+import dev.paxoskv.node.paxos.standing.Exclusion.Cause;
+import dev.paxoskv.node.paxos.standing.Verdict;
+import dev.paxoskv.node.replica.ReplicatedStore;
+import dev.paxoskv.node.watch.Item;
+import dev.paxoskv.node.watch.WatchOutbox;
+import dev.paxoskv.node.watch.Watches;
+import io.netty.channel.embedded.EmbeddedChannel;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
+
+class ConsequencesTest {
+    private final EmbeddedChannel clock = new EmbeddedChannel();
+    private final StartupGate gate = new StartupGate();
+    private final Watches watches =
+            new Watches(() -> gate.read(ReplicatedStore.Consistency.STALE).join());
+    private final List<Integer> exits = new ArrayList<>();
+    private final List<MemberId> differences = new ArrayList<>();
+    private int dismissals;
+    private final Consequences consequences =
+            new Consequences(gate, watches, () -> dismissals++, differences::add, exits::add, clock.eventLoop());
+
+    @BeforeEach
+    void freeze() {
+        clock.freezeTime();
+    }
+
+    @ParameterizedTest
+    @EnumSource(Cause.class)
+    void eachCauseEndsStreamsAndRejectsRequests(Cause cause) {
+        WatchOutbox<Void> stream = watches.open(() -> {});
+        consequences.accept(out(cause, false));
+        assertThatThrownBy(() -> gate.confirmed().join()).hasMessageContaining("why; nothing was done");
+        assertThat(gate.status().detail()).isEqualTo("why");
+        pass(60);
+        assertThat(stream.take()).isInstanceOf(Item.End.class);
+        assertThat(dismissals).isPositive();
+        assertThat(exits).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"REMOVED, 0", "WIPED, 1", "ROLLED_BACK, 1"})
+    void aFinalExclusionEndsTheProcess(Cause cause, int code) {
+        consequences.accept(out(cause, true));
+        pass(60);
+        assertThat(exits).containsExactly(code);
+    }
+
+    @Test
+    void theAnswerOfAMemberThatLagsEndsNoProcess() {
+        consequences.accept(out(Cause.WIPED, true));
+        pass(1);
+        consequences.accept(Verdict.IN);
+        dismissals = 0;
+        pass(60);
+        assertThat(exits).isEmpty();
+        assertThat(dismissals).isZero();
+    }
+
+    @Test
+    void aDifferenceIsCountedOnceAndIsAnAlarm() {
+        List<MemberId> other = List.of(new MemberId(2));
+        consequences.accept(new Verdict(new Exclusion(Cause.DIVERGED, "why", false), other));
+        assertThat(gate.status().isCorrupt()).isTrue();
+        consequences.accept(new Verdict(null, other));
+        pass(1);
+        assertThat(differences).isEqualTo(other);
+        assertThat(gate.status().corruptMembers()).isEqualTo(other);
+        assertThat(gate.status().isCorrupt()).isFalse();
+    }
+
+    private static Verdict out(Cause cause, boolean isFinal) {
+        return new Verdict(new Exclusion(cause, "why", isFinal), List.of());
+    }
+
+    private void pass(int seconds) {
+        clock.runPendingTasks();
+        clock.advanceTimeBy(seconds, TimeUnit.SECONDS);
+        clock.runPendingTasks();
+    }
+}
