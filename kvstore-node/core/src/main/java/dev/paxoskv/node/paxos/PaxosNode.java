@@ -173,6 +173,11 @@ public final class PaxosNode {
         return !ballot.isBelow(acceptor.promised());
     }
 
+    /** Whether this node hears from a leader that has a quorum, or is such a leader. */
+    public boolean isQuorumConnected() {
+        return election.isQuorumConnected();
+    }
+
     // messages
 
     private void receive(MemberId from, int version, Message message) {

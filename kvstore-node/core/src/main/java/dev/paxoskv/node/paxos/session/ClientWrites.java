@@ -81,8 +81,10 @@ final class ClientWrites<R> {
     /**
      * Returns the writes to send to this leader, in messages of limited size: first those that it may have missed, then new
      * ones. All count as sent.
+     *
+     * @param serves false if the leader is lost. New writes then wait for the next one, so they can still fail as not executed
      */
-    List<List<Command>> due(Ballot leader, long now) {
+    List<List<Command>> due(Ballot leader, boolean serves, long now) {
         boolean newLeader = !leader.equals(lastLeader);
         lastLeader = leader;
         List<List<Command>> messages = new ArrayList<>();
@@ -98,7 +100,9 @@ final class ClientWrites<R> {
             resendDue = false;
             resend(newLeader, now, out);
         }
-        sendNew(now, out);
+        if (serves) {
+            sendNew(now, out);
+        }
         return messages;
     }
 

@@ -216,7 +216,7 @@ public final class SessionNode<R> {
         if (leader.equals(Ballot.ZERO)) {
             return;
         }
-        for (List<Command> commands : writes.due(leader, now)) {
+        for (List<Command> commands : writes.due(leader, node.isQuorumConnected(), now)) {
             if (leader.member().equals(self)) {
                 Effect.Rejected rejected = propose(commands);
                 if (rejected != null) {
