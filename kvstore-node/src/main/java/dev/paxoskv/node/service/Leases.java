@@ -66,10 +66,11 @@ public final class Leases {
     public CompletableFuture<AtRevision<Optional<Details>>> find(RequestContext request, long id, boolean withKeys) {
         Function<ReadView, AtRevision<Optional<Details>>> reader = view -> {
             view.authorization().requireLogin();
-            Optional<Details> found = withKeys
-                    ? view.leases().read(rows -> details(view, rows.find(id), true))
-                    : details(view, view.leases().find(id), false);
-            return new AtRevision<>(view.revision(), found);
+            return withKeys
+                    ? view.leases()
+                            .read((rows, revision) -> new AtRevision<>(revision, details(view, rows.find(id), true)))
+                    : new AtRevision<>(
+                            view.revision(), details(view, view.leases().find(id), false));
         };
         return withKeys
                 ? access.readLong(request, Consistency.LINEARIZABLE, reader)
@@ -94,7 +95,7 @@ public final class Leases {
         return access.readLong(
                 request,
                 Consistency.LINEARIZABLE,
-                view -> view.leases().read(rows -> {
+                view -> view.leases().read((rows, revision) -> {
                     view.authorization().requireRead(rows.all());
                     long time = view.leases().time();
                     Comparator<Lease> byRemaining = Comparator.comparingLong(lease -> lease.remaining(time));
@@ -102,7 +103,7 @@ public final class Leases {
                             .sorted(byRemaining.thenComparingLong(Lease::renewal))
                             .map(Lease::id)
                             .toList();
-                    return new AtRevision<>(view.revision(), ids);
+                    return new AtRevision<>(revision, ids);
                 }));
     }
 

@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -45,6 +46,12 @@ public final class LeaseTable {
     private byte[] lastTentativeKey = LeaseRows.NO_BYTES;
     private boolean inTransaction;
     private boolean discarded;
+    /** The rows after the last finished slot; null while the map has not changed since. */
+    private @Nullable Snapshot published;
+
+    /** The revision after that slot; 0 while the table is restored. */
+    private long publishedRevision;
+
     private volatile int size;
     private volatile long time;
     private volatile long renewals;
@@ -78,10 +85,20 @@ public final class LeaseTable {
         return rows.all();
     }
 
-    /** Reads the leases and keys of one moment, without delaying the applier. They are valid until the reader returns. */
-    public <T> T read(Function<LeaseRows, T> reader) {
-        try (Snapshot frozen = freeze()) {
-            return reader.apply(new LeaseRows(frozen, frozen));
+    /**
+     * Reads the leases and keys after the last finished slot, without delaying the applier.
+     *
+     * @param reader gets the rows, which are valid until it returns, and their revision
+     */
+    public <T> T read(BiFunction<LeaseRows, Long, T> reader) {
+        Snapshot frozen;
+        long revision;
+        synchronized (this) {
+            frozen = published != null && published.retain() ? published : freeze();
+            revision = publishedRevision;
+        }
+        try (frozen) {
+            return reader.apply(new LeaseRows(frozen, frozen), revision);
         }
     }
 
@@ -124,6 +141,25 @@ public final class LeaseTable {
 
     // --- applier ---
 
+    /** Shows all changes so far to {@link #read}. */
+    synchronized void publish(long revision) {
+        publishedRevision = revision;
+        dropPublished();
+    }
+
+    private synchronized void keepPublished() {
+        if (published == null && publishedRevision > 0) {
+            published = map.freeze();
+        }
+    }
+
+    private synchronized void dropPublished() {
+        if (published != null) {
+            published.close();
+            published = null;
+        }
+    }
+
     synchronized Lease grant(long id, long ttl) {
         renewals++;
         Lease lease = new Lease(id, ttl, renewals, Lease.UNDATED, rows);
@@ -137,6 +173,7 @@ public final class LeaseTable {
 
     /** Adds a lease, or replaces the one with its id. */
     private synchronized void put(Lease lease) {
+        keepPublished();
         Lease before = rows.find(lease.id());
         byte[] encoded = lease.encoded();
         map.put(LeaseRows.leaseRow(lease.id()), encoded);
@@ -158,6 +195,7 @@ public final class LeaseTable {
     /** Removes a lease, and then detaches its keys and passes them on in order. */
     void remove(Lease lease, Consumer<byte[]> detached) {
         synchronized (this) {
+            keepPublished();
             map.remove(LeaseRows.leaseRow(lease.id()));
             forget(lease);
             size--;
@@ -177,6 +215,7 @@ public final class LeaseTable {
     /** See {@link StateMachine#discardLeases()}. */
     synchronized void discard() {
         discarded = true;
+        dropPublished();
         map = new PackedMap();
         rows = new LeaseRows(map, this);
         size = 0;
@@ -242,6 +281,7 @@ public final class LeaseTable {
     }
 
     private synchronized void carryOut(byte[] key, long from, long to) {
+        keepPublished();
         if (from != 0) {
             map.remove(LeaseRows.keyRow(from, key));
         }

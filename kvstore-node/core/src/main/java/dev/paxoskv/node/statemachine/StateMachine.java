@@ -195,6 +195,7 @@ public final class StateMachine {
     }
 
     private ReadView viewAt(long slot) {
+        leases.publish(revisions.current());
         return new ReadView(
                 store,
                 store.publish(revisions.compacted()),

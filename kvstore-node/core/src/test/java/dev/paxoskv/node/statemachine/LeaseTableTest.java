@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.paxoskv.node.statemachine.command.Limits;
+import dev.paxoskv.node.statemachine.command.Operation;
 import dev.paxoskv.node.statemachine.session.SessionCodec;
 import dev.paxoskv.node.statemachine.session.SessionTable;
 import dev.paxoskv.node.statemachine.store.BinaryWriter;
@@ -16,6 +17,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Random;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -149,13 +151,31 @@ class LeaseTableTest {
     @Test
     void aReaderKeepsTheKeysOfALeaseThatEndsMeanwhile() {
         grantWithKeys(1);
-        List<byte[]> keys = leases.read(rows -> {
+        List<byte[]> keys = leases.read((rows, _) -> {
             Lease lease = Objects.requireNonNull(rows.find(1));
             leases.remove(find(1), _ -> {});
             return lease.keys();
         });
         assertThat(texts(keys)).containsExactly("/registry/events/1");
         assertThat(leases.bytes()).isZero();
+    }
+
+    @Test
+    void aReaderSeesOnlyFinishedSlotsWithTheirRevision() {
+        Machine store = new Machine();
+        store.apply(new Operation.GrantLease(1, 60));
+        StateMachine machine = store.machine();
+        Supplier<String> read =
+                () -> machine.view().leases().read((rows, revision) -> rows.keyCount(1) + " at " + revision);
+
+        machine.apply(Machine.SESSION, 2, 2, new Operation.Put(new byte[] {1}, new byte[0], 1, false, false, false));
+        assertThat(read.get()).isEqualTo("0 at 1");
+        machine.finishSlot(2);
+        machine.apply(Machine.SESSION, 3, 3, new Operation.RevokeLease(1));
+        assertThat(read.get()).isEqualTo("1 at 2");
+        machine.finishSlot(3);
+        assertThat(read.get()).isEqualTo("0 at 3");
+        assertThat(machine.view().leases().bytes()).isZero();
     }
 
     @Test
