@@ -218,7 +218,7 @@ class Unavailable(KVError):
 
 
 class OutcomeUnknown(KVError):
-    """The response to a write was lost or late. The write may have been applied: read before you write again."""
+    """The response to a write was lost or late. It may be applied, even later: retry only with `if_revision`."""
 
 
 # ===== _model.py
@@ -1387,6 +1387,7 @@ class _Event:
     kind: str = "message"
     id: str = ""
     data: str = ""
+    cluster: str = ""
 
 
 def _watch(transport: _Transport, path: str) -> Iterator[Change]:
@@ -1404,12 +1405,13 @@ def _started(events: Iterator[_Event]) -> Iterator[_Event]:
 
 
 def _changes(transport: _Transport, path: str, events: Iterator[_Event]) -> Iterator[Change]:
-    last = ""
+    last = cluster = ""
     failures = 0
     while True:
         try:
             for event in events:
                 failures = 0
+                cluster = _same_cluster(cluster, event.cluster)
                 last = event.id or last
                 if event.kind == "message":
                     yield from _changes_of(json.loads(event.data))
@@ -1422,6 +1424,14 @@ def _changes(transport: _Transport, path: str, events: Iterator[_Event]) -> Iter
                 raise
         time.sleep(RETRY_PAUSE)
         events = _events(transport, transport.next_endpoint(), path, {"Last-Event-ID": last})
+
+
+def _same_cluster(known: str, found: str) -> str:
+    """The revisions of another cluster do not continue a watch. Older nodes do not name their cluster."""
+    if known and found and known != found:
+        advice = "check the endpoints, and read the keys again"
+        raise Compacted(f"the watch began in cluster {known}, but reached cluster {found}; {advice}", code="compacted")
+    return known or found
 
 
 def _events(transport: _Transport, endpoint: _Endpoint, path: str, headers: dict[str, str]) -> Iterator[_Event]:
@@ -1437,7 +1447,9 @@ def _events(transport: _Transport, endpoint: _Endpoint, path: str, headers: dict
                         continue
                     if response.status != 200:
                         _Answer(endpoint, response.status, response.headers, response.read()).checked()
-                    yield from map(_unless_problem, _parse_events(response))
+                    cluster = response.headers.get("X-KV-Cluster-Id", "")
+                    for event in _parse_events(response):
+                        yield replace(_unless_problem(event), cluster=cluster)
                     return
     except (OSError, http.client.HTTPException) as error:
         raise Unavailable(f"the connection failed: {endpoint.explain(error)}") from error

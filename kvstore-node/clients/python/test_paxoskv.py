@@ -430,6 +430,16 @@ class WatchTest(WithNode):
         self.assertEqual(["1", None, "2"], [change.entry and change.entry.text for change in seen])
         self.assertEqual("3", other.last_event_id)
 
+    def test_a_watch_does_not_continue_in_another_cluster(self) -> None:
+        other = self.start_node()
+        self.node.fault = lambda method, path: (200, {"X-KV-Cluster-Id": "0a"}, self.event(3, self.put("a", "1")))
+        other.fault = lambda method, path: (200, {"X-KV-Cluster-Id": "0b"}, self.event(4, self.put("a", "2")))
+
+        changes = Client([self.node.url, other.url]).watch("a")
+
+        self.assertEqual(3, next(changes).revision)
+        self.assertRaisesRegex(Compacted, "cluster 0b", next, changes)
+
     def test_a_compacted_revision_ends_a_watch(self) -> None:
         self.node.fault = lambda method, path: problem(410, "compacted")
         with self.assertRaises(Compacted):

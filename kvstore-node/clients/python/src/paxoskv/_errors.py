@@ -33,4 +33,4 @@ class Unavailable(KVError):
 
 
 class OutcomeUnknown(KVError):
-    """The response to a write was lost or late. The write may have been applied: read before you write again."""
+    """The response to a write was lost or late. It may be applied, even later: retry only with `if_revision`."""

@@ -9,12 +9,12 @@ import logging
 import time
 from collections.abc import Iterable, Iterator
 from contextlib import closing
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from typing import Any
 
 from ._answer import _ERRORS, _Answer, _detail_of
 from ._endpoint import _Endpoint
-from ._errors import KVError, Unavailable
+from ._errors import Compacted, KVError, Unavailable
 from ._model import Change, _entry_of_json, _field, _time_of_json
 from ._transport import _Transport
 
@@ -33,6 +33,7 @@ class _Event:
     kind: str = "message"
     id: str = ""
     data: str = ""
+    cluster: str = ""
 
 
 def _watch(transport: _Transport, path: str) -> Iterator[Change]:
@@ -50,12 +51,13 @@ def _started(events: Iterator[_Event]) -> Iterator[_Event]:
 
 
 def _changes(transport: _Transport, path: str, events: Iterator[_Event]) -> Iterator[Change]:
-    last = ""
+    last = cluster = ""
     failures = 0
     while True:
         try:
             for event in events:
                 failures = 0
+                cluster = _same_cluster(cluster, event.cluster)
                 last = event.id or last
                 if event.kind == "message":
                     yield from _changes_of(json.loads(event.data))
@@ -68,6 +70,14 @@ def _changes(transport: _Transport, path: str, events: Iterator[_Event]) -> Iter
                 raise
         time.sleep(RETRY_PAUSE)
         events = _events(transport, transport.next_endpoint(), path, {"Last-Event-ID": last})
+
+
+def _same_cluster(known: str, found: str) -> str:
+    """The revisions of another cluster do not continue a watch. Older nodes do not name their cluster."""
+    if known and found and known != found:
+        advice = "check the endpoints, and read the keys again"
+        raise Compacted(f"the watch began in cluster {known}, but reached cluster {found}; {advice}", code="compacted")
+    return known or found
 
 
 def _events(transport: _Transport, endpoint: _Endpoint, path: str, headers: dict[str, str]) -> Iterator[_Event]:
@@ -83,7 +93,9 @@ def _events(transport: _Transport, endpoint: _Endpoint, path: str, headers: dict
                         continue
                     if response.status != 200:
                         _Answer(endpoint, response.status, response.headers, response.read()).checked()
-                    yield from map(_unless_problem, _parse_events(response))
+                    cluster = response.headers.get("X-KV-Cluster-Id", "")
+                    for event in _parse_events(response):
+                        yield replace(_unless_problem(event), cluster=cluster)
                     return
     except (OSError, http.client.HTTPException) as error:
         raise Unavailable(f"the connection failed: {endpoint.explain(error)}") from error

@@ -7,16 +7,25 @@ import dev.paxoskv.node.watch.ProgressRule;
 import dev.paxoskv.node.watch.Watches;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /** Tells clients about changes of keys. */
 public final class Watching {
     private final Access access;
     private final Watches watches;
+    private final LeaderLoss leaderLoss;
 
     Watching(Access access, Watches watches) {
         this.access = access;
         this.watches = watches;
+        leaderLoss = new LeaderLoss(
+                access.turns()::isCutOff, CompletableFuture.delayedExecutor(1, TimeUnit.SECONDS, Runnable::run));
+    }
+
+    /** Runs a task on the thread of a request, if this node has no leader for two to three seconds while the request is open. */
+    public void onLeaderLoss(RequestContext request, Runnable lost) {
+        leaderLoss.tell(request.scope(), () -> request.thread().execute(lost));
     }
 
     public ProgressRule progressRule() {
@@ -36,14 +45,16 @@ public final class Watching {
     }
 
     /**
-     * Checks a request for a client that needs its rejection before the stream starts.
+     * Checks a request for a client that needs its rejection before the stream starts. A node without a leader waits
+     * for the next one like a linearizable read, and fails like it.
      *
      * @param firstRevision 0 for the next one
      * @return the revision of the store
      */
     public CompletableFuture<Long> admit(
             RequestContext request, byte[] from, byte @Nullable [] to, long firstRevision) {
-        return access.read(request, Consistency.STALE, view -> {
+        Consistency consistency = access.turns().isCutOff() ? Consistency.LINEARIZABLE : Consistency.STALE;
+        return access.read(request, consistency, view -> {
             view.authorization().requireRead(from, to);
             if (firstRevision != 0 && firstRevision < view.compactRevision()) {
                 throw new StoreException(ErrorCode.COMPACTED, view.revision());

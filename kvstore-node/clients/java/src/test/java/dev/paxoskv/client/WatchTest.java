@@ -88,6 +88,17 @@ class WatchTest extends TwoNodes {
     }
 
     @Test
+    void doesNotContinueInAnotherCluster() throws InterruptedException {
+        first.answers(AT_4, STREAM.replace("OK", "OK\r\nX-KV-Cluster-Id: 0a") + change(5) + CLOSE);
+        second.answers(STREAM.replace("OK", "OK\r\nX-KV-Cluster-Id: 0b") + change(6));
+        Watch watch = kv.watch(Keys.of("a"));
+        assertThat(next(watch)).isEqualTo(5);
+        assertThatThrownBy(() -> next(watch))
+                .isInstanceOf(CompactedException.class)
+                .hasMessageContaining("cluster 0b");
+    }
+
+    @Test
     void limitsAnEvent() {
         first.answers(AT_4, STREAM + "data: " + "x".repeat(200));
 

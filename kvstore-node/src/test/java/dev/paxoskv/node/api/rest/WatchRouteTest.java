@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.paxoskv.client.internal.wire.Wire;
 import dev.paxoskv.client.model.WatchEvent;
 import dev.paxoskv.node.cluster.Await;
+import dev.paxoskv.node.replica.request.RequestException;
 import dev.paxoskv.node.statemachine.command.Operation.Compact;
 import dev.paxoskv.node.statemachine.command.Operation.DeleteRange;
 import dev.paxoskv.node.statemachine.command.Operation.GrantLease;
@@ -140,6 +141,21 @@ class WatchRouteTest extends HttpTestBase {
             assertThat(line).isNotEqualTo("event: problem");
             line = lines.next();
         }
+    }
+
+    @Test
+    void aNodeWithoutALeaderEndsItsWatchesAndTakesNoNewOnes() throws IOException {
+        try (Events events = new Events(WATCH + "?prefix=")) {
+            assertThat(events.next()).contains("id: 1");
+            store.lead(false);
+            store.failWith(RequestException.Kind.NO_LEADER);
+            List<String> event = events.next();
+            while (event.contains("event: progress")) {
+                event = events.next();
+            }
+            assertThat(event).containsExactly(": this node has no leader");
+        }
+        assertProblem(request().get(WATCH + "?prefix="), 503, "no_leader");
     }
 
     @Test

@@ -45,6 +45,9 @@ final class WatchSending implements Subscription.Client<Void> {
 
     /** Clients give up after a problem event. After a plain end, they resume with their current credentials. */
     private void interrupt(String reason) {
+        if (exchange.isOver()) {
+            return;
+        }
         subscription.sendResumePoints();
         subscription.close();
         response.end(large == null ? ": " + reason + "\n\n" : "");
@@ -63,6 +66,11 @@ final class WatchSending implements Subscription.Client<Void> {
                 .putHeader("X-Accel-Buffering", "no") // nginx would hold events back
                 .putHeader("X-KV-Revision", Long.toString(storeRevision))
                 .drainHandler(_ -> subscription.send());
+        services.status()
+                .genesis()
+                .ifPresent(genesis ->
+                        response.putHeader("X-KV-Cluster-Id", genesis.cluster().toString()));
+        services.watching().onLeaderLoss(exchange.context(), () -> interrupt("this node has no leader"));
         Watcher watcher = subscription.watch(request, 0);
         Vertx vertx = exchange.routing().vertx();
         long millis = Math.min(

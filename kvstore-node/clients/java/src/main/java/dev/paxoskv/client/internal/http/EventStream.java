@@ -1,5 +1,6 @@
 package dev.paxoskv.client.internal.http;
 
+import dev.paxoskv.client.error.CompactedException;
 import dev.paxoskv.client.error.PaxosKvException;
 import dev.paxoskv.client.error.UnavailableException;
 import java.io.IOException;
@@ -30,6 +31,7 @@ public final class EventStream {
     private @Nullable WatchMonitor monitor;
     private Backoff backoff = new Backoff();
     private long last;
+    private String cluster = "";
 
     /**
      * Creates a stream; {@link #read} opens it.
@@ -112,6 +114,7 @@ public final class EventStream {
             throw rejection(new Answer(
                     endpoint, reply.status(), reply.headers(), reply.body().readNBytes(LONGEST_PROBLEM)));
         }
+        requireSameCluster(endpoint, reply.headers().getOrDefault("X-KV-Cluster-Id", cluster));
         WatchMonitor checks = monitor;
         if (checks == null) {
             http.allowSilence(LONGEST_SILENCE);
@@ -121,6 +124,18 @@ public final class EventStream {
             checks.connected();
             http.allowSilence(LONGEST_SILENCE, checks.interval(), () -> checks.silent(endpoint));
         }
+    }
+
+    /** The revisions of another cluster do not continue the watch. As after a compaction, the caller must read again. */
+    private void requireSameCluster(URI endpoint, String found) {
+        if (!cluster.isEmpty() && !cluster.equals(found)) {
+            throw new CompactedException(
+                    "the watch began in cluster " + cluster + ", but " + endpoint + " belongs to cluster " + found
+                            + "; check the endpoints, and read the keys again",
+                    0,
+                    "compacted");
+        }
+        cluster = found;
     }
 
     /** Returns the reason if another endpoint may be able to serve the request, and throws otherwise. */
