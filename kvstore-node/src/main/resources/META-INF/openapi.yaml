@@ -873,8 +873,12 @@ paths:
             type: string
       responses:
         '200':
-          description: The changes, until the client disconnects
+          description: The changes, until the client disconnects or the node loses its leader
           headers:
+            X-KV-Cluster-Id:
+              description: The cluster that the revisions belong to
+              schema:
+                type: string
             X-KV-Revision:
               description: The store's revision
               schema:
@@ -1791,6 +1795,11 @@ paths:
       summary: Change the name or the addresses of a member
       parameters:
         - $ref: '#/components/parameters/ExpectedEpoch'
+        - name: force
+          in: query
+          description: Whether to change the peer address of a voter even if that could cost the quorum
+          schema:
+            type: boolean
       requestBody:
         required: true
         content:

@@ -20,8 +20,11 @@ public interface NodeAdmin {
      */
     boolean isSteady(MemberId member);
 
+    /** Whether a member is this node, or has accepted a connection of it that is still open. */
+    boolean isConnected(MemberId member);
+
     /**
-     * Asks another node for its identity before it is added.
+     * Asks another node for its identity before it is added or moved.
      *
      * @param peerAddress host:port of its peer port
      * @return its response; fails with a {@code RequestException} if there is none within some seconds

@@ -137,7 +137,8 @@ final class ClusterMember implements RenewalBackup {
         formation = runner;
         service.waiting(
                 () -> membership.isPresent() ? starting(opened.member()) : unformed(opened.member(), runner.status()));
-        service.administer(new LocalAdmin(runner, identify, scrubs::request, config, this::isSteady));
+        service.administer(
+                new LocalAdmin(runner, identify, scrubs::request, config, this::isSteady, this::isConnected));
         Claims claims = new Claims(service, address -> identify(runner, address));
         endpoint.serveIdentity(asker -> {
             claims.askedBy(asker);
@@ -156,6 +157,11 @@ final class ClusterMember implements RenewalBackup {
     private boolean isSteady(MemberId member) {
         PeerTransport started = transport;
         return started != null && started.isConnectedFor(member, STEADY);
+    }
+
+    private boolean isConnected(MemberId member) {
+        PeerTransport started = transport;
+        return started != null && started.isConnectedFor(member, Duration.ZERO);
     }
 
     /** Completes when the node has loaded its data; never if it stops before. */

@@ -26,13 +26,16 @@ final class LocalAdmin implements NodeAdmin {
     private final Runnable scrub;
     private final NodeConfig config;
     private final Predicate<MemberId> steady;
+    private final Predicate<MemberId> connected;
 
     LocalAdmin(
             FormationRunner formation,
             PeerIdentify peers,
             Runnable scrub,
             NodeConfig config,
-            Predicate<MemberId> steady) {
+            Predicate<MemberId> steady,
+            Predicate<MemberId> connected) {
+        this.connected = connected;
         this.steady = steady;
         this.config = config;
         this.scrub = scrub;
@@ -53,6 +56,11 @@ final class LocalAdmin implements NodeAdmin {
     @Override
     public boolean isSteady(MemberId member) {
         return !config.isStrictReconfig() || steady.test(member);
+    }
+
+    @Override
+    public boolean isConnected(MemberId member) {
+        return connected.test(member);
     }
 
     @Override

@@ -228,6 +228,12 @@ public final class StartupGate implements ReplicatedStore, ClusterAdmin, NodeAdm
     }
 
     @Override
+    public boolean isConnected(MemberId member) {
+        NodeAdmin local = admin;
+        return local != null && local.isConnected(member);
+    }
+
+    @Override
     public CompletableFuture<NodeIdentity> identify(String peerAddress) {
         NodeAdmin local = admin;
         return local == null ? rejected() : local.identify(peerAddress);

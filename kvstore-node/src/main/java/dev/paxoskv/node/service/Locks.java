@@ -57,7 +57,7 @@ public final class Locks {
 
     /** The writes of a contender are not canceled with its request: it could not leave a place that it does not know. */
     private Queues queues(RequestContext request) {
-        RequestContext own = request.next();
+        RequestContext own = request.uncancelable();
         return queues.of(
                 operation -> access.propose(own, operation), () -> access.state(own, Consistency.LINEARIZABLE));
     }

@@ -9,6 +9,7 @@ import dev.paxoskv.node.service.members.MemberDetails;
 import dev.paxoskv.node.service.members.Membership;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -56,7 +57,7 @@ public final class Members {
     /** Adds a learner. */
     public CompletableFuture<Membership.Added> add(
             RequestContext request, LongSupplier epoch, Supplier<MemberDetails> node) {
-        return once(request, "add a member", () -> membership.add(epoch.getAsLong(), node.get()))
+        return once(request, "add a member", () -> of(request).add(epoch.getAsLong(), node.get()))
                 .thenCompose(added -> settled(added.outcome()).thenApply(_ -> added));
     }
 
@@ -77,8 +78,8 @@ public final class Members {
         return once(
                         request,
                         "promote member " + member.text(),
-                        () -> membership.promote(
-                                epoch.getAsLong(), member.parser().get()))
+                        () -> of(request)
+                                .promote(epoch.getAsLong(), member.parser().get()))
                 .thenCompose(this::settled);
     }
 
@@ -91,8 +92,8 @@ public final class Members {
         return once(
                         request,
                         "remove member " + member.text(),
-                        () -> membership.remove(
-                                epoch.getAsLong(), member.parser().get()))
+                        () -> of(request)
+                                .remove(epoch.getAsLong(), member.parser().get()))
                 .thenCompose(this::settled);
     }
 
@@ -102,12 +103,11 @@ public final class Members {
 
     /** Changes the name or the addresses of a member. */
     public CompletableFuture<ChangeOutcome> update(
-            RequestContext request, LongSupplier epoch, Given<MemberDetails> member) {
-        return once(
-                        request,
-                        "update member " + member.text(),
-                        () -> membership.update(
-                                epoch.getAsLong(), member.parser().get()))
+            RequestContext request, LongSupplier epoch, Given<MemberDetails> member, BooleanSupplier force) {
+        return once(request, "update member " + member.text(), () -> {
+                    boolean forced = force.getAsBoolean();
+                    return of(request).update(epoch.getAsLong(), member.parser().get(), forced);
+                })
                 .thenCompose(this::settled);
     }
 
@@ -143,6 +143,10 @@ public final class Members {
                 : CompletableFuture.completedFuture(outcome);
     }
 
+    private Membership of(RequestContext request) {
+        return membership.observedBy(request.outcome()::reconfigured);
+    }
+
     private <T> CompletableFuture<T> once(RequestContext request, String what, Supplier<CompletableFuture<T>> change) {
         return access.administerCluster(request, what).thenCompose(_ -> change.get());
     }
@@ -150,6 +154,6 @@ public final class Members {
     private <T> CompletableFuture<T> retried(
             RequestContext request, String what, Function<MemberChanges, CompletableFuture<T>> change) {
         long end = System.nanoTime() + Math.min(RETRY_NANOS, request.remainingNanos() - MARGIN_NANOS);
-        return once(request, what, () -> change.apply(new MemberChanges(membership, end)));
+        return once(request, what, () -> change.apply(new MemberChanges(of(request), end)));
     }
 }

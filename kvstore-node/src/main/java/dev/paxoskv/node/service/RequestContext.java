@@ -31,6 +31,7 @@ public final class RequestContext {
     private static final byte[] PROBED_KEY = "health".getBytes(StandardCharsets.UTF_8);
 
     private final AuditedRequest audit;
+    private final RequestOutcome effects;
     private volatile Principal principal = Principal.ANONYMOUS;
     private volatile Executor thread = Runnable::run;
     private @Nullable Executor queue;
@@ -59,12 +60,26 @@ public final class RequestContext {
     }
 
     RequestContext(AuditedRequest audit) {
+        this(audit, new RequestOutcome());
+    }
+
+    private RequestContext(AuditedRequest audit, RequestOutcome effects) {
         this.audit = audit;
+        this.effects = effects;
     }
 
     /** Another request of the same client, with its own timer and cancellation, such as a message of a stream. */
     public RequestContext next() {
-        RequestContext next = new RequestContext(audit).on(thread);
+        return sibling(new RequestOutcome());
+    }
+
+    /** For steps that count for the outcome of this request, but are not canceled with it. */
+    RequestContext uncancelable() {
+        return sibling(effects);
+    }
+
+    private RequestContext sibling(RequestOutcome outcome) {
+        RequestContext next = new RequestContext(audit, outcome).on(thread);
         next.principal = principal;
         next.address = address;
         next.queue = queue;
@@ -176,6 +191,15 @@ public final class RequestContext {
     /** Whether it has begun to write. On the thread of the request. */
     public boolean writes() {
         return write;
+    }
+
+    /** Whether a step that has ended has changed something, or may still do so. No error may then say that nothing was done. */
+    public boolean mayHaveTakenEffect() {
+        return effects.mayHaveTakenEffect();
+    }
+
+    RequestOutcome outcome() {
+        return effects;
     }
 
     /** Sets what the request counts as when it ends. */

@@ -143,6 +143,10 @@ final class WriteTurn extends Turn implements BiConsumer<@Nullable Reply, @Nulla
     /** A failure of the store is no measurement, because the replica answers invalid commands without the log. */
     @Override
     public void accept(@Nullable Reply reply, @Nullable Throwable failure) {
+        // If a step follows a grant, the lease only serves that step, and expires unused if the step fails.
+        if (!(unwrapped(command) instanceof GrantLease)) {
+            request.outcome().written(reply, failure);
+        }
         long bytes = reply == null || ticket == null ? 0 : ReplySize.of(reply);
         turns.end(this, reply == null || reply instanceof Reply.Failure ? Lane.FAILED : bytes, bytes);
         if (failure == null) {

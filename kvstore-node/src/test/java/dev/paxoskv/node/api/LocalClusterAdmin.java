@@ -16,10 +16,12 @@ import dev.paxoskv.node.replica.request.RequestException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
@@ -33,6 +35,8 @@ public final class LocalClusterAdmin implements ClusterAdmin, NodeAdmin {
     private final Queue<ChangeOutcome> scripted = new ArrayDeque<>();
     private final Map<String, NodeIdentity> nodes = new HashMap<>();
     private final List<String> requests = new ArrayList<>();
+    private final Set<MemberId> disconnected = new HashSet<>();
+    private RequestException.@Nullable Kind failureAfterChange;
     private Configuration configuration;
     private MemberId leader = LocalKeyValueService.MEMBER;
     private boolean caughtUp = true;
@@ -66,6 +70,8 @@ public final class LocalClusterAdmin implements ClusterAdmin, NodeAdmin {
         unsettledViews = 0;
         scripted.clear();
         nodes.clear();
+        disconnected.clear();
+        failureAfterChange = null;
         requests.clear();
     }
 
@@ -92,6 +98,21 @@ public final class LocalClusterAdmin implements ClusterAdmin, NodeAdmin {
     @Override
     public synchronized boolean isSteady(MemberId member) {
         return steady || member.equals(LocalKeyValueService.MEMBER);
+    }
+
+    /** Ends the connection to a member. */
+    public synchronized void disconnect(MemberId member) {
+        disconnected.add(member);
+    }
+
+    @Override
+    public synchronized boolean isConnected(MemberId member) {
+        return !disconnected.contains(member);
+    }
+
+    /** Like {@link #failWith}, once the next change is made. */
+    public synchronized void failAfterChange(RequestException.Kind kind) {
+        failureAfterChange = kind;
     }
 
     /** Lets each later change be incomplete in this many views. */
@@ -189,6 +210,7 @@ public final class LocalClusterAdmin implements ClusterAdmin, NodeAdmin {
         }
         configuration = configuration.after(change);
         unsettledViews = viewsToSettle;
+        failure = failureAfterChange;
         return CompletableFuture.completedFuture(
                 script == null ? new ChangeOutcome.Done(configuration.epoch(), 100 + configuration.epoch()) : script);
     }

@@ -8,6 +8,7 @@ import dev.paxoskv.node.paxos.model.ChangeOutcome.Reason;
 import dev.paxoskv.node.paxos.model.ChangeOutcome.Rejected;
 import dev.paxoskv.node.paxos.model.Configuration;
 import dev.paxoskv.node.paxos.model.Configurations;
+import dev.paxoskv.node.paxos.model.Member;
 import dev.paxoskv.node.paxos.model.MemberId;
 import java.util.ArrayList;
 import java.util.List;
@@ -32,6 +33,9 @@ final class Administration {
     private @Nullable PendingChange change;
     private @Nullable LeadershipTransfer transfer;
 
+    /** Until this tick, a member with a new peer address may count as reachable for its responses from the old one. */
+    private long movingUntil;
+
     /** A configuration that is being chosen, and the request that waits for it. */
     private static final class PendingChange {
         private final long request;
@@ -39,6 +43,9 @@ final class Administration {
 
         /** The slot of its proposal; 0 before that. */
         private long slot;
+
+        /** Whether it changes a peer address. */
+        private boolean moves;
 
         PendingChange(long request, Configuration configuration) {
             this.request = request;
@@ -91,14 +98,16 @@ final class Administration {
     void change(long request, long expectedEpoch, Change wanted, long now) {
         long epoch = configurations.latest().epoch();
         if (expectedEpoch != epoch) {
+            answer(request, Rejected.epochMoved(epoch, expectedEpoch));
+        } else if (!isFree()) {
+            answer(request, busy());
+        } else if (now < movingUntil && (wanted instanceof Change.Promote || wanted instanceof Change.Remove)) {
+            // the asking node retries after this reason
             answer(
                     request,
                     new Rejected(
-                            Reason.EPOCH_MOVED,
-                            "the configuration is at epoch " + epoch + ", not " + expectedEpoch
-                                    + ": read it again, and retry if the change is still wanted"));
-        } else if (!isFree()) {
-            answer(request, busy());
+                            Reason.NOT_LEADER,
+                            "the leader does not know yet whether a member that has moved is reachable: retry"));
         } else {
             Configuration latest = configurations.latest();
             Rejected rejection = rules.rejection(latest, wanted, leadsSince, now);
@@ -106,6 +115,11 @@ final class Administration {
                 answer(request, rejection);
             } else {
                 change = new PendingChange(request, latest.after(wanted));
+                change.moves = wanted instanceof Change.Update(Member member)
+                        && !latest.member(member.id())
+                                .orElseThrow()
+                                .peerAddress()
+                                .equals(member.peerAddress());
             }
         }
     }
@@ -143,10 +157,13 @@ final class Administration {
     }
 
     /** The chosen prefix has grown: responds to the request whose configuration is chosen. */
-    void onChosen() {
+    void onChosen(long now) {
         PendingChange proposed = change;
         if (proposed != null && proposed.slot > 0 && learner.chosenUpTo() >= proposed.slot) {
             change = null;
+            if (proposed.moves) {
+                movingUntil = now + progress.longestSilence();
+            }
             boolean mine = configurations.latest().equals(proposed.configuration);
             answer(
                     proposed.request,

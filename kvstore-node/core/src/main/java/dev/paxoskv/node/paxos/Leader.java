@@ -148,7 +148,7 @@ final class Leader {
             sendToOthers(new Commit(phaseOne.ballot(), announced));
         }
         confirmReads();
-        administration.onChosen();
+        administration.onChosen(now);
         continueTransfer(now);
     }
 

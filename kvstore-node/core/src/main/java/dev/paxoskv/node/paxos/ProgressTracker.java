@@ -116,7 +116,12 @@ final class ProgressTracker {
     boolean mayAnswerSoon(MemberId member, long leadsSince, long now) {
         Heard last = heard.get(member);
         long silentSince = last == null ? leadsSince : Math.max(last.at, leadsSince);
-        return !isHeard(member, now) && now - silentSince <= SILENCES * patience();
+        return !isHeard(member, now) && now - silentSince <= longestSilence();
+    }
+
+    /** The time after which a silent member is certainly unreachable. */
+    long longestSilence() {
+        return SILENCES * patience();
     }
 
     /** The time for which a member counts as reachable after its last response. */

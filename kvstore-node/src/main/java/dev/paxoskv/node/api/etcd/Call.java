@@ -1,6 +1,7 @@
 package dev.paxoskv.node.api.etcd;
 
 import dev.paxoskv.node.api.etcd.EventLoops.EventLoop;
+import dev.paxoskv.node.api.etcd.http.ExecutedWrite;
 import dev.paxoskv.node.service.RequestContext;
 import dev.paxoskv.node.service.metrics.RequestMetrics.Outcome;
 import dev.paxoskv.node.service.metrics.RequestMetrics.Recorder;
@@ -91,7 +92,11 @@ final class Call<T> {
     private void send(T message) {
         if (!request.isCanceled()) {
             request.ended(Outcome.OK);
-            observer.onNext(message);
+            if (request.mayHaveTakenEffect()) {
+                ExecutedWrite.answer(observer, message);
+            } else {
+                observer.onNext(message);
+            }
             observer.onCompleted();
         }
     }
@@ -110,8 +115,9 @@ final class Call<T> {
 
     void fail(Throwable failure) {
         if (!request.isCanceled()) {
-            request.ended(EtcdErrors.outcomeOf(failure));
-            observer.onError(new Failure(EtcdErrors.logged(failure)));
+            Throwable reported = request.mayHaveTakenEffect() ? EtcdErrors.afterEffect(failure) : failure;
+            request.ended(EtcdErrors.outcomeOf(reported));
+            observer.onError(new Failure(EtcdErrors.logged(reported)));
         }
     }
 

@@ -90,6 +90,17 @@ final class EtcdErrors {
         };
     }
 
+    /**
+     * The failure of a request of which an earlier step may have taken effect. Errors stay if they promise nothing, or tell a
+     * contender for a lock that it has lost its place or its rights.
+     */
+    static Throwable afterEffect(Throwable failure) {
+        return switch (statusOf(failure).getCode()) {
+            case UNKNOWN, INTERNAL, CANCELLED, UNAUTHENTICATED, PERMISSION_DENIED -> failure;
+            default -> new RequestException(RequestException.Kind.UNKNOWN, "a later step of the request failed");
+        };
+    }
+
     /** Returns the status of the failure, and logs internal errors. */
     static Status logged(Throwable failure) {
         Status status = statusOf(failure);
@@ -133,7 +144,7 @@ final class EtcdErrors {
         Status status = switch (rejected.kind()) {
             case INVALID -> Status.INVALID_ARGUMENT;
             case NODE_UNREACHABLE -> Status.UNAVAILABLE;
-            case NODE_MISMATCH -> Status.FAILED_PRECONDITION;
+            case NODE_MISMATCH, QUORUM_AT_RISK -> Status.FAILED_PRECONDITION;
         };
         return status.withDescription("etcdserver: " + rejected.getMessage());
     }

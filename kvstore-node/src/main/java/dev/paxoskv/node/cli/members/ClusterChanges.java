@@ -63,11 +63,24 @@ final class ClusterChanges implements AutoCloseable {
      */
     long make(Change change, ClusterInfo seen, @Nullable Long pinned) {
         Sending sending = new Sending(change, seen, pinned);
-        Optional<Long> done = send(sending);
-        while (done.isEmpty()) {
-            done = send(sending);
+        try {
+            Optional<Long> done = send(sending);
+            while (done.isEmpty()) {
+                done = send(sending);
+            }
+            return done.get();
+        } catch (PaxosKvException failure) {
+            boolean provesNothing =
+                    failure instanceof UnavailableException || failure.code().equals("change_in_progress");
+            if (sending.mayBeDone && provesNothing) {
+                throw new UnknownOutcomeException(
+                        "the change may have been made; run 'paxoskv member list' to see the state. A later request"
+                                + " failed: " + failure.getMessage(),
+                        failure.status(),
+                        failure.code());
+            }
+            throw failure;
         }
-        return done.get();
     }
 
     /** A change in progress. */

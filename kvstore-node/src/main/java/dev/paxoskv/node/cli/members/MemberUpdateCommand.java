@@ -49,6 +49,11 @@ public final class MemberUpdateCommand extends MemberChangeCommand {
             description = "The address for gRPC clients.")
     private @Nullable String grpc;
 
+    @Option(
+            names = "--force",
+            description = "Change the peer address even if the cluster has no quorum until the member runs there.")
+    private boolean force;
+
     MemberUpdateCommand(Console console) {
         super(console);
     }
@@ -83,7 +88,9 @@ public final class MemberUpdateCommand extends MemberChangeCommand {
     private long update(ClusterChanges cluster, ClusterInfo before, String id) {
         MemberWire.Update body = new MemberWire.Update(given(name), given(peer), given(http), given(grpc));
         Change change = new Change(
-                Call.write("PATCH", RestPaths.MEMBERS + "/" + id).json(body),
+                Call.write("PATCH", RestPaths.MEMBERS + "/" + id)
+                        .flag("force", force)
+                        .json(body),
                 now -> now.member(id)
                         .filter(member -> changed(member).equals(member))
                         .isPresent());

@@ -43,7 +43,8 @@ public final class Failures {
     public static RequestException unknown() {
         return new RequestException(
                 Kind.UNKNOWN,
-                "the request timed out: a write may have taken effect, or may still do so. Read before you retry");
+                "the request timed out: a write may have taken effect, or may still do so. Retry it only with a"
+                        + " condition on the revision of its key");
     }
 
     public static RequestException notServing(String state) {

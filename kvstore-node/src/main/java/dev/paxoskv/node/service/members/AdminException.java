@@ -16,7 +16,9 @@ public final class AdminException extends RuntimeException {
         /** The node that the request names does not respond. */
         NODE_UNREACHABLE,
         /** The node has a different id than the request says, or belongs to another cluster. */
-        NODE_MISMATCH
+        NODE_MISMATCH,
+        /** The cluster could lose its quorum by the change. */
+        QUORUM_AT_RISK
     }
 
     /**

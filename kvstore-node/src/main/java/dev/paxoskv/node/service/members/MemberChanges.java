@@ -196,7 +196,7 @@ public final class MemberChanges {
         String address = newAddress.get();
         MemberDetails changed = new MemberDetails(member, "", address, "", "");
         return make(new Wanted(
-                view -> membership.update(view.epoch(), changed),
+                view -> membership.update(view.epoch(), changed, false),
                 view -> at(view, address)
                         .filter(each -> each.id().equals(member))
                         .isPresent(),

@@ -19,14 +19,16 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Changes the members of the cluster, for all interfaces. Each change is a compare-and-set on the configuration's epoch.
  * This class also reads the identity of a new member from the node, and transfers the leadership before the leader is
  * removed.
  *
- * <p>Thread-safe; no call blocks. A future fails with an {@link AdminException} or a {@link RequestException}. Nothing was
- * changed then, unless the latter says otherwise.
+ * <p>Thread-safe; no call blocks. A future fails with an {@link AdminException} or a {@link RequestException}. It describes
+ * only the step that failed.
  */
 public final class Membership {
     /** Number of attempts to transfer the leadership away from a member that is being removed. */
@@ -34,11 +36,27 @@ public final class Membership {
 
     private final ClusterAdmin admin;
     private final NodeAdmin node;
+    private final BiConsumer<@Nullable ChangeOutcome, @Nullable Throwable> observer;
 
     /** Creates the service for this node's cluster. */
     public Membership(ClusterAdmin admin, NodeAdmin node) {
+        this(admin, node, (_, _) -> {});
+    }
+
+    private Membership(
+            ClusterAdmin admin, NodeAdmin node, BiConsumer<@Nullable ChangeOutcome, @Nullable Throwable> observer) {
         this.admin = admin;
         this.node = node;
+        this.observer = observer;
+    }
+
+    /** The same service for one request, which learns the end of each attempt to change a member before the next step. */
+    public Membership observedBy(BiConsumer<@Nullable ChangeOutcome, @Nullable Throwable> request) {
+        return new Membership(admin, node, request);
+    }
+
+    private CompletableFuture<ChangeOutcome> change(long expectedEpoch, Change change) {
+        return admin.change(expectedEpoch, change).whenComplete(observer);
     }
 
     /** Returns the cluster as this node currently knows it. */
@@ -92,7 +110,7 @@ public final class Membership {
 
     /** Adds a member whose node starts later. */
     CompletableFuture<ChangeOutcome> reserve(long expectedEpoch, Change.Reserve reservation) {
-        return admin.change(expectedEpoch, reservation);
+        return change(expectedEpoch, reservation);
     }
 
     /** Counts the {@linkplain NodeAdmin#isSteady steady} members among these. */
@@ -151,7 +169,7 @@ public final class Membership {
             Optional<Rejected> taken = addressTaken(view, member);
             CompletableFuture<ChangeOutcome> outcome = taken.isPresent()
                     ? CompletableFuture.completedFuture(taken.get())
-                    : admin.change(expectedEpoch, new Change.AddLearner(member));
+                    : change(expectedEpoch, new Change.AddLearner(member));
             return outcome.thenApply(done -> new Added(member, done));
         });
     }
@@ -171,7 +189,7 @@ public final class Membership {
 
     /** Promotes a learner that has caught up to a voter. */
     public CompletableFuture<ChangeOutcome> promote(long expectedEpoch, MemberId member) {
-        return admin.change(expectedEpoch, new Change.Promote(member));
+        return change(expectedEpoch, new Change.Promote(member));
     }
 
     /** Raises the feature level, if all members are reachable and support it. */
@@ -185,7 +203,7 @@ public final class Membership {
     }
 
     private CompletableFuture<ChangeOutcome> remove(long expectedEpoch, MemberId member, int transfers) {
-        return admin.change(expectedEpoch, new Change.Remove(member)).thenCompose(outcome -> {
+        return change(expectedEpoch, new Change.Remove(member)).thenCompose(outcome -> {
             boolean leads = outcome instanceof Rejected rejected && rejected.reason() == Reason.IS_LEADER;
             if (!leads || transfers == 0) {
                 return CompletableFuture.completedFuture(outcome);
@@ -202,8 +220,9 @@ public final class Membership {
      *
      * @param expectedEpoch the epoch of the configuration to change
      * @param changes the member's id and the new details
+     * @param force whether to change a peer address even if that could cost the quorum
      */
-    public CompletableFuture<ChangeOutcome> update(long expectedEpoch, MemberDetails changes) {
+    public CompletableFuture<ChangeOutcome> update(long expectedEpoch, MemberDetails changes, boolean force) {
         return admin.confirmed().thenCompose(view -> {
             Optional<Member> present =
                     view.configuration().flatMap(configuration -> configuration.member(changes.member()));
@@ -212,10 +231,26 @@ public final class Membership {
             }
             Member changed = changes.changed(present.get());
             Optional<Rejected> taken = addressTaken(view, changed);
-            return taken.isPresent()
-                    ? CompletableFuture.completedFuture(taken.get())
-                    : admin.change(expectedEpoch, new Change.Update(changed));
+            if (taken.isPresent()) {
+                return CompletableFuture.completedFuture(taken.get());
+            }
+            return !force
+                            && MoveCheck.isNeeded(
+                                    view.configuration().orElseThrow(), present.get(), changed.peerAddress())
+                    ? move(expectedEpoch, view, present.get(), changed)
+                    : change(expectedEpoch, new Change.Update(changed));
         });
+    }
+
+    /** The check holds only for the configuration that it has seen. */
+    private CompletableFuture<ChangeOutcome> move(
+            long expectedEpoch, ClusterView view, Member present, Member changed) {
+        if (view.epoch() != expectedEpoch) {
+            return CompletableFuture.completedFuture(Rejected.epochMoved(view.epoch(), expectedEpoch));
+        }
+        return new MoveCheck(node, view)
+                .require(present, changed.peerAddress())
+                .thenCompose(_ -> change(expectedEpoch, new Change.Update(changed)));
     }
 
     /** Transfers the leadership to this voter, or with {@link MemberId#NONE} to the most up-to-date one. */

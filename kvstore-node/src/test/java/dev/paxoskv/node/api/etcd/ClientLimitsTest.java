@@ -12,6 +12,7 @@ import dev.paxoskv.node.cluster.Await;
 import dev.paxoskv.node.network.RawHttp2;
 import dev.paxoskv.node.replica.request.RequestException;
 import dev.paxoskv.node.scope.Budget;
+import dev.paxoskv.node.scope.Scope;
 import dev.paxoskv.node.statemachine.command.Operation;
 import io.etcd.jetcd.api.CompactionRequest;
 import io.etcd.jetcd.api.PutRequest;
@@ -61,6 +62,7 @@ class ClientLimitsTest {
     private final Budget requests = new Budget(requestBytes::get);
     private final AtomicLong clock = new AtomicLong();
     private final UnreadAnswers unread = new UnreadAnswers(ANSWER_BYTES, clock::get);
+    private int jsonBytes = JSON_BYTES;
     private LocalEtcd etcd;
     private EtcdConnection client;
 
@@ -78,7 +80,7 @@ class ClientLimitsTest {
                 WATCHERS,
                 2 * CALLS,
                 Duration.ofMinutes(5),
-                new MemoryLimits(requests, arrival, unread, JSON_BYTES)));
+                new MemoryLimits(requests, arrival, unread, jsonBytes)));
         client = new EtcdConnection(etcd.port);
     }
 
@@ -406,6 +408,30 @@ class ClientLimitsTest {
             assertThat(client.answer(range)).contains("large");
             stalled.awaitEnd();
         }
+    }
+
+    @Test
+    void anExecutedWriteWhoseAnswerDoesNotFitHasAnUnknownOutcome() {
+        requestBytes.addAndGet(ANSWER_BYTES); // for the large value
+        put("a", LARGE);
+        Scope other = new Scope();
+        assertThat(unread.add(other, ANSWER_BYTES, () -> {})).isNotNull();
+        PutRequest replace = PutRequest.newBuilder()
+                .setKey(ByteString.copyFromUtf8("a"))
+                .setPrevKv(true)
+                .build();
+        assertThatThrownBy(() -> client.kv().put(replace)).hasMessage("UNAVAILABLE: etcdserver: request timed out");
+        other.end();
+    }
+
+    @Test
+    void anExecutedWriteGetsItsAnswerAboveTheLimitForJson() throws IOException {
+        checkOtherClientsAndStop();
+        jsonBytes = 10_000;
+        start();
+        put("a", ByteString.copyFrom(new byte[jsonBytes]));
+        assertThat(post("/v3/kv/deleterange", "{\"key\":\"YQ==\",\"prev_kv\":true}"))
+                .startsWith("HTTP/1.1 200 ");
     }
 
     /** Clients of etcd do not resume a watch after {@code RESOURCE_EXHAUSTED}. */

@@ -41,6 +41,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class MembersOverEtcdTest {
@@ -272,6 +273,38 @@ class MembersOverEtcdTest {
         assertThat(failure(
                         () -> cluster().memberUpdate(move.toBuilder().setID(99).build())))
                 .isEqualTo("NOT_FOUND: etcdserver: member not found");
+    }
+
+    @Test
+    void aMoveThatCouldCostTheQuorumNamesTheRemedy() {
+        add(false);
+        assertThat(failure(this::moveSecond))
+                .startsWith("FAILED_PRECONDITION")
+                .contains("1 of the 2 voters", "--force");
+    }
+
+    private void moveSecond() {
+        cluster()
+                .memberUpdate(MemberUpdateRequest.newBuilder()
+                        .setID(SECOND)
+                        .addPeerURLs("http://127.0.0.1:3009")
+                        .build());
+    }
+
+    @ParameterizedTest
+    @EnumSource(Kind.class)
+    void aChangeThatCannotBeConfirmedHasAnUnknownOutcome(Kind kind) {
+        add(true);
+        etcd.cluster.nextIsLost();
+        etcd.cluster.failAfterChange(kind);
+        assertThat(failure(this::moveSecond)).isEqualTo("UNAVAILABLE: etcdserver: request timed out");
+    }
+
+    @Test
+    void aVoterThatIsAddedButNotPromotedIsNotReportedAsNotDone() {
+        etcd.cluster.failAfterChange(Kind.NOT_SERVING);
+        assertThat(failure(() -> add(false))).isEqualTo("UNAVAILABLE: etcdserver: request timed out");
+        assertThat(failure(() -> promote(SECOND))).isEqualTo("UNAVAILABLE: etcdserver: server stopped");
     }
 
     @Test

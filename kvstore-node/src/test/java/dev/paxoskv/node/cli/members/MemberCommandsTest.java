@@ -173,6 +173,17 @@ class MemberCommandsTest {
     }
 
     @Test
+    void anUpdateCanBeForced() {
+        configuration(3, "voter", "voter");
+        node.answeringTo(UPDATE, 200, done(4), () -> configuration(4, "voter", "voter"));
+
+        assertThat(run("member", "update", "n2", "--peer", "elsewhere:3000", "--force")
+                        .exitCode())
+                .isZero();
+        assertThat(node.requests()).contains(UPDATE + "?force=true&expected_epoch=3");
+    }
+
+    @Test
     void anAddressThatAnotherAdministratorChangedIsAConflict() {
         configuration(3, "voter", "voter");
         node.answeringTo(

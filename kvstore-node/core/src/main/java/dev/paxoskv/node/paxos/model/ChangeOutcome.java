@@ -17,7 +17,16 @@ public sealed interface ChangeOutcome {
      * @param reason the reason for programs
      * @param text the reason for people, and what to do about it
      */
-    record Rejected(Reason reason, String text) implements ChangeOutcome {}
+    record Rejected(Reason reason, String text) implements ChangeOutcome {
+
+        /** The rejection of a change that was meant for another configuration. */
+        public static Rejected epochMoved(long epoch, long expectedEpoch) {
+            return new Rejected(
+                    Reason.EPOCH_MOVED,
+                    "the configuration is at epoch " + epoch + ", not " + expectedEpoch
+                            + ": read it again, and retry if the change is still wanted");
+        }
+    }
 
     /** The request may have taken effect, or may still do so: check the configuration's epoch. */
     record Unknown() implements ChangeOutcome {}

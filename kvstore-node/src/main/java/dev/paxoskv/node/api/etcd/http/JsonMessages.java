@@ -166,15 +166,14 @@ final class JsonMessages {
     }
 
     /**
-     * Writes a response.
+     * Writes a response. That of an executed write has only the limit of the state machine.
      *
      * @throws io.grpc.StatusRuntimeException if it is too large
      */
     String answer(Object message) {
-        if (((Message) message).getSerializedSize() > maxAnswerBytes) {
+        if (((Message) message).getSerializedSize() > maxAnswerBytes && !ExecutedWrite.isAnswered()) {
             throw Status.RESOURCE_EXHAUSTED
-                    .withDescription("the response is too large for JSON: request fewer keys, or use gRPC. If the"
-                            + " request writes, it has taken effect")
+                    .withDescription("the response is too large for JSON: request fewer keys, or use gRPC")
                     .asRuntimeException();
         }
         try {

@@ -1,6 +1,7 @@
 package dev.paxoskv.node.api.etcd.limits;
 
 import com.google.protobuf.MessageLite;
+import dev.paxoskv.node.api.etcd.http.ExecutedWrite;
 import dev.paxoskv.node.api.limits.ClientConnection;
 import dev.paxoskv.node.api.limits.CredentialCheck;
 import dev.paxoskv.node.api.limits.UnreadAnswers;
@@ -24,6 +25,8 @@ final class LimitedCall<Q, A> extends SimpleForwardingServerCall<Q, A> {
     /** Clients of etcd resume a watch after this status, but not after the other one. */
     private static final Status INTERRUPTED =
             Status.UNAVAILABLE.withDescription("too many answers wait for their clients; resume the stream");
+
+    private static final Status UNKNOWN_OUTCOME = Status.UNAVAILABLE.withDescription("etcdserver: request timed out");
 
     private final ClientConnection connection;
     private final UnreadAnswers answers;
@@ -113,6 +116,8 @@ final class LimitedCall<Q, A> extends SimpleForwardingServerCall<Q, A> {
             if (!oneAnswer && isReady()) {
                 release();
             }
+        } else if (ExecutedWrite.isAnswered()) {
+            interrupt(UNKNOWN_OUTCOME);
         } else {
             interrupt(oneAnswer ? TOO_MANY : INTERRUPTED);
         }

@@ -241,7 +241,7 @@ public final class Exchange {
         if (problem.status() == 500) {
             LOG.error("Internal error in an HTTP request", failure);
         }
-        return problem;
+        return context.mayHaveTakenEffect() ? problem.afterEffect() : problem;
     }
 
     /** Counts an error, sets its headers, and returns its document. */

@@ -18,6 +18,7 @@ import dev.paxoskv.node.statemachine.command.Reply;
 import dev.paxoskv.node.statemachine.store.DamagedStateException;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import java.util.Locale;
+import java.util.Set;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletionException;
 import org.jspecify.annotations.Nullable;
@@ -37,6 +38,10 @@ public record Problem(int status, String code, String detail, Effect effect) {
 
     /** The status of a request whose client has disconnected. No client gets it. */
     private static final int CANCELED = 499;
+
+    /** The answers to a contender that has joined the queue of a lock. Clients act on each of them. */
+    private static final Set<String> ENDS_OF_WAITS =
+            Set.of("locked", "lease_not_found", "login_required", "invalid_token", "permission_denied");
 
     public static final String MEDIA_TYPE = "application/problem+json";
 
@@ -261,7 +266,7 @@ public record Problem(int status, String code, String detail, Effect effect) {
         String name = reason.name().toLowerCase(Locale.ROOT);
         return switch (reason) {
             case NOT_LEADER -> none(503, "no_leader", rejected.text());
-            case TIMED_OUT -> none(503, "transfer_timed_out", rejected.text());
+            case TIMED_OUT -> new Problem(503, "transfer_timed_out", rejected.text(), Effect.UNKNOWN);
             case NO_SUCH_MEMBER -> none(404, "member_not_found", rejected.text());
             case EPOCH_MOVED -> none(409, "epoch_mismatch", rejected.text());
             case BUSY -> none(409, "change_in_progress", rejected.text());
@@ -307,6 +312,7 @@ public record Problem(int status, String code, String detail, Effect effect) {
         return switch (rejected.kind()) {
             case INVALID -> badRequest(detail);
             case NODE_UNREACHABLE -> none(503, "node_unreachable", detail);
+            case QUORUM_AT_RISK -> none(409, "quorum_at_risk", detail);
             case NODE_MISMATCH -> none(409, "node_mismatch", detail);
         };
     }
@@ -319,6 +325,18 @@ public record Problem(int status, String code, String detail, Effect effect) {
             case UNKNOWN -> new Problem(504, "unknown_outcome", detail, Effect.UNKNOWN);
             case NOT_SERVING -> none(503, "not_serving", detail);
         };
+    }
+
+    /** This error for a request of which an earlier step may have taken effect. */
+    Problem afterEffect() {
+        if (effect == Effect.UNKNOWN || status == CANCELED || ENDS_OF_WAITS.contains(code)) {
+            return this;
+        }
+        return new Problem(
+                504,
+                "unknown_outcome",
+                "the request may have taken effect, but a later step of it failed with " + code,
+                Effect.UNKNOWN);
     }
 
     /** Whether the same request may succeed later. */

@@ -35,6 +35,15 @@ class ProblemTest {
         assertThat(documentedCodes()).isEqualTo(codes());
     }
 
+    @Test
+    void afterAnEffectOnlyTheEndsOfAWaitForALockKeepTheirOutcome() {
+        assertThat(problems()
+                        .map(Problem::afterEffect)
+                        .filter(problem -> problem.effect() == Problem.Effect.NONE)
+                        .map(Problem::code))
+                .containsOnly("locked", "lease_not_found", "login_required", "invalid_token", "permission_denied");
+    }
+
     private static Map<String, Set<Integer>> documentedCodes() throws IOException {
         Map<String, Set<Integer>> codes = new TreeMap<>();
         Matcher row = ROW.matcher(Files.readString(Path.of("..", "src-docs", "reference", "rest.md")));

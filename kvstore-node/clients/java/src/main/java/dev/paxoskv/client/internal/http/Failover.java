@@ -97,7 +97,8 @@ final class Failover {
             if (call.effect() == Call.Effect.WRITE) {
                 throw new UnknownOutcomeException(
                         "no response from " + endpoint + ": " + client.reason(e)
-                                + "; the outcome of a write is unknown: read the key before you retry",
+                                + "; the outcome of a write is unknown: retry it only with a condition on the"
+                                + " revision of its key",
                         0,
                         "");
             }

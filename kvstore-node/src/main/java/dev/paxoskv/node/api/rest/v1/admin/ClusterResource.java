@@ -165,7 +165,11 @@ public class ClusterResource {
             RoutingContext http, @RestPath String id, @RestQuery(EPOCH) @Nullable String epoch, Update body) {
         Supplier<MemberDetails> changes = () -> new MemberDetails(
                 memberId(id), body.name(), body.peerAddress(), body.httpAddress(), body.grpcAddress());
-        return members.update(context(http), epoch(epoch), new Given<>(id, changes))
+        return members.update(
+                        context(http),
+                        epoch(epoch),
+                        new Given<>(id, changes),
+                        () -> Exchange.of(http).target().flag("force"))
                 .thenApply(ClusterJson::change);
     }
 
