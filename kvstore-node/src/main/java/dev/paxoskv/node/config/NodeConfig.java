@@ -198,7 +198,8 @@ public record NodeConfig(
                 login.ttl(),
                 login.publicKeyFile()
                         .map(file -> TokenOptions.Keys.read(login.algorithm().strip(), file, signing))
-                        .orElse(null));
+                        .orElse(null),
+                login.required());
     }
 
     private static long tailEntries(NodeSettings.Storage settings) {
@@ -300,9 +301,9 @@ public record NodeConfig(
                 .orElseGet(() -> new Topology(1, directory, List.of(NamedMembers.own(1, peer, settings))));
     }
 
-    /** Whether other machines can send requests to a client port without a client certificate. */
+    /** Whether other machines can send requests without a client certificate while authentication is disabled. */
     public boolean admitsRemoteClientsWithoutCertificate() {
-        return binds.admitRemoteClients(
+        return !tokens.loginRequired() && binds.admitRemoteClients(
                 tls.filter(TlsOptions::requiresClientCertificate).isPresent());
     }
 

@@ -275,8 +275,13 @@ public interface NodeSettings {
         boolean selfSigned();
     }
 
-    /** The tokens that a login returns. */
+    /** Logins, and the tokens that they return. */
     interface Login {
+
+        /** Whether the node serves only the certificate of the user root until authentication is enabled. */
+        @WithDefault("false")
+        @WithConverter(StrictBoolean.class)
+        boolean required();
 
         /** How long a token is valid. */
         @WithDefault("5m")

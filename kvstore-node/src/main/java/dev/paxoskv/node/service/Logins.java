@@ -50,6 +50,11 @@ public final class Logins {
         return node.auth().isEnabled();
     }
 
+    /** Whether this node serves an identified client while logins are not {@linkplain #areRequired required}. */
+    public boolean admitsWithoutLogin(RequestContext request) {
+        return authenticator.requiredLogin().admits(request.principal());
+    }
+
     /** Identifies the client by its certificate. Without one, it stays anonymous. */
     public void byCertificate(RequestContext request, @Nullable SSLSession session) {
         request.identify(Principal.ofCertificate(Certificates.userOf(tls, session)));

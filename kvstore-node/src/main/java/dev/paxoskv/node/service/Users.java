@@ -84,6 +84,7 @@ public final class Users {
 
     /** Changes users or roles, or whether clients have to log in. */
     public CompletableFuture<AuthReply> change(RequestContext request, AuthOperation change) {
+        authenticator.requiredLogin().check(change);
         return access.write(request, change, AuthReply.class);
     }
 

@@ -3,6 +3,7 @@ package dev.paxoskv.node.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
+import dev.paxoskv.etcd.AuthDisableRequest;
 import dev.paxoskv.etcd.AuthGrpc;
 import dev.paxoskv.etcd.AuthRoleAddRequest;
 import dev.paxoskv.etcd.KVGrpc;
@@ -98,16 +99,54 @@ class GrpcOverHttpsIT {
         }
     }
 
+    @Test
+    void aNodeThatRequiresALoginServesOnlyRootUntilAuthenticationIsEnabled() throws Exception {
+        try (NodeProcess node = node().with("PAXOSKV_LOGIN_REQUIRED", "true").with("PAXOSKV_TLS_MODE", "optional");
+                HttpClient root = HttpClient.newBuilder().sslContext(TestCertificates.ROOT.client().context()).build();
+                HttpClient anyone = HttpClient.newBuilder().sslContext(ANONYMOUS.context()).version(HttpClient.Version.HTTP_1_1).build()) {
+            start(node);
+            for (int port : List.of(ports.grpc(), ports.http())) {
+                assertThat(List.of(to(port).usePlaintext(), ANONYMOUS.secure(to(port)), TestCertificates.USER.client().secure(to(port))))
+                        .map(client -> call(client, GrpcOverHttpsIT::put))
+                        .containsOnly(Code.UNAVAILABLE);
+            }
+            assertThat(List.of(
+                            ask(anyone, "GET", ports.http(), "/api/v1/kv/a", ""),
+                            ask(anyone, "PUT", ports.http(), "/api/v1/kv/a", "1"),
+                            ask(anyone, "POST", ports.http(), "/api/v1/auth/enable", ""),
+                            ask(anyone, "POST", ports.grpc(), "/v3/kv/range", "{\"key\":\"YQ==\"}")))
+                    .allSatisfy(answer -> {
+                        assertThat(answer.statusCode()).isEqualTo(503);
+                        assertThat(answer.body()).contains("requires a login");
+                    });
+            assertThat(ask(anyone, "GET", ports.http(), "/q/health/live", "").statusCode()).isEqualTo(200);
+
+            send(root, "POST", "auth/users", "{\"name\":\"root\"}");
+            send(root, "PUT", "auth/users/root/roles/root", "");
+            send(root, "POST", "auth/enable", "");
+            assertThat(ask(root, "POST", ports.http(), "/api/v1/auth/disable", "").body()).contains("permission_denied", "login.required");
+            assertThat(call(TestCertificates.ROOT.client().secure(to(ports.grpc())),
+                            channel -> AuthGrpc.newBlockingStub(channel).authDisable(AuthDisableRequest.getDefaultInstance())))
+                    .isEqualTo(Code.PERMISSION_DENIED);
+            assertThat(ask(anyone, "GET", ports.http(), "/api/v1/kv/a", "").statusCode()).isEqualTo(401);
+            assertThat(call(ANONYMOUS.secure(to(ports.grpc())), GrpcOverHttpsIT::put)).isEqualTo(Code.INVALID_ARGUMENT);
+        }
+    }
+
     private String send(HttpClient client, String method, String route, String json) throws Exception {
-        URI uri = URI.create("https://" + ports.host() + ":" + ports.http() + "/api/v1/" + route);
+        HttpResponse<String> response = ask(client, method, ports.http(), "/api/v1/" + route, json);
+        assertThat(response.statusCode()).as(response.body()).isEqualTo(200);
+        return response.body();
+    }
+
+    private HttpResponse<String> ask(HttpClient client, String method, int port, String path, String json) throws Exception {
+        URI uri = URI.create("https://" + ports.host() + ":" + port + path);
         HttpRequest request = HttpRequest.newBuilder(uri)
                 .header("Content-Type", "application/json")
                 .method(method, HttpRequest.BodyPublishers.ofString(json))
                 .timeout(TestCluster.PATIENCE)
                 .build();
-        HttpResponse<String> response = client.send(request, HttpResponse.BodyHandlers.ofString());
-        assertThat(response.statusCode()).as(response.body()).isEqualTo(200);
-        return response.body();
+        return client.send(request, HttpResponse.BodyHandlers.ofString());
     }
 
     private NodeProcess node() {

@@ -4,6 +4,7 @@ import dev.paxoskv.node.api.etcd.http.CallAttributes;
 import dev.paxoskv.node.api.etcd.limits.CallLimits;
 import dev.paxoskv.node.service.Logins;
 import dev.paxoskv.node.service.RequestContext;
+import dev.paxoskv.node.service.auth.RequiredLogin;
 import io.grpc.Context;
 import io.grpc.Contexts;
 import io.grpc.ForwardingServerCallListener.SimpleForwardingServerCallListener;
@@ -12,6 +13,7 @@ import io.grpc.Metadata;
 import io.grpc.ServerCall;
 import io.grpc.ServerCallHandler;
 import io.grpc.ServerInterceptor;
+import io.grpc.Status;
 import java.util.concurrent.Executor;
 import javax.net.ssl.SSLSession;
 
@@ -58,6 +60,11 @@ final class Callers implements ServerInterceptor {
             logins.byToken(request, bare);
         } else if (session != null) {
             logins.byCertificate(request, session);
+        }
+        if (!logins.admitsWithoutLogin(request) && !logins.areRequired()) {
+            // Also for Authenticate: a client that hears that authentication is disabled goes on without a token.
+            call.close(Status.UNAVAILABLE.withDescription(RequiredLogin.rejection().getMessage()), new Metadata());
+            return new ServerCall.Listener<>() {};
         }
         Context context = adopt(request);
         if (token != null

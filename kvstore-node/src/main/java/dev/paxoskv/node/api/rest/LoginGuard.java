@@ -12,6 +12,7 @@ import dev.paxoskv.node.network.HttpChannels;
 import dev.paxoskv.node.service.Logins;
 import dev.paxoskv.node.service.RequestContext;
 import dev.paxoskv.node.service.Services;
+import dev.paxoskv.node.service.auth.RequiredLogin;
 import dev.paxoskv.node.service.metrics.RequestMetrics.Recorder;
 import dev.paxoskv.node.statemachine.DeniedException;
 import io.netty.handler.codec.http.HttpHeaderNames;
@@ -68,6 +69,10 @@ public final class LoginGuard {
         String authorization = exchange.request().getHeader(HttpHeaderNames.AUTHORIZATION);
         if (!logins.areRequired()) {
             logins.byCertificate(context, HttpChannels.sessionOf(exchange.request()));
+            if (!logins.admitsWithoutLogin(context) && !isPublic(exchange)) {
+                exchange.measuredBy(rejected).fail(RequiredLogin.rejection());
+                return;
+            }
             if (authorization != null && !isPublic(exchange)) {
                 logins.unchecked(context);
             }

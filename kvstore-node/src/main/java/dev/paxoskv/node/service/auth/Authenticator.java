@@ -47,6 +47,7 @@ public final class Authenticator implements AutoCloseable {
     private final Passwords passwords;
     private final Tokens tokens;
     private final Duration tokenLife;
+    private final RequiredLogin requiredLogin;
     private final @Nullable SharedKeyTokens shared;
     private final AtomicLong nextKeyCheck = new AtomicLong();
 
@@ -91,6 +92,7 @@ public final class Authenticator implements AutoCloseable {
         this.millis = millis;
         passwords = new Passwords(iterations);
         tokenLife = options.life();
+        requiredLogin = new RequiredLogin(options.loginRequired());
         tokens = new Tokens(millis, tokenLife);
         TokenOptions.Keys keys = options.keys();
         shared = keys == null ? null : new SharedKeyTokens(keys, tokenLife, millis);
@@ -102,6 +104,11 @@ public final class Authenticator implements AutoCloseable {
         byte[] key = new byte[MAC_KEY_BYTES];
         new SecureRandom().nextBytes(key);
         return new SecretKeySpec(key, MAC);
+    }
+
+    /** What this node permits while authentication is disabled. */
+    public RequiredLogin requiredLogin() {
+        return requiredLogin;
     }
 
     /** How long a new token is valid. */

@@ -13,9 +13,10 @@ import org.jspecify.annotations.Nullable;
  *
  * @param life how long a token is valid
  * @param keys those of JSON Web Tokens; null if each node signs with a key of its own
+ * @param loginRequired whether only the certificate of the user root is served until authentication is enabled
  */
-public record TokenOptions(Duration life, @Nullable Keys keys) {
-    public static final TokenOptions DEFAULT = new TokenOptions(Tokens.LIFE, null);
+public record TokenOptions(Duration life, @Nullable Keys keys, boolean loginRequired) {
+    public static final TokenOptions DEFAULT = new TokenOptions(Tokens.LIFE, null, false);
 
     /**
      * Checks the life.
