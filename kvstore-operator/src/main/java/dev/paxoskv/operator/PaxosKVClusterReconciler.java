@@ -9,6 +9,7 @@ import dev.paxoskv.operator.api.v1alpha1.PaxosKVClusterStatus;
 import dev.paxoskv.operator.archive.ArchiveKeeper;
 import dev.paxoskv.operator.archive.ArchiveState;
 import dev.paxoskv.operator.dependent.MemberOptions;
+import dev.paxoskv.operator.dependent.MemberSet;
 import dev.paxoskv.operator.dependent.Monitor;
 import dev.paxoskv.operator.dependent.ObjectKeeper;
 import dev.paxoskv.operator.dependent.SetChange;
@@ -33,6 +34,7 @@ import dev.paxoskv.operator.status.StatusBuilder;
 import dev.paxoskv.operator.tls.CertificateKeeper;
 import dev.paxoskv.operator.tls.TlsState;
 import dev.paxoskv.operator.users.ClassKeeper;
+import dev.paxoskv.operator.users.LoginPolicy;
 import dev.paxoskv.operator.users.UserKeeper;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -166,7 +168,10 @@ public class PaxosKVClusterReconciler implements Reconciler<PaxosKVCluster> {
         ClusterObjects cached = new CachedObjects(cluster, context);
         SpecReading.Rejection rejection = SpecReading.check(cluster);
         MemberOptions current = options(cached);
-        TlsState tls = certificates.keep(cluster, rejection != null, current, stagesOfPods(cached), isPaused(cluster));
+        List<MemberOptions> pods = optionsOfPods(cached);
+        List<TlsStage> stages = pods.stream().map(MemberOptions::tls).toList();
+        TlsState tls = certificates.keep(cluster, rejection != null, current, stages, isPaused(cluster));
+        LoginPolicy policy = LoginPolicy.of(cluster, rejection != null, tls.mode(), current, pods);
         SpecReading spec = SpecReading.of(cluster, rejection, growthRejection(cluster), tls.desired(), clock.instant());
         Observed seen = observer.observe(cluster, spec.intent(), tls.trust(), cached);
         Action action = planner.decide(seen.observation());
@@ -176,13 +181,13 @@ public class PaxosKVClusterReconciler implements Reconciler<PaxosKVCluster> {
         }
         boolean applies = !spec.intent().paused() && (spec.rejection() == null || action.mutates());
         List<String> rejected = applies ? keeper.keep(cluster, authorities(tls), context) : List.of();
-        Outcome set = applies ? actor.apply(cluster, setChange(spec, tls, current, seen, action)) : Outcome.NOTHING;
+        Outcome set = applies ? actor.apply(cluster, setChange(cluster, spec, tls, policy, current, seen, action)) : Outcome.NOTHING;
         String uid = cluster.getMetadata().getUid();
         Outcome outcome = starts.tolerate(uid, actor.perform(cluster, seen, action, set, defaults), clock.instant());
         Set<Integer> starting = starts.update(uid, seen.observation(), action, outcome, clock.instant());
         recordOutcome(cluster, seen, action, outcome);
         Monitor.Result monitoring = spec.intent().paused() ? new Monitor.Result.Unwanted() : monitor.keep(cluster);
-        UserKeeper.Result applied = keepUsers(cluster, spec, tls, seen);
+        UserKeeper.Result applied = keepUsers(cluster, spec, tls, policy, seen);
         Boolean login = users.isLoginRequired(applied, seen.readyMember()).orElse(null);
         ArchiveState archive = archives.keep(cluster, seen.observation(), tls.trust(), defaults)
                 .orElse(null);
@@ -206,8 +211,18 @@ public class PaxosKVClusterReconciler implements Reconciler<PaxosKVCluster> {
                 context);
     }
 
-    private UserKeeper.Result keepUsers(PaxosKVCluster cluster, SpecReading spec, TlsState tls, Observed seen) {
-        return isAtRest(spec) ? new UserKeeper.Result.Unwanted() : users.keep(cluster, tls, seen.readyMember());
+    /** Authentication comes first, so that neither a user nor a rejected spec can leave the cluster open. */
+    private UserKeeper.Result keepUsers(PaxosKVCluster cluster, SpecReading spec, TlsState tls, LoginPolicy policy, Observed seen) {
+        if (spec.intent().paused() || spec.intent().hibernate()) {
+            return new UserKeeper.Result.Unwanted();
+        }
+        Runnable report = () -> events.tell(cluster, true, "OpenAccessClosed",
+                "enabled authentication; until now, clients could read and change all data without a login");
+        Reply closed = seen.readyMember().map(member -> users.requireLogin(policy, member, report)).orElse(Reply.DONE);
+        if (!closed.done()) {
+            return new UserKeeper.Result.Failed("clients may need no login: " + closed.text());
+        }
+        return isAtRest(spec) ? new UserKeeper.Result.Unwanted() : users.keep(cluster, tls, policy, seen.readyMember());
     }
 
     private @Nullable Reply keepClasses(PaxosKVCluster cluster, SpecReading spec, Observed seen) {
@@ -238,9 +253,9 @@ public class PaxosKVClusterReconciler implements Reconciler<PaxosKVCluster> {
                 .orElse(null);
     }
 
-    private static List<TlsStage> stagesOfPods(ClusterObjects objects) {
+    private static List<MemberOptions> optionsOfPods(ClusterObjects objects) {
         return objects.pods().stream()
-                .map(pod -> TlsStage.of(Names.tls(pod.getMetadata())))
+                .map(pod -> MemberOptions.of(pod.getMetadata()))
                 .toList();
     }
 
@@ -259,21 +274,25 @@ public class PaxosKVClusterReconciler implements Reconciler<PaxosKVCluster> {
     }
 
     private SetChange setChange(
-            SpecReading spec, TlsState tls, @Nullable MemberOptions cached, Observed seen, Action action) {
+            PaxosKVCluster cluster, SpecReading spec, TlsState tls, LoginPolicy policy, @Nullable MemberOptions cached, Observed seen, Action action) {
         StatefulSet set = seen.set();
         MemberOptions current = set == null
                 ? cached
                 : MemberOptions.of(set.getSpec().getTemplate().getMetadata());
+        MemberOptions options = new MemberOptions(
+                TlsStage.next(seen.observation()),
+                tls.checks(),
+                current == null || current.headroom(),
+                current == null ? seen.observation().isNew() : current.smallRequests());
+        // Enabling authentication closes running members, so they do not restart only for the gate.
+        boolean gated = policy.required()
+                && (current == null || current.gated() || (set != null && MemberSet.startsAllPods(cluster, set, options)));
         return new SetChange(
                 action instanceof Action.PodChange pods ? pods : null,
                 set,
                 spec.rejection() != null,
                 defaults,
-                new MemberOptions(
-                        TlsStage.next(seen.observation()),
-                        tls.checks(),
-                        current == null || current.headroom(),
-                        current == null ? seen.observation().isNew() : current.smallRequests()));
+                gated ? options.withGate() : options);
     }
 
     private void recordOutcome(PaxosKVCluster cluster, Observed seen, Action action, Outcome outcome) {

@@ -29,11 +29,13 @@ final class MemberEnvironment {
     private final TlsStage tls;
     private final ClientChecks clients;
     private final boolean headroom;
+    private final boolean gated;
 
     MemberEnvironment(PaxosKVCluster cluster, String data, MemberOptions options) {
         this.tls = options.tls();
         this.clients = options.clients();
         this.headroom = options.headroom();
+        this.gated = options.gated();
         this.spec = cluster.getSpec();
         this.name = cluster.getMetadata().getName();
         this.domain = Names.domain(name, NAMESPACE);
@@ -77,6 +79,10 @@ final class MemberEnvironment {
         if (tls == TlsStage.OFF) {
             String key = config.containsKey("allowed.hosts") ? "allowed.hosts" : "allowed-hosts";
             config.merge(key, name + "." + NAMESPACE, (given, own) -> given.isBlank() ? own : given + "," + own);
+        }
+        if (gated) {
+            config.remove("login-required"); // the same variable
+            config.put("login.required", "true");
         }
         return config;
     }

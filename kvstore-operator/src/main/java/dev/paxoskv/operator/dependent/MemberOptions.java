@@ -17,14 +17,16 @@ import java.util.Objects;
  *     created without it keep their limit, because a quota might reject their pods
  * @param smallRequests whether the default requests are those for a light load. Clusters that were created without them keep
  *     their requests, because their load may need them
+ * @param gated whether the members serve only the user root until authentication is enabled
  */
-public record MemberOptions(TlsStage tls, ClientChecks clients, boolean headroom, boolean smallRequests) {
+public record MemberOptions(TlsStage tls, ClientChecks clients, boolean headroom, boolean smallRequests, boolean gated) {
 
     private static final String HEADROOM = "paxoskv.dev/memory-headroom";
     private static final String SMALL_REQUESTS = "paxoskv.dev/small-requests";
     private static final String CLIENT_CA = "paxoskv.dev/client-ca";
     private static final String CLIENT_CERT_AUTH = "paxoskv.dev/client-cert-auth";
     private static final String CRL = "paxoskv.dev/crl";
+    private static final String GATED = "paxoskv.dev/login-required";
 
     /** Drops the checks with which a node would not start in this stage. */
     public MemberOptions {
@@ -33,6 +35,22 @@ public record MemberOptions(TlsStage tls, ClientChecks clients, boolean headroom
             case OPTIONAL -> new ClientChecks(clients.ownAuthorities(), false, clients.revocations());
             case REQUIRED -> clients;
         };
+        gated = gated && tls != TlsStage.OFF;
+    }
+
+    /** Options without the gate. */
+    public MemberOptions(TlsStage tls, ClientChecks clients, boolean headroom, boolean smallRequests) {
+        this(tls, clients, headroom, smallRequests, false);
+    }
+
+    /** The same options with the gate. */
+    public MemberOptions withGate() {
+        return new MemberOptions(tls, clients, headroom, smallRequests, true);
+    }
+
+    /** Whether the operator can show its certificate to such a member. */
+    public boolean hasTls() {
+        return tls != TlsStage.OFF;
     }
 
     /** Reads the options of a pod or a template. */
@@ -46,7 +64,8 @@ public record MemberOptions(TlsStage tls, ClientChecks clients, boolean headroom
                 TlsStage.of(Names.tls(metadata)),
                 clients,
                 annotations.containsKey(HEADROOM),
-                annotations.containsKey(SMALL_REQUESTS));
+                annotations.containsKey(SMALL_REQUESTS),
+ annotations.containsKey(GATED));
     }
 
     Map<String, String> annotations() {
@@ -59,6 +78,7 @@ public record MemberOptions(TlsStage tls, ClientChecks clients, boolean headroom
         mark(annotations, CLIENT_CA, clients.ownAuthorities());
         mark(annotations, CLIENT_CERT_AUTH, clients.requiresCertificate());
         mark(annotations, CRL, clients.revocations());
+        mark(annotations, GATED, gated);
         return annotations;
     }
 

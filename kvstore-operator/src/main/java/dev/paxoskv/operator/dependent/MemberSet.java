@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
 public final class MemberSet {
 
     /** Increase this when {@link MemberPod} renders the same spec differently. */
-    private static final String RENDERING = "6";
+    private static final String RENDERING = "7";
 
     /** The fields of the spec that the template depends on. In addition, {@link #podSpec} adds whether TLS is enabled. */
     private static final List<String> POD_FIELDS = List.of(
@@ -118,6 +118,13 @@ public final class MemberSet {
                 .withVolumeClaimTemplates(claim(cluster, old))
                 .endSpec()
                 .build();
+    }
+
+    /** Whether all pods will start anew with this spec and these options, so that another option costs no restart. */
+    public static boolean startsAllPods(PaxosKVCluster cluster, StatefulSet set, MemberOptions options) {
+        return set.getSpec().getReplicas() == 0
+                || !podSpec(cluster.getSpec()).equals(annotation(set, Names.POD_SPEC))
+                || !options.equals(MemberOptions.of(set.getSpec().getTemplate().getMetadata()));
     }
 
     /** The digest of the fields of the spec that the template depends on. */

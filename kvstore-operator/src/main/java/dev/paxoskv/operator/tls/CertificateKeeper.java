@@ -134,6 +134,8 @@ public final class CertificateKeeper {
         } catch (UnusableException e) {
             kept.fail(String.valueOf(e.getMessage()));
             kept.pending = e.isPending();
+        } catch (KubernetesClientException | ForeignObjectException e) {
+            kept.fail(Rejection.text(e));
         }
         if (next == null) {
             return;

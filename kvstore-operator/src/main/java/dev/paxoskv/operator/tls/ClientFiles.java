@@ -66,7 +66,8 @@ record ClientFiles(Map<String, String> data, List<String> problems) {
     }
 
     /**
-     * Creates the files. If a Secret of the user cannot be used, its previous content stays in force.
+     * Creates the files. If a Secret of the user cannot be used, its previous content stays in force, but no trust is
+     * added or kept against the spec.
      *
      * @param members the credentials of the members
      * @param operator the current certificate of the operator's CA
@@ -81,13 +82,16 @@ record ClientFiles(Map<String, String> data, List<String> problems) {
             Instant now)
             throws UnusableException {
         List<String> problems = new ArrayList<>();
-        Set<X509Certificate> trusted = fromMembers(spec, members, operator);
+        List<X509Certificate> previous = previous(held, operator.getSubjectX500Principal());
+        Set<X509Certificate> own = fromMembers(spec, members, operator);
+        Set<X509Certificate> trusted = new LinkedHashSet<>(own);
         if (spec.clientCaSecret() != null) {
             try {
                 trusted.addAll(Pem.certificates(source.read(spec.clientCaSecret(), Credentials.AUTHORITIES)));
             } catch (UnusableException e) {
                 problems.add("cannot use spec.tls.clientCaSecret: " + e.getMessage());
-                trusted.addAll(previous(held, operator.getSubjectX500Principal()));
+                List<X509Certificate> issuers = Pem.certificates(members.authorities());
+                previous.stream().filter(authority -> !issuers.contains(authority)).forEach(trusted::add);
             }
         }
         String authorities = Pem.of(trusted);
@@ -98,6 +102,9 @@ record ClientFiles(Map<String, String> data, List<String> problems) {
                 data.put(ClientChecks.REVOCATIONS, RevocationLists.checked(lists, members, authorities, now));
             } catch (UnusableException e) {
                 problems.add("cannot use spec.tls.crlSecret: " + e.getMessage());
+                // A new CA waits for the lists, or its revoked certificates could log in.
+                trusted.removeIf(authority -> !own.contains(authority) && !previous.contains(authority));
+                data.put(ClientChecks.AUTHORITIES, Pem.of(trusted));
             }
         }
         return new ClientFiles(data, problems);

@@ -31,16 +31,18 @@ public final class ClassKeeper {
         if (present == null) {
             return Reply.rejected("cannot read the classes of the cluster: the member does not answer, or is too old");
         }
+        Reply firstFailure = Reply.DONE;
         for (ClassSpec each : spec) {
-            if (bytesPerSecond(each).bitLength() >= Long.SIZE) {
-                return Reply.rejected("cannot set the class " + each.name() + ": maxBytesPerSecond "
-                        + each.maxBytesPerSecond() + " is too large; omit it for no limit");
+            Reply reply = set(each, present, member);
+            if (!reply.done() && firstFailure.done()) {
+                firstFailure = Reply.rejected("cannot set the class " + each.name() + ": " + reply.text());
             }
-            ClassRule desired = desired(each);
-            Reply reply = present.contains(desired) ? Reply.DONE : admin.setClass(member, desired);
-            if (!reply.done()) {
-                return Reply.rejected("cannot set the class " + each.name() + ": " + reply.text());
+            if (!reply.done() && admin.classes(member).isEmpty()) {
+                break; // the member no longer answers
             }
+        }
+        if (!firstFailure.done()) {
+            return firstFailure;
         }
         List<String> listed = spec.stream().map(ClassSpec::name).toList();
         for (ClassRule each : present) {
@@ -50,6 +52,14 @@ public final class ClassKeeper {
             }
         }
         return Reply.DONE;
+    }
+
+    private Reply set(ClassSpec spec, List<ClassRule> present, NodeAddress member) {
+        if (bytesPerSecond(spec).bitLength() >= Long.SIZE) {
+            return Reply.rejected("maxBytesPerSecond " + spec.maxBytesPerSecond() + " is too large; omit it for no limit");
+        }
+        ClassRule desired = desired(spec);
+        return present.contains(desired) ? Reply.DONE : admin.setClass(member, desired);
     }
 
     private static ClassRule desired(ClassSpec spec) {

@@ -29,11 +29,10 @@ public final class DefaultLogin {
         return formed ? Boolean.TRUE.equals(status.loginByDefault()) : tls != TlsSpec.Mode.Disabled;
     }
 
-    static UserPlan plan(boolean enabled, String password) {
+    static UserPlan plan(String password) {
         return new UserPlan(
-                enabled,
                 false,
-                Map.of(ClientSecret.USER, new DesiredUser(Optional.of(password), Set.of(ROLE))),
+                Map.of(ClientSecret.USER, new DesiredUser(Optional.of(password), Set.of(ROLE), null)),
                 Map.of(ROLE, Set.of(KeyAccess.ofPrefix("readwrite", ""))));
     }
 

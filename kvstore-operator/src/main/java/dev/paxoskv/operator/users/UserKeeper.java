@@ -1,10 +1,10 @@
 package dev.paxoskv.operator.users;
 
 import dev.paxoskv.client.model.RoleInfo.Permission;
-import dev.paxoskv.client.model.UserInfo;
 import dev.paxoskv.operator.Rejection;
 import dev.paxoskv.operator.admin.NodeAddress;
 import dev.paxoskv.operator.admin.NodeAdmin;
+import dev.paxoskv.operator.admin.NodeAdmin.Reply;
 import dev.paxoskv.operator.admin.NodeUsers;
 import dev.paxoskv.operator.admin.NodeUsers.UserChange;
 import dev.paxoskv.operator.admin.NodeUsers.UserTable;
@@ -22,6 +22,8 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
+import java.nio.ByteBuffer;
+import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
@@ -49,6 +51,10 @@ public final class UserKeeper {
 
     private static final String PASSWORD = "password";
     private static final String UNREADABLE = "cannot read the users of the cluster";
+    private static final String NEEDS_TLS = "users need TLS at all members: set spec.tls.mode, and see the condition Encrypted";
+
+    /** The number of problems that a message names. */
+    private static final int MAX_NAMED = 10;
 
     /** The maximum number of remembered clusters. The users of other clusters are compared again. */
     private static final int MAX_REMEMBERED = 10_000;
@@ -102,28 +108,51 @@ public final class UserKeeper {
     }
 
     /**
-     * Changes users and roles that differ from the spec.
+     * Enables authentication if the policy requires it. This needs only the user root.
+     *
+     * @param wasOpen runs if members have served everyone until this call
+     */
+    public Reply requireLogin(LoginPolicy policy, NodeAddress member, Runnable wasOpen) {
+        if (!policy.required()) {
+            return Reply.DONE;
+        }
+        if (member.trust() == null || !policy.hasTls()) {
+            return Reply.rejected(NEEDS_TLS);
+        }
+        Optional<Boolean> enabled = members.isEnabled(member);
+        if (enabled.isEmpty()) {
+            return Reply.rejected("the member does not say whether authentication is enabled");
+        }
+        if (enabled.get()) {
+            return Reply.DONE;
+        }
+        // The user may exist already. The last change fails if it lacks the user or its role.
+        var _ = members.change(member, new UserChange.AddUser(UserPlan.ROOT, Optional.empty()));
+        var _ = members.change(member, new UserChange.GrantRole(UserPlan.ROOT, UserPlan.ROOT));
+        Reply reply = members.change(member, new UserChange.Enable(true));
+        if (reply.done() && policy.hasOpenMember()) {
+            wasOpen.run();
+        }
+        return reply;
+    }
+
+    /**
+     * Changes users and roles that differ from the spec. Call it after {@link #requireLogin} has succeeded.
      *
      * @param tls issues the certificate of the default user
      * @param member a ready member; empty if the operator reaches none
      */
-    public Result keep(PaxosKVCluster cluster, TlsState tls, Optional<NodeAddress> member) {
+    public Result keep(PaxosKVCluster cluster, TlsState tls, LoginPolicy policy, Optional<NodeAddress> member) {
         AuthSpec spec = cluster.getSpec().auth();
         if (member.isEmpty() || (spec == null && !DefaultLogin.isRequired(cluster, tls.mode()))) {
             return new Result.Unwanted();
         }
         if (member.get().trust() == null) {
-            return new Result.Failed("users need TLS: set spec.tls.mode");
+            return new Result.Failed(NEEDS_TLS);
         }
-        try {
-            return spec == null || (spec.users() == null && spec.roles() == null)
-                    ? applyDefault(cluster, tls, member.get())
-                    : apply(cluster, plan(cluster, spec), member.get());
-        } catch (KubernetesClientException e) {
-            return new Result.Failed(Rejection.text(e));
-        } catch (MissingPasswordException | ForeignObjectException e) {
-            return new Result.Failed(String.valueOf(e.getMessage()));
-        }
+        return spec == null || (spec.users() == null && spec.roles() == null)
+                ? applyDefault(cluster, tls, policy, member.get())
+                : apply(cluster, plan(cluster, spec), policy, member.get());
     }
 
     /**
@@ -136,81 +165,64 @@ public final class UserKeeper {
     }
 
     /** Creates the Secret first, so that a repeated attempt uses the same password. */
-    private Result applyDefault(PaxosKVCluster cluster, TlsState tls, NodeAddress member) {
-        AuthSpec spec = cluster.getSpec().auth();
+    private Result applyDefault(PaxosKVCluster cluster, TlsState tls, LoginPolicy policy, NodeAddress member) {
         ClientSecret secret = tls.clients();
         if (secret == null) {
             return new Result.Failed("cannot issue a certificate for clients: see the condition Encrypted");
         }
-        Optional<String> password = secret.password();
-        if (password.isEmpty() && spec == null) {
-            Optional<UserTable> now = members.read(member);
-            if (now.isEmpty()) {
-                return new Result.Failed(UNREADABLE);
+        try {
+            Optional<String> password = secret.password();
+            if (password.isEmpty() && cluster.getSpec().auth() == null) {
+                Optional<UserTable> now = members.read(member);
+                if (now.isEmpty() || DefaultLogin.hasOtherUsers(now.get())) {
+                    return now.isEmpty() ? new Result.Failed(UNREADABLE) : new Result.Kept();
+                }
             }
-            if (DefaultLogin.hasOtherUsers(now.get())) {
-                return new Result.Kept();
-            }
+            return apply(cluster, DefaultLogin.plan(password.orElseGet(secret::create)), policy, member);
+        } catch (KubernetesClientException | ForeignObjectException e) {
+            return finish(List.of(Rejection.text(e)), false, policy, member);
         }
-        boolean enabled = spec == null || isEnabled(spec);
-        return apply(cluster, DefaultLogin.plan(enabled, password.orElseGet(secret::create)), member);
     }
 
-    private static boolean isEnabled(AuthSpec spec) {
-        return !Boolean.FALSE.equals(spec.enabled());
+    private Result apply(PaxosKVCluster cluster, UserPlan plan, LoginPolicy policy, NodeAddress member) {
+        List<String> problems = new ArrayList<>(update(cluster.getMetadata().getUid(), plan, member));
+        plan.users().values().stream().map(DesiredUser::problem).filter(Objects::nonNull).forEach(problems::add);
+        return finish(problems, plan.exclusive(), policy, member);
     }
 
-    private Result apply(PaxosKVCluster cluster, UserPlan plan, NodeAddress member) {
-        String uid = cluster.getMetadata().getUid();
+    private List<String> update(String uid, UserPlan plan, NodeAddress member) {
         Optional<String> revision = members.revision(member);
         if (revision.isPresent() && new Applied(digest(plan), revision.get()).equals(applied.get(uid))) {
-            return new Result.Done(plan.enabled(), plan.exclusive());
+            return List.of();
         }
-        Optional<UserTable> now = members.read(member);
-        if (now.isEmpty()) {
-            return new Result.Failed(UNREADABLE);
+        List<String> failures = members.read(member).map(now -> UserUpdate.run(members, member, plan, now)).orElse(List.of(UNREADABLE));
+        if (failures.isEmpty()) {
+            members.revision(member).ifPresent(next -> applied.put(uid, new Applied(digest(plan), next)));
         }
-        Optional<List<UserChange>> passwords = newPasswords(plan, now.get(), member);
-        if (passwords.isEmpty()) {
-            return new Result.Failed("cannot check the passwords of the users: the member does not answer");
-        }
-        List<UserChange> changes = new ArrayList<>(passwords.get());
-        changes.addAll(plan.changes(now.get()));
-        for (UserChange change : changes) {
-            NodeAdmin.Reply reply = members.change(member, change);
-            if (!reply.done()) {
-                return new Result.Failed("cannot change the users of the cluster: " + reply.text());
-            }
-        }
-        members.revision(member).ifPresent(next -> applied.put(uid, new Applied(digest(plan), next)));
-        return new Result.Done(plan.enabled(), plan.exclusive());
+        return failures;
     }
 
-    /**
-     * A new password ends all logins of the user, so only a wrong password is replaced. Empty if the member does not say
-     * whether a password is wrong.
-     */
-    private Optional<List<UserChange>> newPasswords(UserPlan plan, UserTable now, NodeAddress member) {
-        List<UserChange> changes = new ArrayList<>();
-        for (Map.Entry<String, DesiredUser> user : plan.users().entrySet()) {
-            String name = user.getKey();
-            UserInfo held = now.users().get(name);
-            String password = user.getValue().password().orElse(null);
-            if (held == null || !held.hasPassword() || password == null) {
-                continue;
-            }
-            Optional<Boolean> accepted = now.enabled() ? members.accepts(member, name, password) : Optional.of(false);
-            if (accepted.isEmpty()) {
-                return Optional.empty();
-            }
-            if (!accepted.get()) {
-                changes.add(new UserChange.ChangePassword(name, password));
-            }
+    /** Disables authentication if the spec says so, and sums up. */
+    private Result finish(List<String> problems, boolean listed, LoginPolicy policy, NodeAddress member) {
+        Reply opened = policy.required() ? Reply.DONE : open(policy, member);
+        if (!problems.isEmpty()) {
+            String more = problems.size() > MAX_NAMED ? "; and " + (problems.size() - MAX_NAMED) + " more" : "";
+            return new Result.Failed(String.join("; ", problems.stream().limit(MAX_NAMED).toList()) + more);
         }
-        return Optional.of(changes);
+        return opened.done()
+                ? new Result.Done(policy.required(), listed)
+                : new Result.Failed("cannot disable authentication yet: " + opened.text());
     }
 
-    private UserPlan plan(PaxosKVCluster cluster, AuthSpec spec) throws MissingPasswordException {
+    /** Waits for the end of the gate, which would lock out the clients that log in. */
+    private Reply open(LoginPolicy policy, NodeAddress member) {
+        if (policy.hasGatedMember()) {
+            return Reply.rejected("all members have to restart first");
+        }
+        return members.isEnabled(member).orElse(true) ? members.change(member, new UserChange.Enable(false)) : Reply.DONE;
+    }
+
+    private UserPlan plan(PaxosKVCluster cluster, AuthSpec spec) {
         Map<String, Set<Permission>> roles = new HashMap<>();
         for (RoleSpec role : orEmpty(spec.roles())) {
             Set<Permission> permissions = new HashSet<>();
@@ -219,9 +231,9 @@ public final class UserKeeper {
         }
         Map<String, DesiredUser> users = new HashMap<>();
         for (UserSpec user : orEmpty(spec.users())) {
-            users.put(user.name(), new DesiredUser(password(cluster, user), Set.copyOf(orEmpty(user.roles()))));
+            users.put(user.name(), user(cluster, user));
         }
-        return new UserPlan(isEnabled(spec), true, users, roles);
+        return new UserPlan(true, users, roles);
     }
 
     private static Permission permission(PermissionSpec spec) {
@@ -231,22 +243,31 @@ public final class UserKeeper {
                 : KeyAccess.ofPrefix(access, Objects.requireNonNullElse(spec.prefix(), ""));
     }
 
-    private Optional<String> password(PaxosKVCluster cluster, UserSpec user) throws MissingPasswordException {
-        if (user.passwordSecret() == null) {
-            return Optional.empty();
+    private DesiredUser user(PaxosKVCluster cluster, UserSpec user) {
+        Set<String> roles = Set.copyOf(orEmpty(user.roles()));
+        String secret = user.passwordSecret();
+        if (secret == null) {
+            return new DesiredUser(Optional.empty(), roles, null);
         }
-        Secret secret = client.secrets()
-                .inNamespace(cluster.getMetadata().getNamespace())
-                .withName(user.passwordSecret())
-                .get();
-        String encoded = secret == null || secret.getData() == null
-                ? null
-                : secret.getData().get(PASSWORD);
-        if (encoded == null || encoded.isEmpty()) {
-            throw new MissingPasswordException("Secret " + user.passwordSecret() + " has no key " + PASSWORD
-                    + ", which the user " + user.name() + " needs");
+        String subject = "the Secret " + secret + " of the user " + user.name();
+        try {
+            String password = password(cluster, secret);
+            return password.isEmpty()
+                    ? DesiredUser.unusable(roles, subject + " is missing, or has no key " + PASSWORD)
+                    : new DesiredUser(Optional.of(password), roles, null);
+        } catch (CharacterCodingException e) {
+            return DesiredUser.unusable(roles, subject + " has a password that is not UTF-8");
+        } catch (KubernetesClientException | IllegalArgumentException e) {
+            return DesiredUser.unusable(roles, "cannot read " + subject + ": " + Rejection.text(e));
         }
-        return Optional.of(new String(Base64.getMimeDecoder().decode(encoded), StandardCharsets.UTF_8));
+    }
+
+    /** Empty if there is none. A lenient decoder would turn all invalid bytes into the same character. */
+    private String password(PaxosKVCluster cluster, String name) throws CharacterCodingException {
+        Secret secret = client.secrets().inNamespace(cluster.getMetadata().getNamespace()).withName(name).get();
+        String encoded = secret == null || secret.getData() == null ? null : secret.getData().get(PASSWORD);
+        byte[] bytes = Base64.getMimeDecoder().decode(Objects.requireNonNullElse(encoded, ""));
+        return StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes)).toString();
     }
 
     private static String digest(UserPlan plan) {
@@ -261,14 +282,5 @@ public final class UserKeeper {
 
     private static <T> List<T> orEmpty(@Nullable List<T> list) {
         return list == null ? List.of() : list;
-    }
-
-    /** A user cannot be created yet. */
-    private static final class MissingPasswordException extends Exception {
-        private static final long serialVersionUID = 1;
-
-        MissingPasswordException(String text) {
-            super(text);
-        }
     }
 }

@@ -10,11 +10,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Compares the desired users and roles with those of a cluster.
  *
- * <p>New permissions come before revoked ones, so a client that keeps its permissions never loses them in between. The user
+ * <p>Withdrawals come before grants, so nobody has a right in between that neither the old nor the new state gives. The user
  * root always exists, because the operator logs in with it.
  *
  * @param exclusive whether to delete other users, roles and permissions
@@ -22,20 +23,75 @@ import java.util.TreeMap;
  * @param roles the permissions of each desired role
  */
 record UserPlan(
-        boolean enabled, boolean exclusive, Map<String, DesiredUser> users, Map<String, Set<Permission>> roles) {
+        boolean exclusive, Map<String, DesiredUser> users, Map<String, Set<Permission>> roles) {
 
     static final String ROOT = "root";
 
-    /** A user of the spec. Without a password, it logs in with a certificate. */
-    record DesiredUser(Optional<String> password, Set<String> roles) {}
+    /**
+     * A user of the spec. Without a password, it logs in with a certificate.
+     *
+     * @param problem why its password is unknown. Then it is not created, keeps its password, and can only lose roles
+     */
+    record DesiredUser(Optional<String> password, Set<String> roles, @Nullable String problem) {
+
+        static DesiredUser unusable(Set<String> roles, String problem) {
+            return new DesiredUser(Optional.empty(), roles, problem);
+        }
+
+        /** A user without a password cannot get one later, nor the reverse. */
+        private boolean replaces(UserInfo held) {
+            return problem == null && held.hasPassword() != password.isPresent();
+        }
+    }
 
     UserPlan {
         users = new TreeMap<>(users);
         roles = new TreeMap<>(roles);
     }
 
-    /** The changes that lead from {@code now} to this plan, without passwords of users that have one. */
-    List<UserChange> changes(UserTable now) {
+    /** The changes that take away what this plan does not give. */
+    List<UserChange> withdrawals(UserTable now) {
+        List<UserChange> changes = new ArrayList<>();
+        new TreeMap<>(now.users()).forEach((name, held) -> withdrawFromUser(name, held, changes));
+        if (exclusive) {
+            new TreeMap<>(now.roles()).forEach((role, held) -> withdrawFromRole(role, held, changes));
+        }
+        return changes;
+    }
+
+    private void withdrawFromUser(String name, UserInfo held, List<UserChange> changes) {
+        DesiredUser user = users.get(name);
+        if (user == null ? exclusive && !name.equals(ROOT) : user.replaces(held)) {
+            changes.add(new UserChange.DeleteUser(name));
+        } else if (user != null && exclusive) {
+            held.roles().stream()
+                    .filter(role -> !user.roles().contains(role))
+                    .sorted()
+                    .forEach(role -> changes.add(new UserChange.RevokeRole(name, role)));
+        }
+    }
+
+    private void withdrawFromRole(String role, Set<Permission> held, List<UserChange> changes) {
+        Set<Permission> desired = roles.get(role);
+        if (desired != null) {
+            held.stream()
+                    .filter(old -> desired.stream().noneMatch(permission -> KeyAccess.haveSameKeys(permission, old)))
+                    .forEach(old -> changes.add(new UserChange.Revoke(role, old)));
+            desired.stream()
+                    .filter(permission -> !held.contains(permission) && narrows(permission, held))
+                    .forEach(permission -> changes.add(new UserChange.Grant(role, permission)));
+        } else if (!role.equals(ROOT)) {
+            changes.add(new UserChange.DeleteRole(role));
+        }
+    }
+
+    /** A new permission replaces one for the same keys, and so can take an access away. */
+    private static boolean narrows(Permission permission, Set<Permission> held) {
+        return !permission.access().equals("readwrite") && held.stream().anyMatch(old -> KeyAccess.haveSameKeys(permission, old));
+    }
+
+    /** The changes that follow the {@link #withdrawals} from the same table, without passwords of users that have one. */
+    List<UserChange> grants(UserTable now) {
         List<UserChange> changes = new ArrayList<>();
         UserInfo root = now.users().get(ROOT);
         if (root == null) {
@@ -46,26 +102,7 @@ record UserPlan(
         }
         roles.forEach((role, permissions) -> grantPermissions(role, permissions, now, changes));
         users.forEach((name, user) -> grantRoles(name, user, now, changes));
-        if (exclusive) {
-            deleteOthers(now, changes);
-        }
-        if (now.enabled() != enabled) {
-            changes.add(new UserChange.Enable(enabled));
-        }
         return changes;
-    }
-
-    private void deleteOthers(UserTable now, List<UserChange> changes) {
-        users.forEach((name, user) -> revokeRoles(name, user, now, changes));
-        roles.forEach((role, permissions) -> revokePermissions(role, permissions, now, changes));
-        now.users().keySet().stream()
-                .filter(name -> !users.containsKey(name) && !name.equals(ROOT))
-                .sorted()
-                .forEach(name -> changes.add(new UserChange.DeleteUser(name)));
-        now.roles().keySet().stream()
-                .filter(role -> !roles.containsKey(role) && !role.equals(ROOT))
-                .sorted()
-                .forEach(role -> changes.add(new UserChange.DeleteRole(role)));
     }
 
     private static void grantPermissions(
@@ -75,25 +112,16 @@ record UserPlan(
             changes.add(new UserChange.AddRole(role));
         }
         permissions.stream()
-                .filter(permission -> held == null || !held.contains(permission))
+                .filter(permission -> held == null || (!held.contains(permission) && !narrows(permission, held)))
                 .forEach(permission -> changes.add(new UserChange.Grant(role, permission)));
     }
 
-    /** A permission with another access to the same keys was already replaced. */
-    private static void revokePermissions(
-            String role, Set<Permission> permissions, UserTable now, List<UserChange> changes) {
-        now.roles().getOrDefault(role, Set.of()).stream()
-                .filter(held -> permissions.stream().noneMatch(permission -> KeyAccess.haveSameKeys(permission, held)))
-                .forEach(held -> changes.add(new UserChange.Revoke(role, held)));
-    }
-
-    /** A user without a password cannot get one later, and is replaced. */
     private static void grantRoles(String name, DesiredUser user, UserTable now, List<UserChange> changes) {
-        UserInfo held = now.users().get(name);
-        boolean replaced = held != null && held.hasPassword() != user.password().isPresent();
-        if (replaced) {
-            changes.add(new UserChange.DeleteUser(name));
+        if (user.problem() != null) {
+            return;
         }
+        UserInfo held = now.users().get(name);
+        boolean replaced = held != null && user.replaces(held);
         if (held == null || replaced) {
             changes.add(new UserChange.AddUser(name, user.password()));
         }
@@ -101,15 +129,5 @@ record UserPlan(
                 .filter(role -> held == null || replaced || !held.roles().contains(role))
                 .sorted()
                 .forEach(role -> changes.add(new UserChange.GrantRole(name, role)));
-    }
-
-    private static void revokeRoles(String name, DesiredUser user, UserTable now, List<UserChange> changes) {
-        UserInfo held = now.users().get(name);
-        if (held != null && held.hasPassword() == user.password().isPresent()) {
-            held.roles().stream()
-                    .filter(role -> !user.roles().contains(role))
-                    .sorted()
-                    .forEach(role -> changes.add(new UserChange.RevokeRole(name, role)));
-        }
     }
 }

@@ -26,13 +26,13 @@ class ClassesScenarioTest {
         world.until("the cluster", () -> world.isStable(3));
         List<String> pods = world.podUids();
 
-        patch("[{'name':'a','users':['']}]");
+        patch("[{'name':'a','users':['']},{'name':'b','users':['v']}]");
         world.until(
                 "the rejection",
                 () -> world.has("ClassesApplied", "False", "ClassesNotApplied")
                         && world.has("Ready", "False", "SpecNotApplied"));
         assertThat(world.condition("ClassesApplied").orElseThrow().getMessage()).contains("class a", "no name");
-        assertThat(classes).containsOnlyKeys("manual");
+        assertThat(classes).containsOnlyKeys("manual", "b");
 
         patch("[{'name':'a','users':['u'],'maxBytesPerSecond':'8589934592Gi'}]");
         world.until(

@@ -14,6 +14,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /** The users and roles of a simulated cluster. */
@@ -28,6 +29,7 @@ final class SimulatedUsers implements NodeUsers {
     volatile boolean overloaded;
 
     final AtomicInteger passwordChanges = new AtomicInteger();
+    final List<UserChange> changes = new CopyOnWriteArrayList<>();
     private int revision = 1;
 
     @Override
@@ -55,6 +57,13 @@ final class SimulatedUsers implements NodeUsers {
 
     @Override
     public synchronized Reply change(NodeAddress node, UserChange change) {
+        if (change instanceof UserChange.AddUser add && users.containsKey(add.user())) {
+            return Reply.rejected("the user exists");
+        }
+        if (change instanceof UserChange.GrantRole grant && !grant.role().equals("root") && !roles.containsKey(grant.role())) {
+            return Reply.rejected("the role does not exist");
+        }
+        changes.add(change);
         revision++;
         switch (change) {
             case UserChange.AddRole(String role) -> roles.put(role, new HashSet<>());

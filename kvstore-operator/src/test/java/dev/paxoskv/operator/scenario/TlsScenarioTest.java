@@ -109,10 +109,11 @@ class TlsScenarioTest {
         List<String> before = world.podUids();
         world.patch("{\"spec\":{\"tls\":{\"mode\":\"Disabled\"}}}");
         world.until("the reason LoginNeedsTls", () -> world.has("SpecAccepted", "False", "LoginNeedsTls"));
+        world.untilReconciliations(3);
+        assertThat(restarts(before)).isZero();
         world.patch("{\"spec\":{\"tls\":null,\"auth\":{\"enabled\":false}}}");
         until("UsersApplied", "True", "LoginDisabled");
         assertThat(world.has("Encrypted", "True", "Required")).isTrue();
-        assertThat(restarts(before)).isZero();
         world.patch("{\"spec\":{\"tls\":{\"mode\":\"Disabled\"},\"auth\":null}}");
         until("Encrypted", "False", "Disabled");
     }
@@ -127,9 +128,9 @@ class TlsScenarioTest {
         world.restartOperator();
         world.untilReconciliations(3);
         assertRejected("LoginNeedsTls");
+        assertThat(restarts(before)).isZero();
         world.patch("{\"spec\":{\"tls\":null,\"auth\":{\"enabled\":false}}}");
         until("UsersApplied", "True", "LoginDisabled");
-        assertThat(restarts(before)).isZero();
         world.patch("{\"spec\":{\"auth\":null,\"tls\":{\"mode\":\"Disabled\"}}}");
         until("Encrypted", "False", "Disabled");
     }

@@ -190,7 +190,8 @@ class UsersScenarioTest {
         world.apply(OperatorHarness.THREE);
         world.until("three members", () -> world.isStable(3));
         world.untilReconciliations(3);
-        assertThat(users().users().keySet()).containsExactly("app");
+        assertThat(users().users().keySet()).containsExactlyInAnyOrder("root", "app");
+        assertThat(users().enabled()).isTrue();
         assertThat(accepts("old")).isTrue();
         assertThat(appSecret().get()).isNull();
     }
@@ -202,6 +203,7 @@ class UsersScenarioTest {
         world.until("the reason UsersNotApplied", () -> world.has("UsersApplied", "False", "UsersNotApplied"));
         assertThat(world.condition("UsersApplied").orElseThrow().getMessage()).contains("\"demo-app\"");
         assertThat(login()).containsOnlyKeys("password");
+        assertThat(users().enabled()).isTrue();
         var _ = appSecret().delete();
         world.until("a login is required", () -> world.has("UsersApplied", "True", "LoginRequired"));
     }
@@ -259,7 +261,7 @@ class UsersScenarioTest {
         world.until("the reason UsersNotApplied", () -> world.has("UsersApplied", "False", "UsersNotApplied"));
         assertThat(world.condition("UsersApplied").orElseThrow().getMessage()).contains("Secret alice");
         assertThat(world.has("Ready", "True", "AllMembersReady")).isFalse();
-        assertThat(users().enabled()).isFalse();
+        assertThat(users().enabled()).isTrue();
         password("first");
         world.until("the user", () -> world.isStable(3) && users().users().containsKey("alice"));
     }

@@ -92,6 +92,23 @@ class ClientFilesTest {
         assertThat(files.checks(spec(CRL), ClientChecks.NONE)).isEqualTo(new ClientChecks(true, false, true));
     }
 
+    @Test
+    void missingSecretDoesNotKeepTrustInIssuer() throws UnusableException {
+        held = files("trustIssuerForClients: true").data();
+        assertThat(trusted("clientCaSecret: apps")).containsExactly(operator);
+    }
+
+    @Test
+    void newAuthorityWaitsForRevocationLists() throws UnusableException {
+        String both = CRL + "\nclientCaSecret: apps";
+        secrets.put("apps/ca.crt", applications.certificate());
+        assertThat(trusted(both)).containsExactly(operator);
+        secrets.put("lists/ca.crl", applications.revocationList(8));
+        held = files(both).data();
+        secrets.remove("lists/ca.crl");
+        assertThat(trusted(both)).containsExactly(operator, applications.authority.certificate());
+    }
+
     private void assertRejected(String list, String cause) throws UnusableException {
         secrets.put("lists/ca.crl", list);
         ClientFiles files = files(CRL);
