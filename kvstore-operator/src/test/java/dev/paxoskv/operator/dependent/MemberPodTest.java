@@ -234,4 +234,11 @@ class MemberPodTest {
                 .map(each -> each.getTopologyKey() + " " + each.getWhenUnsatisfiable())
                 .containsExactly("topology.kubernetes.io/zone ScheduleAnyway", "kubernetes.io/hostname DoNotSchedule");
     }
+
+    @Test
+    void commandsFallBackToLocalhost() {
+        MemberOptions options = new MemberOptions(TlsStage.REQUIRED, ClientChecks.NONE, true, true);
+        assertThat(variable(template("", PLAIN, options).getSpec(), "PAXOSKV_ENDPOINTS"))
+                .contains("https://$(POD_NAME).demo-peers.$(POD_NAMESPACE).svc:4000,https://localhost:4000");
+    }
 }
