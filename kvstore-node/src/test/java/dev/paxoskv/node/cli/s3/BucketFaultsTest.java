@@ -22,6 +22,7 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -89,6 +90,14 @@ class BucketFaultsTest {
     void twoVersionsAreNeverJoined() {
         assertThatThrownBy(() -> read(store(PATIENT, object("a", 300_000), object("b", content.length))))
                 .hasMessageContaining("replaced during the download");
+    }
+
+    @Test
+    void aDenialNamesTheOperation() throws IOException {
+        try (ArchiveStore store = store(PATIENT, answer(403, "<Error><Message>Access Denied</Message></Error>"))) {
+            assertThatThrownBy(() -> store.deleteUnfinished("log", Instant.EPOCH))
+                    .hasMessageContainingAll("status 403", "Access Denied", "(operation ListMultipartUploads)");
+        }
     }
 
     @Test
