@@ -23,7 +23,8 @@ class UndoScriptTest {
           *"get cronjob/"*) echo archive verify s3://safe --from-cluster c1 --encryption-key-file /keys ;;
           *"get job/"*) echo demo-undo- ;;
           *"-f -"*) cat >/dev/null; echo demo-undo-x ;;
-          *"--timeout 1s") exit 1 ;;
+          *"--timeout "[15]s) exit 1 ;;
+          *describe*) echo "Events: Insufficient memory" ;;
           *" interrupted") touch plan; exit 3 ;;
           *" conflict") exit 4 ;;
           *--resume*) rm plan ;;
@@ -68,6 +69,20 @@ class UndoScriptTest {
     }
 
     @Test
+    void requestsLittleCpuUnlessToldOtherwise() throws Exception {
+        assertThat(undo("demo log").callsWith("requests: {cpu: \"10m\"}")).hasSize(1);
+        assertThat(undo("--cpu 2 --memory 8Gi demo log").callsWith("requests: {cpu: \"2\", memory: 8Gi}"))
+                .hasSize(1);
+    }
+
+    @Test
+    void saysWhyItWaitsBeforeTheLongWait() throws Exception {
+        Run run = undo("demo log");
+        assertThat(run.output()).containsSubsequence("Insufficient memory", "Waiting up to 5m");
+        assertThat(String.join("\n", run.calls())).containsSubsequence("describe", "--timeout 5m");
+    }
+
+    @Test
     void keepsPlanOfInterruptedRevert() throws Exception {
         String resume = "-n shop --job demo-undo-x demo revert --resume /tmp/1.plan";
         Run first = undo("demo revert interrupted");
@@ -90,6 +105,7 @@ class UndoScriptTest {
         "demo put",
         "-n",
         "--all demo log",
+        "--cpu many demo log",
         "--memory 8 demo log",
         "demo revert --resume a",
         "--job j other log"
