@@ -6,12 +6,16 @@ import dev.paxoskv.operator.api.v1alpha1.PaxosKVClusterSpec;
 import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicy;
 import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicyBuilder;
 import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicyIngressRuleBuilder;
+import org.jspecify.annotations.Nullable;
 
 /** The NetworkPolicy of the archiver. It admits the operator, and those who may scrape the members. */
 final class ArchiverPolicy extends OwnedObject<NetworkPolicy> {
 
-    ArchiverPolicy() {
+    private final @Nullable String operatorNamespace;
+
+    ArchiverPolicy(@Nullable String operatorNamespace) {
         super(NetworkPolicy.class);
+        this.operatorNamespace = operatorNamespace;
     }
 
     @Override
@@ -35,7 +39,7 @@ final class ArchiverPolicy extends OwnedObject<NetworkPolicy> {
                 .endPodSelector()
                 .withPolicyTypes("Ingress")
                 .withIngress(
-                        PeerPolicy.fromOperator(Names.ARCHIVER_PORT),
+                        PeerPolicy.fromOperator(operatorNamespace, Names.ARCHIVER_PORT),
                         new NetworkPolicyIngressRuleBuilder()
                                 .withPorts(PeerPolicy.port(Names.ARCHIVER_PORT))
                                 .withFrom(PeerPolicy.clients(cluster.getSpec().networkPolicy()))

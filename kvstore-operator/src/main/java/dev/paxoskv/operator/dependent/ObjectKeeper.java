@@ -19,18 +19,8 @@ import org.jspecify.annotations.Nullable;
 @Singleton
 public final class ObjectKeeper {
 
-    private static final List<OwnedObject<?>> OBJECTS = List.of(
-            new Account(),
-            new PeersService(),
-            new ClientService(),
-            new DisruptionBudget(),
-            new PeerPolicy(),
-            new EgressPolicy(),
-            new ArchiverService(),
-            new ArchiverPolicy());
-
     /** The kinds to watch. The operator reads objects of other kinds by name. */
-    public static final List<Class<? extends HasMetadata>> TYPES = OBJECTS.stream()
+    public static final List<Class<? extends HasMetadata>> TYPES = objects(null).stream()
             .<Class<? extends HasMetadata>>map(OwnedObject::type)
             .distinct()
             .toList();
@@ -44,6 +34,18 @@ public final class ObjectKeeper {
         this.applier = applier;
     }
 
+    private static List<OwnedObject<?>> objects(@Nullable String operatorNamespace) {
+        return List.of(
+                new Account(),
+                new PeersService(),
+                new ClientService(),
+                new DisruptionBudget(),
+                new PeerPolicy(operatorNamespace),
+                new EgressPolicy(),
+                new ArchiverService(),
+                new ArchiverPolicy(operatorNamespace));
+    }
+
     /**
      * Creates, changes and deletes objects.
      *
@@ -51,7 +53,7 @@ public final class ObjectKeeper {
      * @return what the API server rejected, and why
      */
     public List<String> keep(PaxosKVCluster cluster, @Nullable String authorities, Context<PaxosKVCluster> context) {
-        List<OwnedObject<?>> objects = new ArrayList<>(OBJECTS);
+        List<OwnedObject<?>> objects = new ArrayList<>(objects(client.getNamespace()));
         if (authorities != null) {
             objects.add(new TrustedAuthorities(authorities));
         }

@@ -17,6 +17,7 @@ import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicyPortBuilder;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,8 +28,11 @@ final class PeerPolicy extends OwnedObject<NetworkPolicy> {
 
     private static final Map<String, String> OPERATOR = Map.of("app.kubernetes.io/name", Names.MANAGER);
 
-    PeerPolicy() {
+    private final @Nullable String operatorNamespace;
+
+    PeerPolicy(@Nullable String operatorNamespace) {
         super(NetworkPolicy.class);
+        this.operatorNamespace = operatorNamespace;
     }
 
     @Override
@@ -53,7 +57,7 @@ final class PeerPolicy extends OwnedObject<NetworkPolicy> {
                 .build();
     }
 
-    private static List<NetworkPolicyIngressRule> rules(
+    private List<NetworkPolicyIngressRule> rules(
             @Nullable NetworkPolicySpec spec, String cluster, Map<String, String> members) {
         List<NetworkPolicyIngressRule> rules = new ArrayList<>();
         rules.add(new NetworkPolicyIngressRuleBuilder()
@@ -64,7 +68,7 @@ final class PeerPolicy extends OwnedObject<NetworkPolicy> {
                 .endFrom()
                 .withPorts(port(Names.PEER_PORT), port(Names.HTTP_PORT))
                 .build());
-        rules.add(fromOperator(Names.HTTP_PORT));
+        rules.add(fromOperator(operatorNamespace, Names.HTTP_PORT));
         rules.add(new NetworkPolicyIngressRuleBuilder()
                 .addNewFrom()
                 .withNewPodSelector()
@@ -80,10 +84,12 @@ final class PeerPolicy extends OwnedObject<NetworkPolicy> {
         return rules;
     }
 
-    static NetworkPolicyIngressRule fromOperator(int port) {
+    /** Any pod can have the label, so the namespace counts too. Only an operator outside of Kubernetes has none. */
+    static NetworkPolicyIngressRule fromOperator(@Nullable String namespace, int port) {
         return new NetworkPolicyIngressRuleBuilder()
                 .addNewFrom()
                 .withNewNamespaceSelector()
+                .addToMatchLabels("kubernetes.io/metadata.name", Objects.requireNonNullElse(namespace, Names.MANAGER))
                 .endNamespaceSelector()
                 .withNewPodSelector()
                 .withMatchLabels(OPERATOR)

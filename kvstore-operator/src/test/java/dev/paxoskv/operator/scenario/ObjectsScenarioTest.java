@@ -11,6 +11,7 @@ import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.dsl.Resource;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -161,5 +162,17 @@ class ObjectsScenarioTest {
         assertThat(world.requests.watched)
                 .isNotEmpty()
                 .allMatch(path -> path.contains("labelSelector=") || path.contains("/paxoskv.dev/"));
+    }
+
+    @Test
+    void policyAdmitsOperatorOnlyFromItsNamespace() {
+        world.apply(OperatorHarness.THREE);
+        var policy = world.client.network().v1().networkPolicies().inNamespace(world.namespace).withName("demo-peers");
+        world.until("the policy", () -> policy.get() != null);
+        assertThat(policy.get().getSpec().getIngress().stream()
+                        .flatMap(rule -> rule.getFrom().stream())
+                        .filter(peer -> peer.getNamespaceSelector() != null)
+                        .map(peer -> peer.getNamespaceSelector().getMatchLabels()))
+                .containsExactly(Map.of("kubernetes.io/metadata.name", world.namespace));
     }
 }
