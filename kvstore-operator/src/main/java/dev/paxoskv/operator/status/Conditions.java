@@ -54,7 +54,7 @@ public final class Conditions {
         return Stream.of(
                         Stream.of(
                                 available(), ready(), progressing(), degraded(), encrypted(), paused(), specAccepted()),
-                        Stream.of(monitored(), usersApplied(), classesApplied(), archived(), archiveVerified())
+                        Stream.of(monitored(), usersApplied(), classesApplied(), archived(), archiveVerified(), stalled())
                                 .flatMap(Optional::stream),
                         PlacementConditions.of(found, conditions))
                 .flatMap(some -> some)
@@ -339,6 +339,12 @@ public final class Conditions {
                 paused,
                 paused ? "PausedByAnnotation" : "NotPaused",
                 paused ? "remove the annotation paxoskv.dev/paused to continue" : "the operator is active");
+    }
+
+    /** Tells Flux and Argo CD that waiting does not help. By convention, it exists only while it is true. */
+    private Optional<Condition> stalled() {
+        return Optional.ofNullable(found.spec().rejection())
+                .map(rejection -> condition("Stalled", true, rejection.reason(), rejection.text()));
     }
 
     private Condition specAccepted() {

@@ -109,10 +109,12 @@ class TlsScenarioTest {
         List<String> before = world.podUids();
         world.patch("{\"spec\":{\"tls\":{\"mode\":\"Disabled\"}}}");
         world.until("the reason LoginNeedsTls", () -> world.has("SpecAccepted", "False", "LoginNeedsTls"));
+        assertThat(world.has("Stalled", "True", "LoginNeedsTls")).isTrue();
         world.untilReconciliations(3);
         assertThat(restarts(before)).isZero();
         world.patch("{\"spec\":{\"tls\":null,\"auth\":{\"enabled\":false}}}");
         until("UsersApplied", "True", "LoginDisabled");
+        assertThat(world.condition("Stalled")).isEmpty();
         assertThat(world.has("Encrypted", "True", "Required")).isTrue();
         world.patch("{\"spec\":{\"tls\":{\"mode\":\"Disabled\"},\"auth\":null}}");
         until("Encrypted", "False", "Disabled");
