@@ -181,7 +181,9 @@ public class PaxosKVClusterReconciler implements Reconciler<PaxosKVCluster> {
         }
         boolean applies = !spec.intent().paused() && (spec.rejection() == null || action.mutates());
         List<String> rejected = applies ? keeper.keep(cluster, authorities(tls), context) : List.of();
-        Outcome set = applies ? actor.apply(cluster, setChange(cluster, spec, tls, policy, current, seen, action)) : Outcome.NOTHING;
+        Outcome set = applies
+                ? actor.apply(cluster, setChange(cluster, spec, tls, policy, current, seen, action))
+                : Outcome.NOTHING;
         String uid = cluster.getMetadata().getUid();
         Outcome outcome = starts.tolerate(uid, actor.perform(cluster, seen, action, set, defaults), clock.instant());
         Set<Integer> starting = starts.update(uid, seen.observation(), action, outcome, clock.instant());
@@ -212,13 +214,19 @@ public class PaxosKVClusterReconciler implements Reconciler<PaxosKVCluster> {
     }
 
     /** Authentication comes first, so that neither a user nor a rejected spec can leave the cluster open. */
-    private UserKeeper.Result keepUsers(PaxosKVCluster cluster, SpecReading spec, TlsState tls, LoginPolicy policy, Observed seen) {
+    private UserKeeper.Result keepUsers(
+            PaxosKVCluster cluster, SpecReading spec, TlsState tls, LoginPolicy policy, Observed seen) {
         if (spec.intent().paused() || spec.intent().hibernate()) {
             return new UserKeeper.Result.Unwanted();
         }
-        Runnable report = () -> events.tell(cluster, true, "OpenAccessClosed",
+        Runnable report = () -> events.tell(
+                cluster,
+                true,
+                "OpenAccessClosed",
                 "enabled authentication; until now, clients could read and change all data without a login");
-        Reply closed = seen.readyMember().map(member -> users.requireLogin(policy, member, report)).orElse(Reply.DONE);
+        Reply closed = seen.readyMember()
+                .map(member -> users.requireLogin(policy, member, report))
+                .orElse(Reply.DONE);
         if (!closed.done()) {
             return new UserKeeper.Result.Failed("clients may need no login: " + closed.text());
         }
@@ -274,7 +282,13 @@ public class PaxosKVClusterReconciler implements Reconciler<PaxosKVCluster> {
     }
 
     private SetChange setChange(
-            PaxosKVCluster cluster, SpecReading spec, TlsState tls, LoginPolicy policy, @Nullable MemberOptions cached, Observed seen, Action action) {
+            PaxosKVCluster cluster,
+            SpecReading spec,
+            TlsState tls,
+            LoginPolicy policy,
+            @Nullable MemberOptions cached,
+            Observed seen,
+            Action action) {
         StatefulSet set = seen.set();
         MemberOptions current = set == null
                 ? cached
@@ -286,7 +300,9 @@ public class PaxosKVClusterReconciler implements Reconciler<PaxosKVCluster> {
                 current == null ? seen.observation().isNew() : current.smallRequests());
         // Enabling authentication closes running members, so they do not restart only for the gate.
         boolean gated = policy.required()
-                && (current == null || current.gated() || (set != null && MemberSet.startsAllPods(cluster, set, options)));
+                && (current == null
+                        || current.gated()
+                        || (set != null && MemberSet.startsAllPods(cluster, set, options)));
         return new SetChange(
                 action instanceof Action.PodChange pods ? pods : null,
                 set,

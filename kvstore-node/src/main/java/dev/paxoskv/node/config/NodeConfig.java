@@ -303,8 +303,9 @@ public record NodeConfig(
 
     /** Whether other machines can send requests without a client certificate while authentication is disabled. */
     public boolean admitsRemoteClientsWithoutCertificate() {
-        return !tokens.loginRequired() && binds.admitRemoteClients(
-                tls.filter(TlsOptions::requiresClientCertificate).isPresent());
+        return !tokens.loginRequired()
+                && binds.admitRemoteClients(
+                        tls.filter(TlsOptions::requiresClientCertificate).isPresent());
     }
 
     /** Returns the largest request that this node admits. */

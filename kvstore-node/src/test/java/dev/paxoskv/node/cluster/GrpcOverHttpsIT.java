@@ -102,11 +102,19 @@ class GrpcOverHttpsIT {
     @Test
     void aNodeThatRequiresALoginServesOnlyRootUntilAuthenticationIsEnabled() throws Exception {
         try (NodeProcess node = node().with("PAXOSKV_LOGIN_REQUIRED", "true").with("PAXOSKV_TLS_MODE", "optional");
-                HttpClient root = HttpClient.newBuilder().sslContext(TestCertificates.ROOT.client().context()).build();
-                HttpClient anyone = HttpClient.newBuilder().sslContext(ANONYMOUS.context()).version(HttpClient.Version.HTTP_1_1).build()) {
+                HttpClient root = HttpClient.newBuilder()
+                        .sslContext(TestCertificates.ROOT.client().context())
+                        .build();
+                HttpClient anyone = HttpClient.newBuilder()
+                        .sslContext(ANONYMOUS.context())
+                        .version(HttpClient.Version.HTTP_1_1)
+                        .build()) {
             start(node);
             for (int port : List.of(ports.grpc(), ports.http())) {
-                assertThat(List.of(to(port).usePlaintext(), ANONYMOUS.secure(to(port)), TestCertificates.USER.client().secure(to(port))))
+                assertThat(List.of(
+                                to(port).usePlaintext(),
+                                ANONYMOUS.secure(to(port)),
+                                TestCertificates.USER.client().secure(to(port))))
                         .map(client -> call(client, GrpcOverHttpsIT::put))
                         .containsOnly(Code.UNAVAILABLE);
             }
@@ -119,17 +127,24 @@ class GrpcOverHttpsIT {
                         assertThat(answer.statusCode()).isEqualTo(503);
                         assertThat(answer.body()).contains("requires a login");
                     });
-            assertThat(ask(anyone, "GET", ports.http(), "/q/health/live", "").statusCode()).isEqualTo(200);
+            assertThat(ask(anyone, "GET", ports.http(), "/q/health/live", "").statusCode())
+                    .isEqualTo(200);
 
             send(root, "POST", "auth/users", "{\"name\":\"root\"}");
             send(root, "PUT", "auth/users/root/roles/root", "");
             send(root, "POST", "auth/enable", "");
-            assertThat(ask(root, "POST", ports.http(), "/api/v1/auth/disable", "").body()).contains("permission_denied", "login.required");
-            assertThat(call(TestCertificates.ROOT.client().secure(to(ports.grpc())),
-                            channel -> AuthGrpc.newBlockingStub(channel).authDisable(AuthDisableRequest.getDefaultInstance())))
+            assertThat(ask(root, "POST", ports.http(), "/api/v1/auth/disable", "")
+                            .body())
+                    .contains("permission_denied", "login.required");
+            assertThat(call(
+                            TestCertificates.ROOT.client().secure(to(ports.grpc())),
+                            channel -> AuthGrpc.newBlockingStub(channel)
+                                    .authDisable(AuthDisableRequest.getDefaultInstance())))
                     .isEqualTo(Code.PERMISSION_DENIED);
-            assertThat(ask(anyone, "GET", ports.http(), "/api/v1/kv/a", "").statusCode()).isEqualTo(401);
-            assertThat(call(ANONYMOUS.secure(to(ports.grpc())), GrpcOverHttpsIT::put)).isEqualTo(Code.INVALID_ARGUMENT);
+            assertThat(ask(anyone, "GET", ports.http(), "/api/v1/kv/a", "").statusCode())
+                    .isEqualTo(401);
+            assertThat(call(ANONYMOUS.secure(to(ports.grpc())), GrpcOverHttpsIT::put))
+                    .isEqualTo(Code.INVALID_ARGUMENT);
         }
     }
 
@@ -139,7 +154,8 @@ class GrpcOverHttpsIT {
         return response.body();
     }
 
-    private HttpResponse<String> ask(HttpClient client, String method, int port, String path, String json) throws Exception {
+    private HttpResponse<String> ask(HttpClient client, String method, int port, String path, String json)
+            throws Exception {
         URI uri = URI.create("https://" + ports.host() + ":" + port + path);
         HttpRequest request = HttpRequest.newBuilder(uri)
                 .header("Content-Type", "application/json")

@@ -19,7 +19,8 @@ import java.util.Objects;
  *     their requests, because their load may need them
  * @param gated whether the members serve only the user root until authentication is enabled
  */
-public record MemberOptions(TlsStage tls, ClientChecks clients, boolean headroom, boolean smallRequests, boolean gated) {
+public record MemberOptions(
+        TlsStage tls, ClientChecks clients, boolean headroom, boolean smallRequests, boolean gated) {
 
     private static final String HEADROOM = "paxoskv.dev/memory-headroom";
     private static final String SMALL_REQUESTS = "paxoskv.dev/small-requests";
@@ -65,7 +66,7 @@ public record MemberOptions(TlsStage tls, ClientChecks clients, boolean headroom
                 clients,
                 annotations.containsKey(HEADROOM),
                 annotations.containsKey(SMALL_REQUESTS),
- annotations.containsKey(GATED));
+                annotations.containsKey(GATED));
     }
 
     Map<String, String> annotations() {

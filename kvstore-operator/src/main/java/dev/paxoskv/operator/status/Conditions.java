@@ -54,7 +54,13 @@ public final class Conditions {
         return Stream.of(
                         Stream.of(
                                 available(), ready(), progressing(), degraded(), encrypted(), paused(), specAccepted()),
-                        Stream.of(monitored(), usersApplied(), classesApplied(), archived(), archiveVerified(), stalled())
+                        Stream.of(
+                                        monitored(),
+                                        usersApplied(),
+                                        classesApplied(),
+                                        archived(),
+                                        archiveVerified(),
+                                        stalled())
                                 .flatMap(Optional::stream),
                         PlacementConditions.of(found, conditions))
                 .flatMap(some -> some)

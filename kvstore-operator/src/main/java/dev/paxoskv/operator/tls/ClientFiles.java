@@ -91,7 +91,9 @@ record ClientFiles(Map<String, String> data, List<String> problems) {
             } catch (UnusableException e) {
                 problems.add("cannot use spec.tls.clientCaSecret: " + e.getMessage());
                 List<X509Certificate> issuers = Pem.certificates(members.authorities());
-                previous.stream().filter(authority -> !issuers.contains(authority)).forEach(trusted::add);
+                previous.stream()
+                        .filter(authority -> !issuers.contains(authority))
+                        .forEach(trusted::add);
             }
         }
         String authorities = Pem.of(trusted);

@@ -56,7 +56,8 @@ public final class ClassKeeper {
 
     private Reply set(ClassSpec spec, List<ClassRule> present, NodeAddress member) {
         if (bytesPerSecond(spec).bitLength() >= Long.SIZE) {
-            return Reply.rejected("maxBytesPerSecond " + spec.maxBytesPerSecond() + " is too large; omit it for no limit");
+            return Reply.rejected(
+                    "maxBytesPerSecond " + spec.maxBytesPerSecond() + " is too large; omit it for no limit");
         }
         ClassRule desired = desired(spec);
         return present.contains(desired) ? Reply.DONE : admin.setClass(member, desired);

@@ -22,13 +22,19 @@ public record LoginPolicy(boolean required, List<MemberOptions> members) {
      * @param template null if there are neither pods nor a StatefulSet
      */
     public static LoginPolicy of(
-            PaxosKVCluster cluster, boolean rejected, TlsSpec.Mode tls, @Nullable MemberOptions template, List<MemberOptions> pods) {
+            PaxosKVCluster cluster,
+            boolean rejected,
+            TlsSpec.Mode tls,
+            @Nullable MemberOptions template,
+            List<MemberOptions> pods) {
         AuthSpec spec = cluster.getSpec().auth();
         boolean gated = template != null && template.gated() && tls != TlsSpec.Mode.Disabled;
         boolean byDefault = DefaultLogin.isRequired(cluster, tls);
         boolean disabled = spec != null && Boolean.FALSE.equals(spec.enabled());
         boolean required = spec == null || rejected ? gated || (byDefault && !disabled) : !disabled;
-        return new LoginPolicy(required, Stream.concat(Stream.ofNullable(template), pods.stream()).toList());
+        return new LoginPolicy(
+                required,
+                Stream.concat(Stream.ofNullable(template), pods.stream()).toList());
     }
 
     /** Whether some member serves everyone while authentication is disabled. */

@@ -51,7 +51,8 @@ public final class UserKeeper {
 
     private static final String PASSWORD = "password";
     private static final String UNREADABLE = "cannot read the users of the cluster";
-    private static final String NEEDS_TLS = "users need TLS at all members: set spec.tls.mode, and see the condition Encrypted";
+    private static final String NEEDS_TLS =
+            "users need TLS at all members: set spec.tls.mode, and see the condition Encrypted";
 
     /** The number of problems that a message names. */
     private static final int MAX_NAMED = 10;
@@ -186,7 +187,10 @@ public final class UserKeeper {
 
     private Result apply(PaxosKVCluster cluster, UserPlan plan, LoginPolicy policy, NodeAddress member) {
         List<String> problems = new ArrayList<>(update(cluster.getMetadata().getUid(), plan, member));
-        plan.users().values().stream().map(DesiredUser::problem).filter(Objects::nonNull).forEach(problems::add);
+        plan.users().values().stream()
+                .map(DesiredUser::problem)
+                .filter(Objects::nonNull)
+                .forEach(problems::add);
         return finish(problems, plan.exclusive(), policy, member);
     }
 
@@ -195,7 +199,9 @@ public final class UserKeeper {
         if (revision.isPresent() && new Applied(digest(plan), revision.get()).equals(applied.get(uid))) {
             return List.of();
         }
-        List<String> failures = members.read(member).map(now -> UserUpdate.run(members, member, plan, now)).orElse(List.of(UNREADABLE));
+        List<String> failures = members.read(member)
+                .map(now -> UserUpdate.run(members, member, plan, now))
+                .orElse(List.of(UNREADABLE));
         if (failures.isEmpty()) {
             members.revision(member).ifPresent(next -> applied.put(uid, new Applied(digest(plan), next)));
         }
@@ -207,7 +213,8 @@ public final class UserKeeper {
         Reply opened = policy.required() ? Reply.DONE : open(policy, member);
         if (!problems.isEmpty()) {
             String more = problems.size() > MAX_NAMED ? "; and " + (problems.size() - MAX_NAMED) + " more" : "";
-            return new Result.Failed(String.join("; ", problems.stream().limit(MAX_NAMED).toList()) + more);
+            return new Result.Failed(
+                    String.join("; ", problems.stream().limit(MAX_NAMED).toList()) + more);
         }
         return opened.done()
                 ? new Result.Done(policy.required(), listed)
@@ -219,7 +226,9 @@ public final class UserKeeper {
         if (policy.hasGatedMember()) {
             return Reply.rejected("all members have to restart first");
         }
-        return members.isEnabled(member).orElse(true) ? members.change(member, new UserChange.Enable(false)) : Reply.DONE;
+        return members.isEnabled(member).orElse(true)
+                ? members.change(member, new UserChange.Enable(false))
+                : Reply.DONE;
     }
 
     private UserPlan plan(PaxosKVCluster cluster, AuthSpec spec) {
@@ -264,10 +273,18 @@ public final class UserKeeper {
 
     /** Empty if there is none. A lenient decoder would turn all invalid bytes into the same character. */
     private String password(PaxosKVCluster cluster, String name) throws CharacterCodingException {
-        Secret secret = client.secrets().inNamespace(cluster.getMetadata().getNamespace()).withName(name).get();
-        String encoded = secret == null || secret.getData() == null ? null : secret.getData().get(PASSWORD);
+        Secret secret = client.secrets()
+                .inNamespace(cluster.getMetadata().getNamespace())
+                .withName(name)
+                .get();
+        String encoded = secret == null || secret.getData() == null
+                ? null
+                : secret.getData().get(PASSWORD);
         byte[] bytes = Base64.getMimeDecoder().decode(Objects.requireNonNullElse(encoded, ""));
-        return StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes)).toString();
+        return StandardCharsets.UTF_8
+                .newDecoder()
+                .decode(ByteBuffer.wrap(bytes))
+                .toString();
     }
 
     private static String digest(UserPlan plan) {

@@ -22,8 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param users the desired users by name
  * @param roles the permissions of each desired role
  */
-record UserPlan(
-        boolean exclusive, Map<String, DesiredUser> users, Map<String, Set<Permission>> roles) {
+record UserPlan(boolean exclusive, Map<String, DesiredUser> users, Map<String, Set<Permission>> roles) {
 
     static final String ROOT = "root";
 
@@ -32,7 +31,10 @@ record UserPlan(
      *
      * @param problem why its password is unknown. Then it is not created, keeps its password, and can only lose roles
      */
-    record DesiredUser(Optional<String> password, Set<String> roles, @Nullable String problem) {
+    record DesiredUser(
+            Optional<String> password,
+            Set<String> roles,
+            @Nullable String problem) {
 
         static DesiredUser unusable(Set<String> roles, String problem) {
             return new DesiredUser(Optional.empty(), roles, problem);
@@ -87,7 +89,8 @@ record UserPlan(
 
     /** A new permission replaces one for the same keys, and so can take an access away. */
     private static boolean narrows(Permission permission, Set<Permission> held) {
-        return !permission.access().equals("readwrite") && held.stream().anyMatch(old -> KeyAccess.haveSameKeys(permission, old));
+        return !permission.access().equals("readwrite")
+                && held.stream().anyMatch(old -> KeyAccess.haveSameKeys(permission, old));
     }
 
     /** The changes that follow the {@link #withdrawals} from the same table, without passwords of users that have one. */

@@ -58,8 +58,11 @@ class ClosedClusterScenarioTest {
         assertThat(gatedPods()).isOne();
         assertThat(problems()).contains("Secret alice");
         assertThat(world.events("OpenAccessClosed")).isEmpty();
-        assertThat(changes).containsExactly(
-                new UserChange.AddUser("root", Optional.empty()), new UserChange.GrantRole("root", "root"), new UserChange.Enable(true));
+        assertThat(changes)
+                .containsExactly(
+                        new UserChange.AddUser("root", Optional.empty()),
+                        new UserChange.GrantRole("root", "root"),
+                        new UserChange.Enable(true));
     }
 
     @Test
@@ -68,8 +71,10 @@ class ClosedClusterScenarioTest {
         world.stopOperator();
         world.apply(ONE + ALICE);
         MemberOptions older = new MemberOptions(TlsStage.REQUIRED, new ClientChecks(true, false, false), true, true);
-        SetChange creation = new SetChange(new Action.CreateSet(1), null, false, new PodDefaults("older", false), older);
-        assertThat(new MemberSet(new Applier(world.client)).apply(world.resource(), creation)).isTrue();
+        SetChange creation =
+                new SetChange(new Action.CreateSet(1), null, false, new PodDefaults("older", false), older);
+        assertThat(new MemberSet(new Applier(world.client)).apply(world.resource(), creation))
+                .isTrue();
         world.restartOperator();
         assertThat(problems()).contains("Secret alice");
         assertThat(changes).contains(new UserChange.Enable(true));
@@ -104,7 +109,12 @@ class ClosedClusterScenarioTest {
     void withdrawsFirstAndPassesOverBadEntries() {
         world.createSecret("carol", Map.of("password", "old"));
         world.client
-                .resource(new SecretBuilder().withNewMetadata().withName("binary").endMetadata().addToData("password", "//79").build())
+                .resource(new SecretBuilder()
+                        .withNewMetadata()
+                        .withName("binary")
+                        .endMetadata()
+                        .addToData("password", "//79")
+                        .build())
                 .inNamespace(world.namespace)
                 .create();
         world.apply(ONE + """
@@ -121,14 +131,16 @@ class ClosedClusterScenarioTest {
             {'name':'dave','passwordSecret':''},{'name':'erin','passwordSecret':'binary'},
             {'name':'fred','roles':['missing','r']}]}
             """);
-        assertThat(problems()).contains("user bob", "user carol", "user dave", "not UTF-8", "role missing to the user fred");
-        assertThat(changes).containsExactly(
-                new UserChange.DeleteUser("alice"),
-                new UserChange.RevokeRole("carol", "root"),
-                new UserChange.Revoke("r", KeyAccess.ofKey("read", "b")),
-                new UserChange.Grant("r", KeyAccess.ofKey("read", "a")),
-                new UserChange.Grant("r", KeyAccess.ofKey("read", "c")),
-                new UserChange.AddUser("fred", Optional.empty()),
-                new UserChange.GrantRole("fred", "r"));
+        assertThat(problems())
+                .contains("user bob", "user carol", "user dave", "not UTF-8", "role missing to the user fred");
+        assertThat(changes)
+                .containsExactly(
+                        new UserChange.DeleteUser("alice"),
+                        new UserChange.RevokeRole("carol", "root"),
+                        new UserChange.Revoke("r", KeyAccess.ofKey("read", "b")),
+                        new UserChange.Grant("r", KeyAccess.ofKey("read", "a")),
+                        new UserChange.Grant("r", KeyAccess.ofKey("read", "c")),
+                        new UserChange.AddUser("fred", Optional.empty()),
+                        new UserChange.GrantRole("fred", "r"));
     }
 }

@@ -167,7 +167,12 @@ class ObjectsScenarioTest {
     @Test
     void policyAdmitsOperatorOnlyFromItsNamespace() {
         world.apply(OperatorHarness.THREE);
-        var policy = world.client.network().v1().networkPolicies().inNamespace(world.namespace).withName("demo-peers");
+        var policy = world.client
+                .network()
+                .v1()
+                .networkPolicies()
+                .inNamespace(world.namespace)
+                .withName("demo-peers");
         world.until("the policy", () -> policy.get() != null);
         assertThat(policy.get().getSpec().getIngress().stream()
                         .flatMap(rule -> rule.getFrom().stream())

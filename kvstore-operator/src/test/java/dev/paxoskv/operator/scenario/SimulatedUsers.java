@@ -60,7 +60,9 @@ final class SimulatedUsers implements NodeUsers {
         if (change instanceof UserChange.AddUser add && users.containsKey(add.user())) {
             return Reply.rejected("the user exists");
         }
-        if (change instanceof UserChange.GrantRole grant && !grant.role().equals("root") && !roles.containsKey(grant.role())) {
+        if (change instanceof UserChange.GrantRole grant
+                && !grant.role().equals("root")
+                && !roles.containsKey(grant.role())) {
             return Reply.rejected("the role does not exist");
         }
         changes.add(change);

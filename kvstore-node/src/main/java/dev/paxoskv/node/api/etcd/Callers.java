@@ -63,7 +63,8 @@ final class Callers implements ServerInterceptor {
         }
         if (!logins.admitsWithoutLogin(request) && !logins.areRequired()) {
             // Also for Authenticate: a client that hears that authentication is disabled goes on without a token.
-            call.close(Status.UNAVAILABLE.withDescription(RequiredLogin.rejection().getMessage()), new Metadata());
+            call.close(
+                    Status.UNAVAILABLE.withDescription(RequiredLogin.rejection().getMessage()), new Metadata());
             return new ServerCall.Listener<>() {};
         }
         Context context = adopt(request);

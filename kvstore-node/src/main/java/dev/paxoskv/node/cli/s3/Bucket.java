@@ -81,7 +81,8 @@ public final class Bucket implements AutoCloseable {
         }
         S3ClientBuilder builder = S3Client.builder()
                 .httpClientBuilder(http)
-                .overrideConfiguration(settings -> settings.addExecutionInterceptor(new CutHeaders()).addExecutionInterceptor(new DeniedOperation()))
+                .overrideConfiguration(settings -> settings.addExecutionInterceptor(new CutHeaders())
+                        .addExecutionInterceptor(new DeniedOperation()))
                 .credentialsProvider(credentials)
                 .forcePathStyle(pathStyle)
                 // Some services do not support signatures of parts and the newer checksums. Uploads have Content-MD5.

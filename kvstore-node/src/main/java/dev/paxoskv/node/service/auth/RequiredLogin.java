@@ -31,8 +31,9 @@ public record RequiredLogin(boolean isSet) {
      */
     public void check(Operation change) {
         if (isSet && change instanceof Operation.SwitchAuth(boolean enabled) && !enabled) {
-            throw new ProtectedAdministrationException("authentication cannot be disabled while paxoskv.login.required is"
-                    + " true: restart all nodes without it. On Kubernetes, set spec.auth.enabled to false");
+            throw new ProtectedAdministrationException(
+                    "authentication cannot be disabled while paxoskv.login.required is"
+                            + " true: restart all nodes without it. On Kubernetes, set spec.auth.enabled to false");
         }
     }
 }
