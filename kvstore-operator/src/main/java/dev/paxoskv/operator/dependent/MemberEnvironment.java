@@ -29,11 +29,13 @@ final class MemberEnvironment {
     private final TlsStage tls;
     private final ClientChecks clients;
     private final boolean headroom;
+    private final boolean gated;
 
     MemberEnvironment(PaxosKVCluster cluster, String data, MemberOptions options) {
         this.tls = options.tls();
         this.clients = options.clients();
         this.headroom = options.headroom();
+        this.gated = options.gated();
         this.spec = cluster.getSpec();
         this.name = cluster.getMetadata().getName();
         this.domain = Names.domain(name, NAMESPACE);
@@ -78,6 +80,10 @@ final class MemberEnvironment {
             String key = config.containsKey("allowed.hosts") ? "allowed.hosts" : "allowed-hosts";
             config.merge(key, name + "." + NAMESPACE, (given, own) -> given.isBlank() ? own : given + "," + own);
         }
+        if (gated) {
+            config.remove("login-required"); // the same variable
+            config.put("login.required", "true");
+        }
         return config;
     }
 
@@ -102,7 +108,10 @@ final class MemberEnvironment {
                 variable("PAXOSKV_CACERT", MemberContainer.TLS_PATH + "/ca.crt"),
                 variable("PAXOSKV_CERT", MemberContainer.ROOT_TLS_PATH + "/tls.crt"),
                 variable("PAXOSKV_KEY", MemberContainer.ROOT_TLS_PATH + "/tls.key"),
-                variable("PAXOSKV_ENDPOINTS", "https://" + address(Names.HTTP_PORT)));
+                // DNS can deny the name of a new pod, but not every certificate is valid for localhost.
+                variable(
+                        "PAXOSKV_ENDPOINTS",
+                        "https://" + address(Names.HTTP_PORT) + ",https://localhost:" + Names.HTTP_PORT));
     }
 
     private List<EnvVar> clientChecks() {
