@@ -1,5 +1,6 @@
 package dev.paxoskv.node.insight;
 
+import dev.paxoskv.node.replica.peers.PeerReports;
 import dev.paxoskv.client.internal.wire.Alarm;
 import dev.paxoskv.client.internal.wire.MemberStatus;
 import dev.paxoskv.client.internal.wire.Placed;
@@ -102,7 +103,7 @@ public record ClusterStatus(NodeStatus node, List<Reported> members, Map<MemberI
                     Alarm.critical(
                             "removed",
                             node.name() + " is not a member any more, and does not know the state of the cluster.",
-                            "Use one of the members, and stop this node. To add it again, start it with an empty data directory."));
+                            "Use one of the members, and stop this node. To add it again, move its data directory aside, and start it on an empty one."));
         }
         return Stream.of(
                         ofCluster().stream(),
@@ -110,6 +111,7 @@ public record ClusterStatus(NodeStatus node, List<Reported> members, Map<MemberI
                         Dangers.ofArchive(statuses()).stream(),
                         members.stream().flatMap(each -> Dangers.ofTls(each, true)))
                 .flatMap(alarms -> alarms)
+                .sorted(Comparator.comparing(alarm -> !alarm.isCritical()))
                 .toList();
     }
 
@@ -179,12 +181,7 @@ public record ClusterStatus(NodeStatus node, List<Reported> members, Map<MemberI
                             + " with an empty data directory, or remove the member."));
         }
         if (!reported.reachable()) {
-            return Optional.of(alarm(
-                    member,
-                    "unreachable",
-                    "is not reachable from " + node.name() + ": " + reported.error() + ".",
-                    "Check that it runs, and that " + member.peerAddress()
-                            + " can be reached. If its data is lost, replace the member."));
+            return Optional.of(ofUnreachable(member, String.valueOf(reported.error())));
         }
         if (status == null) {
             return Optional.empty();
@@ -212,6 +209,22 @@ public record ClusterStatus(NodeStatus node, List<Reported> members, Map<MemberI
         return space.quotaBytes() > 0 && space.usedBytes() > space.quotaBytes() / 10 * 9
                 ? Optional.of(alarm(member, "low_space", "uses more than 90 % of its space.", SpaceAdvice.of(space)))
                 : Optional.empty();
+    }
+
+    /** A node with another history may have the only copy of writes, so replacing it is not the obvious repair. */
+    private Alarm ofUnreachable(Member member, String reason) {
+        String id = member.id().toString();
+        String conflict = member.name() + " is in conflict with " + node.name() + ": " + reason + ".";
+        if (reason.startsWith(PeerReports.OTHER_CLUSTER)) {
+            return new Alarm("other_cluster", "critical", id, conflict,
+                    "Both clusters may have taken writes, so keep all data directories. Run paxoskv diagnose with the endpoints of both, choose the cluster to keep, and stop the nodes of the other one.");
+        }
+        if (reason.startsWith(PeerReports.OTHER_DATA)) {
+            return new Alarm("diverged", "critical", id, conflict,
+                    "Each side may have the only copy of some writes, so keep all data directories. Run paxoskv diagnose with all endpoints, and follow the advice of the nodes that are out.");
+        }
+        return alarm(member, "unreachable", "is not reachable from " + node.name() + ": " + reason + ".",
+                "Check that it runs, and that " + member.peerAddress() + " can be reached. If its data is lost, replace the member.");
     }
 
     private static boolean isFull(MemberStatus status) {

@@ -1,5 +1,6 @@
 package dev.paxoskv.node.insight;
 
+import dev.paxoskv.node.replica.peers.PeerReports;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.paxoskv.client.internal.wire.Alarm;
@@ -104,6 +105,18 @@ class ClusterStatusTest {
         assertThat(new ClusterStatus(removed, List.of(down(2), down(3)), Map.of()).alarms())
                 .extracting(Alarm::code)
                 .containsExactly("removed");
+    }
+
+    @ParameterizedTest
+    @CsvSource({PeerReports.OTHER_CLUSTER + ", other_cluster", PeerReports.OTHER_DATA + ", diverged"})
+    void aMemberWithAnotherHistoryIsCriticalAndKeepsItsData(String reason, String code) {
+        Reported other = new Reported(member(3), false, null, reason + " (details)");
+
+        assertThat(verdict(up(1, 0), up(2, 2), other)).isEqualTo("degraded [" + code + ", not_serving]");
+        Alarm alarm = status(up(1, 2), up(2, 2), other).alarms().getFirst();
+        assertThat(alarm.severity()).isEqualTo("critical");
+        assertThat(alarm.problem()).contains(reason + " (details)");
+        assertThat(alarm.action()).contains("keep all data directories").doesNotContain("replace");
     }
 
     @Test

@@ -111,6 +111,11 @@ public final class EndpointOptions {
         return new RestClient(this::http, addresses(), Addresses.OPTIONS);
     }
 
+    /** Returns a client that uses only this node. */
+    public RestClient connect(URI node) {
+        return new RestClient(this::http, List.of(node), Addresses.OPTIONS);
+    }
+
     /** Returns the public API. Commands that print more of an answer than it returns use {@link #connect}. */
     public PaxosKvClient client() {
         return PaxosKvClient.over(connect());

@@ -1,5 +1,7 @@
 package dev.paxoskv.node.cli.insight;
 
+import dev.paxoskv.node.cli.client.Survey;
+import java.net.URI;
 import dev.paxoskv.client.error.PaxosKvException;
 import dev.paxoskv.client.internal.http.Call;
 import dev.paxoskv.client.internal.http.RestClient;
@@ -11,7 +13,6 @@ import dev.paxoskv.client.internal.wire.TimelineReport.Deleted;
 import dev.paxoskv.client.internal.wire.TimelineReport.Happened;
 import dev.paxoskv.node.cli.client.ClientCommand;
 import dev.paxoskv.node.cli.client.PlacementReport;
-import dev.paxoskv.node.cli.client.Received;
 import dev.paxoskv.node.cli.client.RestPaths;
 import dev.paxoskv.node.cli.common.CommandFailure;
 import dev.paxoskv.node.cli.common.Console;
@@ -27,13 +28,14 @@ import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
-/** {@code paxoskv diagnose}: prints the status that one node has collected from all members. */
+/** {@code paxoskv diagnose}: prints the {@link Diagnosis} of all endpoints, and the recent events. */
 @Command(
         name = "diagnose",
         description = "Show what is wrong with the cluster, and what to do. Exit code 5 if anything is.",
         footer = {
             "",
-            "One node asks all members, so this works without a quorum, and without access to the other nodes.",
+            "Each endpoint asks all members, so this works without a quorum, and with access to only one node.",
+"Give all endpoints to find nodes that are out, or that belong to another cluster.",
             "",
             "Examples:",
             "  paxoskv diagnose"
@@ -53,25 +55,23 @@ public final class DiagnoseCommand extends ClientCommand {
 
     @Override
     public Integer call() {
-        try (RestClient client = endpoints.connect()) {
-            Received<StatusReport> answer = Received.of(client.send(STATUS), StatusReport.class);
-            StatusReport status = answer.value();
-            output.print(console, PlacementReport.of(status).addTo(table(status)), answer::json);
-            if (output.isText()) {
-                console.out().println();
-                console.out().println(summary(status));
-                space(status).ifPresent(console.out()::println);
-                Stream.concat(status.alarms().stream(), status.notices().stream())
-                        .forEach(alarm -> console.out().println(problem(alarm) + "\n  " + Cells.text(alarm.action())));
-                printEvents(client);
-            }
-            return status.alarms().isEmpty() ? ExitCode.OK : ExitCode.UNAVAILABLE;
+        Diagnosis diagnosis = Diagnosis.of(Survey.of(endpoints, Diagnosis.View::ask));
+        StatusReport status = diagnosis.report().value();
+        output.print(console, PlacementReport.of(status).addTo(table(status)), diagnosis.report()::json);
+        if (output.isText()) {
+            console.out().println();
+            console.out().println(summary(status));
+            space(status).ifPresent(console.out()::println);
+            Stream.concat(status.alarms().stream(), status.notices().stream())
+                    .forEach(alarm -> console.out().println(problem(alarm) + "\n  " + Cells.text(alarm.action())));
+            printEvents(diagnosis.judge());
         }
+        return status.alarms().isEmpty() ? ExitCode.OK : ExitCode.UNAVAILABLE;
     }
 
-    private void printEvents(RestClient client) {
+    private void printEvents(URI node) {
         List<Happened> events;
-        try {
+        try (RestClient client = endpoints.connect(node)) {
             events = client.send(Call.get(RestPaths.CLUSTER + "/timeline").with("seconds", 1), TimelineReport.class)
                     .events();
         } catch (CommandFailure | PaxosKvException olderNode) {

@@ -1,5 +1,9 @@
 package dev.paxoskv.node.cli.members;
 
+import dev.paxoskv.node.cli.client.ClusterIds;
+import java.util.Map;
+import dev.paxoskv.client.internal.http.RestClient;
+import dev.paxoskv.node.cli.client.Survey;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import dev.paxoskv.client.error.PaxosKvException;
 import dev.paxoskv.client.internal.http.Answer;
@@ -29,6 +33,7 @@ import picocli.CommandLine.Option;
         footer = {
             "",
             "The command reads the key \"health\", which does not have to exist.",
+            "The exit code is also 5 if the endpoints belong to different clusters.",
             "",
             "Examples:",
             "  paxoskv health",
@@ -48,8 +53,8 @@ public final class HealthCommand extends ClientCommand {
         super(console);
     }
 
-    /** The result of one check; {@code error} is empty if the endpoint is healthy. */
-    private record Health(URI endpoint, long millis, String error) {
+    /** The result of one check; {@code error} is empty if the endpoint is healthy, and {@code clusterId} if it is unknown. */
+    private record Health(URI endpoint, long millis, String error, String clusterId) {
         boolean isHealthy() {
             return error.isEmpty();
         }
@@ -57,31 +62,59 @@ public final class HealthCommand extends ClientCommand {
 
     @Override
     public Integer call() {
-        List<Health> all = endpoints.askEach(wholeCluster ? endpoints.members() : endpoints.addresses(), this::check);
+        ClusterIds clusters = new ClusterIds();
+        List<URI> nodes = wholeCluster ? members(clusters) : endpoints.addresses();
+        boolean compares = wholeCluster || nodes.size() > 1;
+        List<Health> all = endpoints.askEach(nodes, node -> check(node, compares));
+        all.forEach(health -> clusters.add(health.endpoint(), health.clusterId()));
         output.print(console, table(all), () -> json(all));
-        return all.stream().allMatch(Health::isHealthy) ? ExitCode.OK : ExitCode.UNAVAILABLE;
+        boolean split = clusters.reportDifference(console);
+        return !split && all.stream().allMatch(Health::isHealthy) ? ExitCode.OK : ExitCode.UNAVAILABLE;
     }
 
-    private Health check(URI endpoint) {
+    /** A node that is not ready may list former members, so it counts only if no endpoint is ready. */
+    private List<URI> members(ClusterIds clusters) {
+        Map<URI, ClusterInfo> answers = Survey.of(endpoints, node -> ClusterInfo.of(node.send(ClusterInfo.READ))).answers();
+        answers.forEach((endpoint, info) -> clusters.add(endpoint, info.node().clusterId()));
+        boolean anyReady = answers.values().stream().anyMatch(info -> info.node().ready());
+        List<URI> members = answers.values().stream()
+                .filter(info -> info.node().ready() || !anyReady)
+                .flatMap(info -> info.members().stream())
+                .filter(member -> !member.httpAddress().isEmpty())
+                .map(member -> endpoints.member(member.httpAddress()))
+                .distinct()
+                .toList();
+        return members.isEmpty() ? endpoints.addresses() : members;
+    }
+
+    private Health check(URI endpoint, boolean compares) {
         long start = System.nanoTime();
-        String error = errorOf(endpoint);
-        return new Health(endpoint, TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - start), error);
-    }
-
-    private String errorOf(URI endpoint) {
         try {
             Answer answer = endpoints.ask(endpoint, Call.get(RestPaths.ofKey("health")));
-            boolean missing = answer.status() == NOT_FOUND
-                    && !answer.header("X-KV-Revision").isEmpty();
-            // the node has checked the permissions at the revision of the read, so it has a quorum
-            boolean forbidden = answer.status() == FORBIDDEN && answer.isProblem();
-            return answer.isSuccess() || missing || forbidden
-                    ? ""
-                    : Problem.of(answer).summary();
+            return new Health(endpoint, millisSince(start), errorOf(answer), compares ? clusterOf(endpoint) : "");
         } catch (IOException e) {
-            return Causes.of(e);
+            return new Health(endpoint, millisSince(start), Causes.of(e), "");
         } catch (CommandFailure | PaxosKvException e) {
-            return String.valueOf(e.getMessage());
+            return new Health(endpoint, millisSince(start), String.valueOf(e.getMessage()), "");
+        }
+    }
+
+    private static long millisSince(long start) {
+        return TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - start);
+    }
+
+    private static String errorOf(Answer answer) {
+        boolean missing = answer.status() == NOT_FOUND && !answer.header("X-KV-Revision").isEmpty();
+        // the node has checked the permissions at the revision of the read, so it has a quorum
+        boolean forbidden = answer.status() == FORBIDDEN && answer.isProblem();
+        return answer.isSuccess() || missing || forbidden ? "" : Problem.of(answer).summary();
+    }
+
+    private String clusterOf(URI endpoint) {
+        try (RestClient node = endpoints.connect(endpoint)) {
+            return ClusterInfo.of(node.send(ClusterInfo.READ)).node().clusterId();
+        } catch (CommandFailure | PaxosKvException unanswered) {
+            return ""; // a proxy may pass on only the routes of keys
         }
     }
 

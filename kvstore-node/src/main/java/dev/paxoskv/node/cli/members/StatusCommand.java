@@ -1,5 +1,8 @@
 package dev.paxoskv.node.cli.members;
 
+import dev.paxoskv.node.cli.client.ClusterIds;
+import java.util.stream.Collectors;
+import java.util.Map;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.paxoskv.client.error.PaxosKvException;
@@ -36,6 +39,8 @@ import picocli.CommandLine.Option;
         description = "Show endpoint status. Exit code 5 if an endpoint does not respond or is not ready.",
         footer = {
             "",
+            "The exit code is also 5 if the endpoints belong to different clusters.",
+            "",
             "Examples:",
             "  paxoskv status",
             "  paxoskv status --cluster -o wide        # all members, all columns"
@@ -56,10 +61,13 @@ public final class StatusCommand extends ClientCommand {
     @Override
     public Integer call() {
         List<EndpointStatus> all = ask(endpoints.addresses());
+        ClusterIds clusters = new ClusterIds();
+        all.forEach(status -> clusters.add(status.endpoint(), status.cluster().clusterId()));
         if (wholeCluster) {
             all = ask(memberAddresses(all)).stream()
                     .sorted(Comparator.comparing(EndpointStatus::name))
                     .toList();
+            all.forEach(status -> clusters.add(status.endpoint(), status.cluster().clusterId()));
         }
         List<EndpointStatus> shown = all;
         // version 0.1 passes on no placements
@@ -79,7 +87,8 @@ public final class StatusCommand extends ClientCommand {
                     .forEach(each ->
                             console.err().println("warning: " + OneLine.of(each.problem() + " " + each.action())));
         }
-        return all.stream().allMatch(EndpointStatus::isReady) ? ExitCode.OK : ExitCode.UNAVAILABLE;
+        boolean split = clusters.reportDifference(console);
+        return !split && all.stream().allMatch(EndpointStatus::isReady) ? ExitCode.OK : ExitCode.UNAVAILABLE;
     }
 
     private void explainIfNotReady(EndpointStatus status) {
@@ -165,10 +174,10 @@ public final class StatusCommand extends ClientCommand {
                         "READY",
                         "VERSION")
                 .onlyWide("MEMBER", "BALLOT", "COMMITTED", "APPLIED", "EPOCH", "CONFIG", "LEVEL");
-        long newest = all.stream().mapToLong(EndpointStatus::commitIndex).max().orElse(0);
+        Map<String, Long> newest = all.stream().collect(Collectors.toMap(status -> status.cluster().clusterId(), EndpointStatus::commitIndex, Math::max));
         for (EndpointStatus status : all) {
             if (status.error().isEmpty()) {
-                table.add(status.cells(newest));
+                table.add(status.cells(newest.getOrDefault(status.cluster().clusterId(), 0L)));
             } else {
                 table.add(status.endpoint().toString(), status.error());
             }
@@ -219,7 +228,7 @@ public final class StatusCommand extends ClientCommand {
             return cluster().memberId().isEmpty() ? "" : value.toString();
         }
 
-        /** The lag counts the log entries up to {@code newest}, the highest commit index of all endpoints. */
+        /** The lag counts the log entries up to {@code newest}, the highest commit index in its cluster. */
         String[] cells(long newest) {
             Cluster node = cluster();
             return Stream.of(

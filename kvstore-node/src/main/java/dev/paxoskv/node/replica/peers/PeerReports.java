@@ -8,6 +8,12 @@ public interface PeerReports {
     /** For a node without a network. */
     PeerReports NONE = (_, _) -> CompletableFuture.completedFuture(new Unreachable("no connection"));
 
+    /** The start of the reason of {@link Unreachable} if a node of another cluster has the member's address. */
+    String OTHER_CLUSTER = "its address answers for another cluster";
+
+    /** The start of the reason of {@link Unreachable} if the member has applied other entries than this node. */
+    String OTHER_DATA = "its data differs";
+
     /** Does not block. Completes within a few seconds, on a network thread, and never fails. */
     CompletableFuture<Answer> ask(MemberId member, byte[] question);
 

@@ -5,7 +5,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Something that is wrong with a cluster, and what to do about it.
  *
- * @param severity {@code critical} if the cluster cannot serve, else {@code warning}
+ * @param severity {@code critical} if the cluster cannot serve or nodes have conflicting data, else {@code warning}
  * @param memberId null if it concerns the whole cluster
  */
 public record Alarm(String code, String severity, @Nullable String memberId, String problem, String action) {
@@ -18,6 +18,10 @@ public record Alarm(String code, String severity, @Nullable String memberId, Str
     }
 
     public boolean stopsTheCluster() {
+        return isCritical() && memberId == null;
+    }
+
+    public boolean isCritical() {
         return severity.equals("critical");
     }
 }
