@@ -1,5 +1,6 @@
 package dev.paxoskv.node.cluster;
 
+import java.util.function.UnaryOperator;
 import com.google.protobuf.ByteString;
 import dev.paxoskv.etcd.KVGrpc;
 import dev.paxoskv.etcd.KeyValue;
@@ -42,9 +43,12 @@ public final class GrpcClient implements AutoCloseable {
     private final Duration timeout;
 
     public GrpcClient(NodePorts ports, Duration timeout) {
+        this(ports, timeout, NettyChannelBuilder::usePlaintext);
+    }
+
+    public GrpcClient(NodePorts ports, Duration timeout, UnaryOperator<NettyChannelBuilder> security) {
         this.timeout = timeout;
-        channel = NettyChannelBuilder.forAddress(ports.host(), ports.grpc())
-                .usePlaintext()
+        channel = security.apply(NettyChannelBuilder.forAddress(ports.host(), ports.grpc()))
                 .build();
     }
 

@@ -31,12 +31,34 @@ public final class HttpNode {
             .connectTimeout(Duration.ofSeconds(2))
             .build();
 
+    private final HttpClient client;
     private final String base;
     private final Duration timeout;
 
     public HttpNode(NodePorts ports, Duration timeout) {
+        this("http", ports, timeout, HTTP);
+    }
+
+    public HttpNode(String scheme, NodePorts ports, Duration timeout, HttpClient client) {
         this.timeout = timeout;
-        base = "http://" + ports.host() + ":" + ports.http();
+        this.client = client;
+        base = scheme + "://" + ports.host() + ":" + ports.http();
+    }
+
+    public String url() {
+        return base;
+    }
+
+    /** The client that can send a {@link #request}. */
+    public HttpClient client() {
+        return client;
+    }
+
+    /** The body of the answer to a GET; empty if the node does not serve it. */
+    public Optional<String> text(String target) {
+        return send(request(target).GET(), HttpResponse::body) instanceof Answer.Done<String> done
+                ? Optional.of(done.value())
+                : Optional.empty();
     }
 
     /** Requests the next token. */
@@ -76,10 +98,9 @@ public final class HttpNode {
                 .asText();
     }
 
-    private JsonNode ask(String target) {
-        return send(request(target).GET(), HttpResponse::body) instanceof Answer.Done<String> done
-                ? json(done.value())
-                : MissingNode.getInstance();
+    /** The JSON of the answer to a GET; missing if the node does not serve it. */
+    public JsonNode ask(String target) {
+        return text(target).map(HttpNode::json).orElse(MissingNode.getInstance());
     }
 
     /** Downloads a snapshot of the whole store to a file. */
@@ -96,9 +117,9 @@ public final class HttpNode {
                 request("/api/v1/kv/" + key).PUT(BodyPublishers.ofByteArray(value)), BodyHandlers.ofString(UTF_8));
     }
 
-    private static <T> HttpResponse<T> answer(HttpRequest.Builder request, BodyHandler<T> body) {
+    private <T> HttpResponse<T> answer(HttpRequest.Builder request, BodyHandler<T> body) {
         try {
-            return HTTP.send(request.build(), body);
+            return client.send(request.build(), body);
         } catch (IOException failure) {
             throw new UncheckedIOException(failure);
         } catch (InterruptedException interrupted) {
@@ -121,7 +142,7 @@ public final class HttpNode {
 
     private int status(HttpRequest.Builder request) {
         try {
-            return HTTP.send(request.build(), BodyHandlers.discarding()).statusCode();
+            return client.send(request.build(), BodyHandlers.discarding()).statusCode();
         } catch (IOException noAnswer) {
             return 0;
         } catch (InterruptedException interrupted) {
@@ -135,9 +156,9 @@ public final class HttpNode {
         return HttpRequest.newBuilder(URI.create(base + target)).timeout(timeout);
     }
 
-    private static <T> Answer<T> send(HttpRequest.Builder builder, Function<HttpResponse<String>, T> value) {
+    private <T> Answer<T> send(HttpRequest.Builder builder, Function<HttpResponse<String>, T> value) {
         try {
-            HttpResponse<String> response = HTTP.send(builder.build(), BodyHandlers.ofString(UTF_8));
+            HttpResponse<String> response = client.send(builder.build(), BodyHandlers.ofString(UTF_8));
             return switch (response.statusCode()) {
                 case 200 -> new Answer.Done<>(value.apply(response));
                 case 404 -> isRead(response) ? new Answer.Done<>(value.apply(response)) : wrong(response);

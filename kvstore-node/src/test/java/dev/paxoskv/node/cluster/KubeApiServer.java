@@ -1,5 +1,6 @@
 package dev.paxoskv.node.cluster;
 
+import java.util.stream.Collectors;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -38,6 +39,11 @@ public final class KubeApiServer implements AutoCloseable {
 
     /** Starts the server without waiting for it. */
     public KubeApiServer(NodePorts store, Path directory) throws IOException {
+        this(List.of(store), directory);
+    }
+
+    /** The same with several endpoints. */
+    KubeApiServer(List<NodePorts> stores, Path directory) throws IOException {
         Path authority = Files.createDirectories(directory).resolve("ca.pem");
         Path certificate = directory.resolve("server.pem");
         Path key = directory.resolve("server-key.pem");
@@ -50,7 +56,7 @@ public final class KubeApiServer implements AutoCloseable {
                 .sslContext(ClientTls.read(authority, certificate, key).context())
                 .build();
         List<String> arguments = List.of(
-                "--etcd-servers=http://" + store.host() + ":" + store.grpc(),
+                stores.stream().map(store -> "http://" + store.host() + ":" + store.grpc()).collect(Collectors.joining(",", "--etcd-servers=", "")),
                 "--bind-address=" + NodePorts.HOST,
                 "--advertise-address=" + NodePorts.HOST,
                 "--endpoint-reconciler-type=none",
