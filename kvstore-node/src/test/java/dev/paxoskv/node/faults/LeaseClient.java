@@ -55,8 +55,9 @@ final class LeaseClient implements Runnable {
         }
         String lease = text(body, "id");
         String key = "lease/" + lease;
-        Answer<Result> put = RestStore.send(
-                node().http().request("/api/v1/kv/" + key + "?lease=" + lease).PUT(BodyPublishers.ofString("alive")),
+        Member node = node();
+        Answer<Result> put = RestStore.send(node,
+                node.http().request("/api/v1/kv/" + key + "?lease=" + lease).PUT(BodyPublishers.ofString("alive")),
                 response -> Result.written(0, response.statusCode() == 200));
         if (put instanceof Answer.Done<Result>(Result result) && result.succeeded()) {
             keepAlive(lease, key, sent + TTL_NANOS);
@@ -90,8 +91,9 @@ final class LeaseClient implements Runnable {
     }
 
     private Answer<String> post(String target, String body) {
-        return RestStore.send(
-                node().http()
+        Member node = node();
+        return RestStore.send(node,
+                node.http()
                         .request(target)
                         .header("Content-Type", "application/json")
                         .POST(BodyPublishers.ofString(body)),

@@ -21,17 +21,13 @@ import java.util.function.Function;
 /** Requests over the REST API. */
 final class RestStore implements StoreClient {
     static final ObjectMapper JSON = new ObjectMapper();
-    static final HttpClient HTTP = HttpClient.newBuilder()
-            .version(HttpClient.Version.HTTP_1_1)
-            .connectTimeout(Duration.ofSeconds(2))
-            .build();
 
     /** Statuses of the store's answers, including 404 for a missing key and 412 for a failed condition. */
     private static final Set<Integer> ANSWERED = Set.of(200, 201, 204, 404, 412);
 
     @Override
     public Answer<Result> get(Member node, String key, boolean stale) {
-        return send(
+        return send(node, 
                 request(node, key + (stale ? "?consistency=stale" : "")).GET(),
                 response -> response.statusCode() == 200
                         ? new Result(revision(response), true, response.body(), tag(response))
@@ -40,18 +36,18 @@ final class RestStore implements StoreClient {
 
     @Override
     public Answer<Result> put(Member node, String key, String value) {
-        return write(request(node, key).PUT(BodyPublishers.ofString(value)));
+        return write(node, request(node, key).PUT(BodyPublishers.ofString(value)));
     }
 
     @Override
     public Answer<Result> delete(Member node, String key) {
-        return write(request(node, key).DELETE());
+        return write(node, request(node, key).DELETE());
     }
 
     @Override
     public Answer<Result> swap(Member node, String key, Result read, String value) {
         HttpRequest.Builder request = request(node, key).PUT(BodyPublishers.ofString(value));
-        return write(
+        return write(node, 
                 read.value() == null
                         ? request.header("If-None-Match", "*")
                         : request.header("If-Match", "\"" + read.modRevision() + "\""));
@@ -61,7 +57,7 @@ final class RestStore implements StoreClient {
     public Answer<Result> putBoth(Member node, String first, String second, String value) {
         String put = "{\"put\": {\"key\": \"%s\", \"value\": \"%s\"}}";
         String body = "{\"success\": [" + put.formatted(first, value) + ", " + put.formatted(second, value) + "]}";
-        return send(
+        return send(node, 
                 node.http().request("/api/v1/txn").POST(BodyPublishers.ofString(body)),
                 response -> Result.written(json(response, "revision"), true));
     }
@@ -70,8 +66,8 @@ final class RestStore implements StoreClient {
         return node.http().request("/api/v1/kv/" + key);
     }
 
-    private static Answer<Result> write(HttpRequest.Builder request) {
-        return send(request, response -> Result.written(revision(response), response.statusCode() != 412));
+    private static Answer<Result> write(Member node, HttpRequest.Builder request) {
+        return send(node, request, response -> Result.written(revision(response), response.statusCode() != 412));
     }
 
     private static long revision(HttpResponse<String> response) {
@@ -92,9 +88,9 @@ final class RestStore implements StoreClient {
     }
 
     /** Sends a request. An error response says whether the request may have taken effect. */
-    static <T> Answer<T> send(HttpRequest.Builder builder, Function<HttpResponse<String>, T> value) {
+    static <T> Answer<T> send(Member node, HttpRequest.Builder builder, Function<HttpResponse<String>, T> value) {
         try {
-            HttpResponse<String> response = HTTP.send(builder.build(), BodyHandlers.ofString(UTF_8));
+            HttpResponse<String> response = node.http().client().send(builder.build(), BodyHandlers.ofString(UTF_8));
             return ANSWERED.contains(response.statusCode())
                     ? new Answer.Done<>(value.apply(response))
                     : failed(response);

@@ -29,7 +29,7 @@ record RestWatch(String prefix) implements Watcher.Stream {
                 .request("/api/v1/watch?prefix=" + prefix + "&from_revision=" + (log.revision() + 1))
                 .timeout(TIMEOUT)
                 .build();
-        HttpResponse<InputStream> response = RestStore.HTTP.send(request, BodyHandlers.ofInputStream());
+        HttpResponse<InputStream> response = node.http().client().send(request, BodyHandlers.ofInputStream());
         try (BufferedReader lines = new BufferedReader(new InputStreamReader(response.body(), UTF_8))) {
             if (response.statusCode() != 200) {
                 return;

@@ -1,0 +1,64 @@
+package dev.paxoskv.node.faults;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.stream.Collectors;
+import org.junit.jupiter.params.provider.CsvSource;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import org.junit.jupiter.params.ParameterizedTest;
+import java.nio.file.Path;
+import java.util.Random;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.io.TempDir;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+/** Runs the {@link AdminCampaign}. See "A careless administrator" in {@code internals/testing.md} for its properties. */
+@Tag("full")
+class CarelessAdministratorIT {
+    private static final long SEED = Long.getLong("careless.seed", 1);
+
+    /** Each variant begins with one half of the actions, so that each action meets both sizes, and runs with and without TLS. */
+    @ParameterizedTest(name = "{0} members, TLS {1}")
+    @CsvSource({"3, false, 0", "3, true, 1", "5, false, 1", "5, true, 0"})
+    void followingTheAdviceEndsInAHealthyCluster(int size, boolean tls, int half, @TempDir Path directory) {
+        assumeTrue(isSelected("careless.size", size) && isSelected("careless.tls", tls), "another variant is selected");
+        List<AdminAction> actions = actions(half);
+        String replay = "-Dcareless.seed=%s -Dcareless.size=%s -Dcareless.tls=%s -Dcareless.actions=%s"
+                .formatted(SEED, size, tls, actions.stream().map(AdminAction::name).collect(Collectors.joining(",")));
+        try (Site site = new Site(directory, tls)) {
+            site.note(replay);
+            try {
+                new AdminCampaign(site, size, new Random(Objects.hash(SEED, size, tls))).run(actions);
+            } catch (AssertionError | RuntimeException failure) {
+                throw new AssertionError(failure.getMessage() + "\n\n" + site.report(), failure);
+            }
+        }
+    }
+
+    private static boolean isSelected(String property, Object value) {
+        return System.getProperty(property, value.toString()).equals(value.toString());
+    }
+
+    private static List<AdminAction> actions(int half) {
+        Random random = new Random(SEED);
+        String named = System.getProperty("careless.actions", "");
+        List<AdminAction> deck = new ArrayList<>();
+        if (named.isEmpty()) {
+            deck.addAll(List.of(AdminAction.values()));
+            Collections.shuffle(deck, random);
+            Collections.rotate(deck, half * deck.size() / 2);
+        } else {
+            Stream.of(named.toUpperCase(Locale.ROOT).split(",", -1)).map(AdminAction::valueOf).forEach(deck::add);
+        }
+        int steps = Integer.getInteger("careless.steps", named.isEmpty() ? Math.ceilDiv(deck.size(), 2) : deck.size());
+        List<AdminAction> actions = new ArrayList<>();
+        while (actions.size() < steps) {
+            actions.addAll(deck);
+            Collections.shuffle(deck, random);
+        }
+        return actions.subList(0, steps);
+    }
+}

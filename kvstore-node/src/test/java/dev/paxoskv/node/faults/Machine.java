@@ -1,0 +1,179 @@
+package dev.paxoskv.node.faults;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import java.util.stream.Collectors;
+import dev.paxoskv.node.cluster.Commands;
+import java.nio.file.Files;
+import dev.paxoskv.node.cluster.HttpNode;
+import java.io.IOException;
+import com.fasterxml.jackson.databind.JsonNode;
+import java.util.List;
+import java.util.Map;
+import dev.paxoskv.node.cluster.NodePorts;
+import org.jspecify.annotations.Nullable;
+import java.util.Objects;
+import java.nio.file.Path;
+import java.util.stream.Stream;
+import dev.paxoskv.node.cluster.TestCluster;
+import java.util.TreeMap;
+import java.io.UncheckedIOException;
+/** A place for a node, whose addresses and data directory can change. Used by one thread. */
+final class Machine {
+    private static final int LOG_LINES = 25;
+
+    private final Site site;
+    private final String name;
+    private final Path log;
+    private NodePorts ports = NodePorts.free(1).getFirst();
+    private Path data;
+    private List<String> arguments = List.of();
+    private @Nullable NodeLoad load;
+
+    Machine(Site site, String name) {
+        this.site = site;
+        this.name = name;
+        log = site.newPath(name + ".log");
+        data = site.newPath(name);
+    }
+
+    String name() {
+        return name;
+    }
+
+    String peer() {
+        return ports.host() + ":" + ports.peer();
+    }
+
+    /** The clients of the latest process. */
+    NodeLoad load() {
+        return Objects.requireNonNull(load);
+    }
+
+    HttpNode http() {
+        return load().node().http();
+    }
+
+    /** Starts the node with a list of all members, in which it has the place of its name. */
+    void start() {
+        Map<String, Machine> list = new TreeMap<>();
+        site.machines().forEach(each -> list.putIfAbsent(each.name, each));
+        list.put(name, this);
+        startWith(List.copyOf(list.values()));
+    }
+
+    void startWith(List<Machine> list) {
+        Path file = site.newPath("cluster.json");
+        try {
+            Files.writeString(file, list.stream().map(each -> each.ports.clusterLine(each.data.toString())).collect(Collectors.joining(",", "[", "]")));
+        } catch (IOException failure) {
+            throw new UncheckedIOException(failure);
+        }
+        arguments = List.of("node", "--name=" + name, "--cluster=" + file, "--index=" + list.indexOf(this));
+        restart();
+    }
+
+    /** Starts the node on an empty directory, where it waits to be added. */
+    void join(Machine seed) {
+        wipe();
+        arguments = List.of(withAddresses("node", "--join", "--seeds=" + seed.peer(), "--data=" + data));
+        restart();
+    }
+
+    /** Kills the node if it runs, and starts it with the same arguments. */
+    void restart() {
+        kill();
+        // a machine that clients do not use has data of its own
+        load = new NodeLoad(site.startNode(ports, arguments, log), site.machines().contains(this) ? site.writes() : new Writes());
+    }
+
+    void stop() {
+        load().node().process().terminate();
+        load().node().process().awaitEnd(TestCluster.PATIENCE);
+        kill();
+    }
+
+    void kill() {
+        if (load != null) {
+            load.close();
+        }
+    }
+
+    void readdress() {
+        stop();
+        ports = NodePorts.free(1).getFirst();
+    }
+
+    /** Appends the name and the addresses of this machine to a command. */
+    String[] withAddresses(String... command) {
+        return Stream.concat(Stream.of(command), Stream.of("--name=" + name, "--peer-addr=" + peer(),
+                        "--http-addr=" + ports.host() + ":" + ports.http(), "--grpc-addr=" + ports.host() + ":" + ports.grpc()))
+                .toArray(String[]::new);
+    }
+
+    /** Kills the node, and gives it an empty directory. The old one is kept. */
+    void wipe() {
+        kill();
+        data = site.newPath(name);
+    }
+
+    /** Copies the directory of the running node at one moment, like a snapshot of its volume. */
+    Path image() {
+        load().node().process().pause();
+        try {
+            return copyOf(data);
+        } finally {
+            load().node().process().resume();
+        }
+    }
+
+    /** Kills the node, and gives it a copy of an {@link #image}. */
+    void install(Path image) {
+        kill();
+        data = copyOf(image);
+    }
+
+    private Path copyOf(Path directory) {
+        Path copy = site.newPath(name);
+        assertThat(Commands.succeeds("cp", "-Rp", directory.toString(), copy.toString())).isTrue();
+        return copy;
+    }
+
+    void restore(Path snapshot) {
+        wipe();
+        Site.offline(withAddresses("snapshot", "restore", snapshot.toString(), "--data-dir=" + data));
+    }
+
+    /** What a recovery of the stopped node would continue from. */
+    JsonNode inspect() {
+        return Site.offline("recover", "--dry-run", "--data-dir=" + data);
+    }
+
+    void recover() {
+        site.note("  paxoskv recover on " + this);
+        Site.offline(withAddresses("recover", "--data-dir=" + data, "--acknowledge-data-loss=" + inspect().path("cluster_id").asText()));
+    }
+
+    /** Waits until the node has acknowledged a new write. */
+    void write() {
+        Eventually.holds(() -> {
+            requireAlive();
+            assertThat(load().write()).as("%s takes a write", this).isPresent();
+        });
+    }
+
+    void requireAlive() {
+        if (!load().node().process().isAlive()) {
+            throw new IllegalStateException(this + " has exited by itself");
+        }
+    }
+
+    String endOfLog() {
+        List<String> lines = load == null ? List.of() : load.node().process().output().lines().toList();
+        return "\n" + log + ":\n" + String.join("\n", lines.subList(Math.max(0, lines.size() - LOG_LINES), lines.size()));
+    }
+
+    @Override
+    public String toString() {
+        return name + " at " + peer();
+    }
+}
