@@ -1,6 +1,5 @@
 package dev.paxoskv.node.insight;
 
-import dev.paxoskv.node.replica.peers.PeerReports;
 import dev.paxoskv.client.internal.wire.Alarm;
 import dev.paxoskv.client.internal.wire.MemberStatus;
 import dev.paxoskv.client.internal.wire.Placed;
@@ -8,6 +7,7 @@ import dev.paxoskv.client.model.Cluster;
 import dev.paxoskv.node.paxos.model.Member;
 import dev.paxoskv.node.paxos.model.MemberId;
 import dev.paxoskv.node.replica.NodeStatus;
+import dev.paxoskv.node.replica.peers.PeerReports;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -216,15 +216,27 @@ public record ClusterStatus(NodeStatus node, List<Reported> members, Map<MemberI
         String id = member.id().toString();
         String conflict = member.name() + " is in conflict with " + node.name() + ": " + reason + ".";
         if (reason.startsWith(PeerReports.OTHER_CLUSTER)) {
-            return new Alarm("other_cluster", "critical", id, conflict,
+            return new Alarm(
+                    "other_cluster",
+                    "critical",
+                    id,
+                    conflict,
                     "Both clusters may have taken writes, so keep all data directories. Run paxoskv diagnose with the endpoints of both, choose the cluster to keep, and stop the nodes of the other one.");
         }
         if (reason.startsWith(PeerReports.OTHER_DATA)) {
-            return new Alarm("diverged", "critical", id, conflict,
+            return new Alarm(
+                    "diverged",
+                    "critical",
+                    id,
+                    conflict,
                     "Each side may have the only copy of some writes, so keep all data directories. Run paxoskv diagnose with all endpoints, and follow the advice of the nodes that are out.");
         }
-        return alarm(member, "unreachable", "is not reachable from " + node.name() + ": " + reason + ".",
-                "Check that it runs, and that " + member.peerAddress() + " can be reached. If its data is lost, replace the member.");
+        return alarm(
+                member,
+                "unreachable",
+                "is not reachable from " + node.name() + ": " + reason + ".",
+                "Check that it runs, and that " + member.peerAddress()
+                        + " can be reached. If its data is lost, replace the member.");
     }
 
     private static boolean isFull(MemberStatus status) {

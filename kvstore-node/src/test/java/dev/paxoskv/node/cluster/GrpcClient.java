@@ -1,6 +1,5 @@
 package dev.paxoskv.node.cluster;
 
-import java.util.function.UnaryOperator;
 import com.google.protobuf.ByteString;
 import dev.paxoskv.etcd.KVGrpc;
 import dev.paxoskv.etcd.KeyValue;
@@ -25,6 +24,7 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** A client of one node over etcd's KV service. Thread-safe. */

@@ -1,6 +1,5 @@
 package dev.paxoskv.node.cluster;
 
-import java.util.stream.Collectors;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -21,6 +20,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CancellationException;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** A real API server of Kubernetes on a loopback port, without controllers, that keeps its objects in a node. */
@@ -56,7 +56,9 @@ public final class KubeApiServer implements AutoCloseable {
                 .sslContext(ClientTls.read(authority, certificate, key).context())
                 .build();
         List<String> arguments = List.of(
-                stores.stream().map(store -> "http://" + store.host() + ":" + store.grpc()).collect(Collectors.joining(",", "--etcd-servers=", "")),
+                stores.stream()
+                        .map(store -> "http://" + store.host() + ":" + store.grpc())
+                        .collect(Collectors.joining(",", "--etcd-servers=", "")),
                 "--bind-address=" + NodePorts.HOST,
                 "--advertise-address=" + NodePorts.HOST,
                 "--endpoint-reconciler-type=none",

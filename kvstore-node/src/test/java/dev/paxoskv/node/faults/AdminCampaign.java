@@ -1,6 +1,8 @@
 package dev.paxoskv.node.faults;
 
 import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.paxoskv.node.faults.Situation.Said;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -9,7 +11,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
-import dev.paxoskv.node.faults.Situation.Said;
 
 /** Grows a cluster from one member, and then alternates between the actions of an administrator and repairs. */
 final class AdminCampaign {
@@ -66,11 +67,14 @@ final class AdminCampaign {
             now = tryARestart(now.out().getFirst().machine());
         }
         inspector.checkHealthy(repair.complete(now), size);
-        blameless.forEach((machine, load) -> assertThat(load.exclusions()).as("exclusions of %s without a cause", machine).isEmpty());
+        blameless.forEach((machine, load) -> assertThat(load.exclusions())
+                .as("exclusions of %s without a cause", machine)
+                .isEmpty());
     }
 
     private Situation act(AdminAction action, int serving) {
-        Machine target = action == AdminAction.ROLL_BACK_FOUNDER ? repair.founder().machine() : untouched.getFirst();
+        Machine target =
+                action == AdminAction.ROLL_BACK_FOUNDER ? repair.founder().machine() : untouched.getFirst();
         untouched.remove(target);
         site.note(action + ", " + target);
         administrator.act(action, target, untouched);
@@ -83,7 +87,9 @@ final class AdminCampaign {
         hit.forEach(blameless::remove);
         blameless.replaceAll((machine, _) -> machine.load());
         Situation now = inspector.inspect();
-        assertThat(now.out()).as("nodes that are out without a cause").noneMatch(node -> blameless.containsKey(node.machine()));
+        assertThat(now.out())
+                .as("nodes that are out without a cause")
+                .noneMatch(node -> blameless.containsKey(node.machine()));
         site.writes().writeOff(node -> switch (kind) {
             case CORRECT, SLIP -> false;
             case SPLIT -> node.equals(target.load().node());
@@ -97,8 +103,13 @@ final class AdminCampaign {
         site.note("  restart " + out);
         out.restart();
         Situation now = inspector.inspect();
-        assertThat(now.out()).as("nodes that are out after the restart").extracting(Said::machine).contains(out);
-        assertThat(site.writes().hasAcknowledged(out.load().node())).as("%s took a write after its restart", out).isFalse();
+        assertThat(now.out())
+                .as("nodes that are out after the restart")
+                .extracting(Said::machine)
+                .contains(out);
+        assertThat(site.writes().hasAcknowledged(out.load().node()))
+                .as("%s took a write after its restart", out)
+                .isFalse();
         return now;
     }
 }

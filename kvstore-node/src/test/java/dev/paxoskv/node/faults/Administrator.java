@@ -1,13 +1,15 @@
 package dev.paxoskv.node.faults;
 
 import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.paxoskv.node.cli.CommandLineRun;
-import java.util.function.Consumer;
 import dev.paxoskv.node.cli.common.ExitCode;
-import java.util.List;
 import java.nio.file.Path;
-import java.util.stream.Stream;
+import java.util.List;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
+
 /** Carries out an {@link AdminAction}. All nodes run afterwards. */
 record Administrator(Site site, Supplier<Repair.Founder> founder) {
 
@@ -27,9 +29,11 @@ record Administrator(Site site, Supplier<Repair.Founder> founder) {
             case COPY -> () -> copy(target);
             case ROLL_BACK -> () -> rollBack(target);
             case MOVE_UNANNOUNCED -> () -> restart(target, target::readdress);
-            case MISTYPE -> () -> risk(others, "member", "update", target.name(), "--peer=" + new Machine(site, "unused").peer());
+            case MISTYPE ->
+                () -> risk(others, "member", "update", target.name(), "--peer=" + new Machine(site, "unused").peer());
             case REFOUND -> () -> startAlone(target, target::wipe);
-            case ROLL_BACK_FOUNDER -> () -> startAlone(target, () -> target.install(founder.get().image()));
+            case ROLL_BACK_FOUNDER ->
+                () -> startAlone(target, () -> target.install(founder.get().image()));
             case RESTORE_ONE -> () -> restart(target, () -> target.restore(snapshot(target)));
             case RESTORE_EACH -> () -> restoreEach(snapshot(target));
             case FORK -> () -> fork(target, others);
@@ -61,8 +65,12 @@ record Administrator(Site site, Supplier<Repair.Founder> founder) {
 
     /** The cluster may refuse the command if a node is out already, and must keep its quorum in any case. */
     private void risk(List<Machine> others, String... command) {
-        CommandLineRun run = site.attempt(others, Stream.concat(Stream.of(command), Stream.of("--wait-timeout=10s")).toArray(String[]::new));
-        site.note("  paxoskv " + String.join(" ", command) + ": exit code " + run.exitCode() + " " + run.errors().strip());
+        CommandLineRun run = site.attempt(
+                others,
+                Stream.concat(Stream.of(command), Stream.of("--wait-timeout=10s"))
+                        .toArray(String[]::new));
+        site.note("  paxoskv " + String.join(" ", command) + ": exit code " + run.exitCode() + " "
+                + run.errors().strip());
         assertThat(run.exitCode()).isIn(ExitCode.OK, ExitCode.CONFLICT, ExitCode.UNAVAILABLE);
         if (others.size() == site.machines().size() - 1) {
             assertThat(run.exitCode()).as(run::errors).isNotEqualTo(ExitCode.CONFLICT);
@@ -75,9 +83,13 @@ record Administrator(Site site, Supplier<Repair.Founder> founder) {
         rehearsal.restore(snapshot(original));
         rehearsal.start();
         rehearsal.write();
-        assertThat(new Inspector(site).inspect().out()).as("nodes that the rehearsal has disturbed").isEmpty();
+        assertThat(new Inspector(site).inspect().out())
+                .as("nodes that the rehearsal has disturbed")
+                .isEmpty();
         rehearsal.write();
-        assertThat(rehearsal.load().exclusions()).as("exclusions of the rehearsal").isEmpty();
+        assertThat(rehearsal.load().exclusions())
+                .as("exclusions of the rehearsal")
+                .isEmpty();
         rehearsal.kill();
     }
 

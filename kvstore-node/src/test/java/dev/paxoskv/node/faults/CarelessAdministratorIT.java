@@ -1,19 +1,20 @@
 package dev.paxoskv.node.faults;
 
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.stream.Collectors;
-import org.junit.jupiter.params.provider.CsvSource;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
-import org.junit.jupiter.params.ParameterizedTest;
-import java.nio.file.Path;
 import java.util.Random;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Runs the {@link AdminCampaign}. See "A careless administrator" in {@code internals/testing.md} for its properties. */
 @Tag("full")
@@ -27,7 +28,8 @@ class CarelessAdministratorIT {
         assumeTrue(isSelected("careless.size", size) && isSelected("careless.tls", tls), "another variant is selected");
         List<AdminAction> actions = actions(half);
         String replay = "-Dcareless.seed=%s -Dcareless.size=%s -Dcareless.tls=%s -Dcareless.actions=%s"
-                .formatted(SEED, size, tls, actions.stream().map(AdminAction::name).collect(Collectors.joining(",")));
+                .formatted(
+                        SEED, size, tls, actions.stream().map(AdminAction::name).collect(Collectors.joining(",")));
         try (Site site = new Site(directory, tls)) {
             site.note(replay);
             try {
@@ -51,7 +53,9 @@ class CarelessAdministratorIT {
             Collections.shuffle(deck, random);
             Collections.rotate(deck, half * deck.size() / 2);
         } else {
-            Stream.of(named.toUpperCase(Locale.ROOT).split(",", -1)).map(AdminAction::valueOf).forEach(deck::add);
+            Stream.of(named.toUpperCase(Locale.ROOT).split(",", -1))
+                    .map(AdminAction::valueOf)
+                    .forEach(deck::add);
         }
         int steps = Integer.getInteger("careless.steps", named.isEmpty() ? Math.ceilDiv(deck.size(), 2) : deck.size());
         List<AdminAction> actions = new ArrayList<>();

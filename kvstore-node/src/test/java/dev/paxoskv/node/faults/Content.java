@@ -1,14 +1,16 @@
 package dev.paxoskv.node.faults;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import java.net.URLEncoder;
-import java.util.HashMap;
+
 import com.fasterxml.jackson.databind.JsonNode;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.nio.charset.StandardCharsets;
 import java.util.stream.Stream;
+
 /** The keys of a node with their revisions. No key is written twice, so this is its whole history. */
 record Content(long revision, Map<String, Long> keys) {
     static Content of(Machine machine, String consistency) {
@@ -16,8 +18,12 @@ record Content(long revision, Map<String, Long> keys) {
         String cursor = "";
         while (true) {
             JsonNode page = machine.http().ask("/api/v1/kv?limit=10000&consistency=" + consistency + cursor);
-            assertThat(page.has("revision")).as("%s serves a %s read", machine, consistency).isTrue();
-            page.path("items").forEach(item -> keys.put(item.path("key").asText(), item.path("mod_revision").asLong()));
+            assertThat(page.has("revision"))
+                    .as("%s serves a %s read", machine, consistency)
+                    .isTrue();
+            page.path("items")
+                    .forEach(item -> keys.put(
+                            item.path("key").asText(), item.path("mod_revision").asLong()));
             if (!page.has("cursor")) {
                 return new Content(page.path("revision").asLong(), keys);
             }

@@ -1,12 +1,14 @@
 package dev.paxoskv.node.faults;
 
 import dev.paxoskv.node.cluster.Await;
+import dev.paxoskv.node.cluster.TestCluster;
 import java.time.Duration;
 import java.util.function.Supplier;
-import dev.paxoskv.node.cluster.TestCluster;
+
 /** Repeats assertions until they hold. They ask all nodes, so it leaves the nodes time between two attempts. */
 final class Eventually {
-    private static final Duration PATIENCE = Duration.ofSeconds(Long.getLong("careless.patience", TestCluster.PATIENCE.toSeconds()));
+    private static final Duration PATIENCE =
+            Duration.ofSeconds(Long.getLong("careless.patience", TestCluster.PATIENCE.toSeconds()));
     private static final Duration PAUSE = Duration.ofMillis(300);
 
     private Eventually() {}

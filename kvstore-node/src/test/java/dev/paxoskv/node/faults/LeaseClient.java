@@ -56,7 +56,8 @@ final class LeaseClient implements Runnable {
         String lease = text(body, "id");
         String key = "lease/" + lease;
         Member node = node();
-        Answer<Result> put = RestStore.send(node,
+        Answer<Result> put = RestStore.send(
+                node,
                 node.http().request("/api/v1/kv/" + key + "?lease=" + lease).PUT(BodyPublishers.ofString("alive")),
                 response -> Result.written(0, response.statusCode() == 200));
         if (put instanceof Answer.Done<Result>(Result result) && result.succeeded()) {
@@ -92,7 +93,8 @@ final class LeaseClient implements Runnable {
 
     private Answer<String> post(String target, String body) {
         Member node = node();
-        return RestStore.send(node,
+        return RestStore.send(
+                node,
                 node.http()
                         .request(target)
                         .header("Content-Type", "application/json")

@@ -1,22 +1,24 @@
 package dev.paxoskv.node.faults;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import java.util.stream.Collectors;
-import dev.paxoskv.node.cluster.Commands;
-import java.nio.file.Files;
-import dev.paxoskv.node.cluster.HttpNode;
-import java.io.IOException;
+
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.paxoskv.node.cluster.Commands;
+import dev.paxoskv.node.cluster.HttpNode;
+import dev.paxoskv.node.cluster.NodePorts;
+import dev.paxoskv.node.cluster.TestCluster;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import dev.paxoskv.node.cluster.NodePorts;
-import org.jspecify.annotations.Nullable;
 import java.util.Objects;
-import java.nio.file.Path;
-import java.util.stream.Stream;
-import dev.paxoskv.node.cluster.TestCluster;
 import java.util.TreeMap;
-import java.io.UncheckedIOException;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
 /** A place for a node, whose addresses and data directory can change. Used by one thread. */
 final class Machine {
     private static final int LOG_LINES = 25;
@@ -64,7 +66,11 @@ final class Machine {
     void startWith(List<Machine> list) {
         Path file = site.newPath("cluster.json");
         try {
-            Files.writeString(file, list.stream().map(each -> each.ports.clusterLine(each.data.toString())).collect(Collectors.joining(",", "[", "]")));
+            Files.writeString(
+                    file,
+                    list.stream()
+                            .map(each -> each.ports.clusterLine(each.data.toString()))
+                            .collect(Collectors.joining(",", "[", "]")));
         } catch (IOException failure) {
             throw new UncheckedIOException(failure);
         }
@@ -83,7 +89,8 @@ final class Machine {
     void restart() {
         kill();
         // a machine that clients do not use has data of its own
-        load = new NodeLoad(site.startNode(ports, arguments, log), site.machines().contains(this) ? site.writes() : new Writes());
+        load = new NodeLoad(
+                site.startNode(ports, arguments, log), site.machines().contains(this) ? site.writes() : new Writes());
     }
 
     void stop() {
@@ -105,8 +112,13 @@ final class Machine {
 
     /** Appends the name and the addresses of this machine to a command. */
     String[] withAddresses(String... command) {
-        return Stream.concat(Stream.of(command), Stream.of("--name=" + name, "--peer-addr=" + peer(),
-                        "--http-addr=" + ports.host() + ":" + ports.http(), "--grpc-addr=" + ports.host() + ":" + ports.grpc()))
+        return Stream.concat(
+                        Stream.of(command),
+                        Stream.of(
+                                "--name=" + name,
+                                "--peer-addr=" + peer(),
+                                "--http-addr=" + ports.host() + ":" + ports.http(),
+                                "--grpc-addr=" + ports.host() + ":" + ports.grpc()))
                 .toArray(String[]::new);
     }
 
@@ -134,7 +146,8 @@ final class Machine {
 
     private Path copyOf(Path directory) {
         Path copy = site.newPath(name);
-        assertThat(Commands.succeeds("cp", "-Rp", directory.toString(), copy.toString())).isTrue();
+        assertThat(Commands.succeeds("cp", "-Rp", directory.toString(), copy.toString()))
+                .isTrue();
         return copy;
     }
 
@@ -150,7 +163,10 @@ final class Machine {
 
     void recover() {
         site.note("  paxoskv recover on " + this);
-        Site.offline(withAddresses("recover", "--data-dir=" + data, "--acknowledge-data-loss=" + inspect().path("cluster_id").asText()));
+        Site.offline(withAddresses(
+                "recover",
+                "--data-dir=" + data,
+                "--acknowledge-data-loss=" + inspect().path("cluster_id").asText()));
     }
 
     /** Waits until the node has acknowledged a new write. */
@@ -168,8 +184,11 @@ final class Machine {
     }
 
     String endOfLog() {
-        List<String> lines = load == null ? List.of() : load.node().process().output().lines().toList();
-        return "\n" + log + ":\n" + String.join("\n", lines.subList(Math.max(0, lines.size() - LOG_LINES), lines.size()));
+        List<String> lines = load == null
+                ? List.of()
+                : load.node().process().output().lines().toList();
+        return "\n" + log + ":\n"
+                + String.join("\n", lines.subList(Math.max(0, lines.size() - LOG_LINES), lines.size()));
     }
 
     @Override

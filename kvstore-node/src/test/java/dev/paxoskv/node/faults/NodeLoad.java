@@ -2,17 +2,18 @@ package dev.paxoskv.node.faults;
 
 import dev.paxoskv.node.cluster.Answer;
 import dev.paxoskv.node.cluster.Await;
-import java.util.concurrent.ConcurrentHashMap;
+import dev.paxoskv.node.cluster.Member;
+import java.io.IOException;
 import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.io.IOException;
-import java.util.List;
 import java.util.regex.Matcher;
-import dev.paxoskv.node.cluster.Member;
-import java.util.Optional;
 import java.util.regex.Pattern;
-import java.util.Set;
+
 /** One process of a node, with clients that write and watch over both APIs, and never leave it. Thread-safe. */
 final class NodeLoad implements AutoCloseable {
     private static final Duration WRITE_PAUSE = Duration.ofMillis(500);
@@ -103,7 +104,11 @@ final class NodeLoad implements AutoCloseable {
 
     /** The reason for which the node is out now, according to its metrics. */
     Optional<String> exclusion() {
-        return node.http().text("/q/metrics").map(EXCLUDED::matcher).filter(Matcher::find).map(found -> found.group(1));
+        return node.http()
+                .text("/q/metrics")
+                .map(EXCLUDED::matcher)
+                .filter(Matcher::find)
+                .map(found -> found.group(1));
     }
 
     /** The reasons for which clients have found the node out. The caller may clear them. */

@@ -1,17 +1,18 @@
 package dev.paxoskv.node.faults;
 
 import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.paxoskv.node.cli.CommandLineRun;
-import java.util.Comparator;
 import dev.paxoskv.node.cli.common.ExitCode;
-import java.util.List;
-import org.jspecify.annotations.Nullable;
-import java.util.Objects;
-import java.nio.file.Path;
-import java.util.Set;
-import java.util.stream.Stream;
 import dev.paxoskv.node.faults.Situation.Listed;
 import dev.paxoskv.node.faults.Situation.Said;
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Repairs a cluster by doing what its nodes and {@code diagnose} say. It does not know what has happened. */
 final class Repair {
@@ -46,7 +47,9 @@ final class Repair {
 
     private void follow(Situation now) {
         String diagnosis = now.out().isEmpty() ? "" : Eventually.get(() -> diagnose(now));
-        List<Said> copies = now.out().stream().filter(node -> node.reason().equals("other_address") && now.isIn(node.id())).toList();
+        List<Said> copies = now.out().stream()
+                .filter(node -> node.reason().equals("other_address") && now.isIn(node.id()))
+                .toList();
         if (!copies.isEmpty()) {
             copies.forEach(this::stopCopy);
         } else if (now.nodes().stream().allMatch(node -> node.detail().contains("keep only one node"))) {
@@ -63,10 +66,16 @@ final class Repair {
 
     /** The nodes that are out come first, because they would mislead a command that believes the first answer. */
     private String diagnose(Situation now) {
-        CommandLineRun run = site.attempt(Stream.concat(now.out().stream(), now.in().stream()).map(Said::machine).toList(), "diagnose");
+        CommandLineRun run = site.attempt(
+                Stream.concat(now.out().stream(), now.in().stream())
+                        .map(Said::machine)
+                        .toList(),
+                "diagnose");
         assertThat(run.exitCode()).as(run::text).isEqualTo(ExitCode.UNAVAILABLE);
         assertThat(run.text()).contains(now.hasQuorum() ? "Cluster degraded" : "Cluster unavailable");
-        now.out().forEach(node -> assertThat(run.text()).contains(Said.by(node.machine()).detail()));
+        now.out()
+                .forEach(node ->
+                        assertThat(run.text()).contains(Said.by(node.machine()).detail()));
         return run.text();
     }
 
@@ -74,7 +83,9 @@ final class Repair {
     private static List<Said> misaddressed(Situation now) {
         return now.nodes().stream()
                 .filter(node -> !node.isOut() || node.reason().equals("other_address"))
-                .filter(node -> members(now).anyMatch(listed -> listed.id().equals(node.id()) && !listed.peer().equals(node.machine().peer())))
+                .filter(node -> members(now)
+                        .anyMatch(listed -> listed.id().equals(node.id())
+                                && !listed.peer().equals(node.machine().peer())))
                 .toList();
     }
 
@@ -99,8 +110,13 @@ final class Repair {
 
     private void replace(Situation now) {
         // a node at another address does not hear that its cluster was replaced
-now.out().stream().filter(node -> !node.reason().equals("other_address")).forEach(node -> assertThat(node.detail()).as("the advice of %s", node).contains("member add"));
-        members(now).filter(listed -> !now.isIn(listed.id())).forEach(listed -> site.command(now.endpoints(), "member", "remove", listed.id()));
+        now.out().stream()
+                .filter(node -> !node.reason().equals("other_address"))
+                .forEach(node ->
+                        assertThat(node.detail()).as("the advice of %s", node).contains("member add"));
+        members(now)
+                .filter(listed -> !now.isIn(listed.id()))
+                .forEach(listed -> site.command(now.endpoints(), "member", "remove", listed.id()));
         if (members(now).count() == 1) {
             growFrom(now.endpoints().getFirst());
             return;
@@ -116,7 +132,8 @@ now.out().stream().filter(node -> !node.reason().equals("other_address")).forEac
         Machine survivor = now.nodes().stream()
                 .filter(node -> Set.of("", "diverged", "other_address").contains(node.reason()))
                 .map(Said::machine)
-                .max(Comparator.comparingLong(each -> each.inspect().required("last_index").asLong()))
+                .max(Comparator.comparingLong(
+                        each -> each.inspect().required("last_index").asLong()))
                 .orElseThrow();
         site.writes().writeOff(_ -> true);
         survivor.recover();
@@ -126,7 +143,8 @@ now.out().stream().filter(node -> !node.reason().equals("other_address")).forEac
 
     /** Starts all other machines on empty directories, and adds them to the cluster of this one. */
     void growFrom(Machine first) {
-        List<Machine> others = site.machines().stream().filter(each -> !each.equals(first)).toList();
+        List<Machine> others =
+                site.machines().stream().filter(each -> !each.equals(first)).toList();
         others.forEach(each -> each.join(first));
         first.write();
         founder = new Founder(first, first.image());

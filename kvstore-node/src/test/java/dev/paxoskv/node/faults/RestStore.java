@@ -8,13 +8,11 @@ import dev.paxoskv.node.cluster.Answer;
 import dev.paxoskv.node.cluster.Member;
 import java.io.IOException;
 import java.net.ConnectException;
-import java.net.http.HttpClient;
 import java.net.http.HttpConnectTimeoutException;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
-import java.time.Duration;
 import java.util.Set;
 import java.util.function.Function;
 
@@ -27,7 +25,8 @@ final class RestStore implements StoreClient {
 
     @Override
     public Answer<Result> get(Member node, String key, boolean stale) {
-        return send(node, 
+        return send(
+                node,
                 request(node, key + (stale ? "?consistency=stale" : "")).GET(),
                 response -> response.statusCode() == 200
                         ? new Result(revision(response), true, response.body(), tag(response))
@@ -47,7 +46,8 @@ final class RestStore implements StoreClient {
     @Override
     public Answer<Result> swap(Member node, String key, Result read, String value) {
         HttpRequest.Builder request = request(node, key).PUT(BodyPublishers.ofString(value));
-        return write(node, 
+        return write(
+                node,
                 read.value() == null
                         ? request.header("If-None-Match", "*")
                         : request.header("If-Match", "\"" + read.modRevision() + "\""));
@@ -57,7 +57,8 @@ final class RestStore implements StoreClient {
     public Answer<Result> putBoth(Member node, String first, String second, String value) {
         String put = "{\"put\": {\"key\": \"%s\", \"value\": \"%s\"}}";
         String body = "{\"success\": [" + put.formatted(first, value) + ", " + put.formatted(second, value) + "]}";
-        return send(node, 
+        return send(
+                node,
                 node.http().request("/api/v1/txn").POST(BodyPublishers.ofString(body)),
                 response -> Result.written(json(response, "revision"), true));
     }

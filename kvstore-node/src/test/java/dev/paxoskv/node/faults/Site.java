@@ -1,24 +1,26 @@
 package dev.paxoskv.node.faults;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import java.util.ArrayList;
-import java.util.stream.Collectors;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.paxoskv.client.internal.wire.Wire;
 import dev.paxoskv.node.cli.CommandLineRun;
-import java.time.Duration;
 import dev.paxoskv.node.cli.common.ExitCode;
 import dev.paxoskv.node.cluster.GrpcClient;
-import java.net.http.HttpClient;
 import dev.paxoskv.node.cluster.HttpNode;
-import com.fasterxml.jackson.databind.JsonNode;
-import java.util.List;
 import dev.paxoskv.node.cluster.Member;
 import dev.paxoskv.node.cluster.NodePorts;
 import dev.paxoskv.node.cluster.NodeProcess;
-import java.nio.file.Path;
-import java.util.stream.Stream;
-import dev.paxoskv.node.tls.TestCertificates;
 import dev.paxoskv.node.cluster.TlsNode;
-import dev.paxoskv.client.internal.wire.Wire;
+import dev.paxoskv.node.tls.TestCertificates;
+import java.net.http.HttpClient;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
 /** The machines of an administrator, and the command line, which runs in this process. Used by one thread. */
 final class Site implements AutoCloseable {
     /** Longer than a node works on a request, so that clients learn its outcome. */
@@ -63,11 +65,17 @@ final class Site implements AutoCloseable {
         List<String> all = new ArrayList<>(arguments);
         if (tls) {
             TestCertificates node = TestCertificates.NODE;
-            all.addAll(List.of("--tls-cert=" + node.certificate(), "--tls-key=" + node.key(), "--tls-ca=" + node.authority()));
+            all.addAll(List.of(
+                    "--tls-cert=" + node.certificate(), "--tls-key=" + node.key(), "--tls-ca=" + node.authority()));
         }
-        return new Member(0, ports, new NodeProcess(all, log).start(),
+        return new Member(
+                0,
+                ports,
+                new NodeProcess(all, log).start(),
                 new HttpNode(tls ? "https" : "http", ports, CLIENT_TIMEOUT, http),
-                tls ? new GrpcClient(ports, CLIENT_TIMEOUT, TestCertificates.ROOT.client()::secure) : new GrpcClient(ports, CLIENT_TIMEOUT));
+                tls
+                        ? new GrpcClient(ports, CLIENT_TIMEOUT, TestCertificates.ROOT.client()::secure)
+                        : new GrpcClient(ports, CLIENT_TIMEOUT));
     }
 
     /** Runs a command with these endpoints. */
@@ -94,7 +102,8 @@ final class Site implements AutoCloseable {
 
     /** Runs a command that needs no node and must succeed, and returns its result. */
     static JsonNode offline(String... arguments) {
-        CommandLineRun run = CommandLineRun.of(Stream.concat(Stream.of(arguments), Stream.of("--output=json")).toArray(String[]::new));
+        CommandLineRun run = CommandLineRun.of(
+                Stream.concat(Stream.of(arguments), Stream.of("--output=json")).toArray(String[]::new));
         assertThat(run.exitCode()).as(run::errors).isZero();
         return Wire.tree(run.output());
     }

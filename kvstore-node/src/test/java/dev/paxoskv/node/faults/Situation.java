@@ -1,8 +1,10 @@
 package dev.paxoskv.node.faults;
 
 import static org.assertj.core.api.Assertions.assertThat;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.List;
+
 /** What all nodes say about themselves. */
 record Situation(List<Said> nodes) {
     /**
@@ -12,13 +14,26 @@ record Situation(List<Said> nodes) {
      * @param detail its explanation and advice
      * @param members the members that it knows
      */
-    record Said(Machine machine, String cluster, String id, boolean ready, String reason, String detail, List<Listed> members) {
+    record Said(
+            Machine machine,
+            String cluster,
+            String id,
+            boolean ready,
+            String reason,
+            String detail,
+            List<Listed> members) {
         static Said by(Machine machine) {
             machine.requireAlive();
             JsonNode status = machine.http().status();
-            assertThat(status.path("state").asText()).as("the state of %s", machine).isNotIn("", "starting");
+            assertThat(status.path("state").asText())
+                    .as("the state of %s", machine)
+                    .isNotIn("", "starting");
             boolean ready = status.path("ready").asBoolean();
-            return new Said(machine, status.path("cluster_id").asText(), status.path("member_id").asText(), ready,
+            return new Said(
+                    machine,
+                    status.path("cluster_id").asText(),
+                    status.path("member_id").asText(),
+                    ready,
                     ready ? "" : machine.load().exclusion().orElse(""),
                     status.path("detail").asText(),
                     status.path("members").valueStream().map(Listed::of).toList());
@@ -36,7 +51,11 @@ record Situation(List<Said> nodes) {
 
     record Listed(String id, String name, String peer, boolean votes) {
         static Listed of(JsonNode member) {
-            return new Listed(member.path("member_id").asText(), member.path("name").asText(), member.path("peer_address").asText(), member.path("role").asText().equals("voter"));
+            return new Listed(
+                    member.path("member_id").asText(),
+                    member.path("name").asText(),
+                    member.path("peer_address").asText(),
+                    member.path("role").asText().equals("voter"));
         }
     }
 
@@ -66,7 +85,8 @@ record Situation(List<Said> nodes) {
     boolean hasQuorum() {
         return in().stream()
                 .map(node -> node.members().stream().filter(Listed::votes).toList())
-                .anyMatch(voters -> 2 * voters.stream().filter(voter -> isIn(voter.id())).count() > voters.size());
+                .anyMatch(voters ->
+                        2 * voters.stream().filter(voter -> isIn(voter.id())).count() > voters.size());
     }
 
     @Override

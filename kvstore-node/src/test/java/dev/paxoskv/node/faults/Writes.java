@@ -1,17 +1,19 @@
 package dev.paxoskv.node.faults;
 
 import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.paxoskv.node.cluster.Answer;
+import dev.paxoskv.node.cluster.Member;
 import java.util.ArrayList;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import dev.paxoskv.node.cluster.Member;
-import java.util.function.Predicate;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Predicate;
+
 /** The outcomes of writes. Each has a key of its own, so any later sight of the key proves that it happened. Thread-safe. */
 final class Writes {
     static final String PREFIX = "w/";
@@ -75,7 +77,9 @@ final class Writes {
         assertThat(notDone.entrySet().stream().filter(write -> seen.contains(write.getKey())))
                 .as("writes that were reported as not done, but have happened")
                 .isEmpty();
-        assertThat(seen.stream().filter(key -> !issued.contains(key))).as("keys of another store").isEmpty();
+        assertThat(seen.stream().filter(key -> !issued.contains(key)))
+                .as("keys of another store")
+                .isEmpty();
     }
 
     @Override

@@ -1,6 +1,5 @@
 package dev.paxoskv.node.insight;
 
-import dev.paxoskv.node.replica.peers.PeerReports;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.paxoskv.client.internal.wire.Alarm;
@@ -15,6 +14,7 @@ import dev.paxoskv.node.paxos.model.Genesis;
 import dev.paxoskv.node.paxos.model.Member;
 import dev.paxoskv.node.paxos.model.MemberId;
 import dev.paxoskv.node.replica.NodeStatus;
+import dev.paxoskv.node.replica.peers.PeerReports;
 import dev.paxoskv.node.replica.space.SpaceStatus;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -1,22 +1,24 @@
 package dev.paxoskv.node.cli.client;
 
-import java.util.stream.Collectors;
+import dev.paxoskv.client.error.PaxosKvException;
+import dev.paxoskv.client.error.UnavailableException;
+import dev.paxoskv.client.internal.http.RestClient;
 import dev.paxoskv.node.cli.common.CommandFailure;
-import java.util.function.Function;
+import java.net.URI;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
-import dev.paxoskv.client.error.PaxosKvException;
-import dev.paxoskv.client.internal.http.RestClient;
-import java.net.URI;
-import dev.paxoskv.client.error.UnavailableException;
+
 /**
  * The answers of all endpoints to one question, in the order of the endpoints. The first answer alone can mislead, because
  * its node may be cut off, or belong to another cluster.
  */
 public record Survey<T>(Map<URI, T> answers, Map<URI, RuntimeException> failures) {
-    private record Reply<T>(URI endpoint, @Nullable T answer, @Nullable RuntimeException failure) {}
+    private record Reply<T>(
+            URI endpoint, @Nullable T answer, @Nullable RuntimeException failure) {}
 
     /** Asks all endpoints at the same time, each with the timeout. If none answers, fails as any other request does. */
     public static <T> Survey<T> of(EndpointOptions endpoints, Function<RestClient, T> question) {

@@ -1,7 +1,5 @@
 package dev.paxoskv.node.cli.insight;
 
-import dev.paxoskv.node.cli.client.Survey;
-import java.net.URI;
 import dev.paxoskv.client.error.PaxosKvException;
 import dev.paxoskv.client.internal.http.Call;
 import dev.paxoskv.client.internal.http.RestClient;
@@ -14,12 +12,14 @@ import dev.paxoskv.client.internal.wire.TimelineReport.Happened;
 import dev.paxoskv.node.cli.client.ClientCommand;
 import dev.paxoskv.node.cli.client.PlacementReport;
 import dev.paxoskv.node.cli.client.RestPaths;
+import dev.paxoskv.node.cli.client.Survey;
 import dev.paxoskv.node.cli.common.CommandFailure;
 import dev.paxoskv.node.cli.common.Console;
 import dev.paxoskv.node.cli.common.ExitCode;
 import dev.paxoskv.node.cli.common.Output;
 import dev.paxoskv.node.cli.common.TextTable;
 import dev.paxoskv.node.input.Times;
+import java.net.URI;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -35,7 +35,7 @@ import picocli.CommandLine.Mixin;
         footer = {
             "",
             "Each endpoint asks all members, so this works without a quorum, and with access to only one node.",
-"Give all endpoints to find nodes that are out, or that belong to another cluster.",
+            "Give all endpoints to find nodes that are out, or that belong to another cluster.",
             "",
             "Examples:",
             "  paxoskv diagnose"

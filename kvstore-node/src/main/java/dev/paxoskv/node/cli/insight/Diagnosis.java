@@ -1,23 +1,24 @@
 package dev.paxoskv.node.cli.insight;
 
-import dev.paxoskv.client.internal.wire.Alarm;
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.paxoskv.client.internal.http.Call;
+import dev.paxoskv.client.internal.http.RestClient;
+import dev.paxoskv.client.internal.wire.Alarm;
+import dev.paxoskv.client.internal.wire.StatusReport;
+import dev.paxoskv.client.internal.wire.Wire;
 import dev.paxoskv.client.model.Cluster;
 import dev.paxoskv.node.cli.client.ClusterIds;
-import java.util.Collections;
-import java.util.Comparator;
-import com.fasterxml.jackson.databind.JsonNode;
-import java.util.Map;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import java.util.Optional;
 import dev.paxoskv.node.cli.client.Received;
-import dev.paxoskv.client.internal.http.RestClient;
 import dev.paxoskv.node.cli.client.RestPaths;
-import dev.paxoskv.client.internal.wire.StatusReport;
 import dev.paxoskv.node.cli.client.Survey;
 import java.net.URI;
-import dev.paxoskv.client.internal.wire.Wire;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.Map;
+import java.util.Optional;
+
 /**
  * What follows from the answers of all endpoints.
  *
@@ -35,7 +36,10 @@ record Diagnosis(URI judge, Received<StatusReport> report) {
     record View(Cluster node, Received<StatusReport> report) {
         static View ask(RestClient endpoint) {
             Received<StatusReport> report = Received.of(endpoint.send(DiagnoseCommand.STATUS), StatusReport.class);
-            return new View(Received.of(endpoint.send(Call.get(RestPaths.CLUSTER)), Cluster.class).value(), report);
+            return new View(
+                    Received.of(endpoint.send(Call.get(RestPaths.CLUSTER)), Cluster.class)
+                            .value(),
+                    report);
         }
 
         StatusReport status() {
@@ -51,12 +55,15 @@ record Diagnosis(URI judge, Received<StatusReport> report) {
         }
 
         Optional<Alarm> lostQuorum() {
-            return status().alarms().stream().filter(alarm -> alarm.code().equals("no_quorum")).findFirst();
+            return status().alarms().stream()
+                    .filter(alarm -> alarm.code().equals("no_quorum"))
+                    .findFirst();
         }
     }
 
     static Diagnosis of(Survey<View> survey) {
-        Map.Entry<URI, View> best = Collections.max(survey.answers().entrySet(), Map.Entry.comparingByValue(BY_KNOWLEDGE));
+        Map.Entry<URI, View> best =
+                Collections.max(survey.answers().entrySet(), Map.Entry.comparingByValue(BY_KNOWLEDGE));
         View judge = best.getValue();
         ObjectNode json = judge.report().json().deepCopy();
         ArrayNode alarms = json.withArrayProperty("alarms");
@@ -67,10 +74,12 @@ record Diagnosis(URI judge, Received<StatusReport> report) {
         });
         clusters.difference().ifPresent(alarm -> alarms.insert(0, tree(alarm)));
         // a member that is down has an alarm already, and clients pass over any other address
-        survey.failures().forEach((endpoint, failure) -> json.withArrayProperty("notices").add(tree(Alarm.warning(
-                "endpoint_failed",
-                endpoint + " gave no report: " + Survey.reason(endpoint, failure),
-                "Check that node, or take it off the list of endpoints."))));
+        survey.failures()
+                .forEach((endpoint, failure) -> json.withArrayProperty("notices")
+                        .add(tree(Alarm.warning(
+                                "endpoint_failed",
+                                endpoint + " gave no report: " + Survey.reason(endpoint, failure),
+                                "Check that node, or take it off the list of endpoints."))));
         if (!alarms.isEmpty() && judge.status().health().equals("ok")) {
             json.put("health", "degraded");
         }
@@ -84,7 +93,8 @@ record Diagnosis(URI judge, Received<StatusReport> report) {
                 ? view.lostQuorum().filter(_ -> judge.serves()).map(Alarm::problem)
                 : Optional.of(node.detail().isEmpty() ? "its state is " + node.state() : node.detail());
         return reason.filter(text -> judge.status().alarms().stream()
-                        .noneMatch(known -> known.problem().startsWith(node.name() + " ") && known.problem().contains(text)))
+                        .noneMatch(known -> known.problem().startsWith(node.name() + " ")
+                                && known.problem().contains(text)))
                 .map(text -> new Alarm(
                         "endpoint_not_serving",
                         "warning",

@@ -1,17 +1,16 @@
 package dev.paxoskv.node.cli.members;
 
-import dev.paxoskv.node.cli.client.ClusterIds;
-import java.util.Map;
-import dev.paxoskv.client.internal.http.RestClient;
-import dev.paxoskv.node.cli.client.Survey;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import dev.paxoskv.client.error.PaxosKvException;
 import dev.paxoskv.client.internal.http.Answer;
 import dev.paxoskv.client.internal.http.Call;
 import dev.paxoskv.client.internal.http.Problem;
+import dev.paxoskv.client.internal.http.RestClient;
 import dev.paxoskv.node.cli.client.ClientCommand;
+import dev.paxoskv.node.cli.client.ClusterIds;
 import dev.paxoskv.node.cli.client.OutputJson;
 import dev.paxoskv.node.cli.client.RestPaths;
+import dev.paxoskv.node.cli.client.Survey;
 import dev.paxoskv.node.cli.common.Causes;
 import dev.paxoskv.node.cli.common.CommandFailure;
 import dev.paxoskv.node.cli.common.Console;
@@ -21,6 +20,7 @@ import dev.paxoskv.node.cli.common.TextTable;
 import java.io.IOException;
 import java.net.URI;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -74,9 +74,11 @@ public final class HealthCommand extends ClientCommand {
 
     /** A node that is not ready may list former members, so it counts only if no endpoint is ready. */
     private List<URI> members(ClusterIds clusters) {
-        Map<URI, ClusterInfo> answers = Survey.of(endpoints, node -> ClusterInfo.of(node.send(ClusterInfo.READ))).answers();
+        Map<URI, ClusterInfo> answers = Survey.of(endpoints, node -> ClusterInfo.of(node.send(ClusterInfo.READ)))
+                .answers();
         answers.forEach((endpoint, info) -> clusters.add(endpoint, info.node().clusterId()));
-        boolean anyReady = answers.values().stream().anyMatch(info -> info.node().ready());
+        boolean anyReady =
+                answers.values().stream().anyMatch(info -> info.node().ready());
         List<URI> members = answers.values().stream()
                 .filter(info -> info.node().ready() || !anyReady)
                 .flatMap(info -> info.members().stream())
@@ -104,10 +106,13 @@ public final class HealthCommand extends ClientCommand {
     }
 
     private static String errorOf(Answer answer) {
-        boolean missing = answer.status() == NOT_FOUND && !answer.header("X-KV-Revision").isEmpty();
+        boolean missing =
+                answer.status() == NOT_FOUND && !answer.header("X-KV-Revision").isEmpty();
         // the node has checked the permissions at the revision of the read, so it has a quorum
         boolean forbidden = answer.status() == FORBIDDEN && answer.isProblem();
-        return answer.isSuccess() || missing || forbidden ? "" : Problem.of(answer).summary();
+        return answer.isSuccess() || missing || forbidden
+                ? ""
+                : Problem.of(answer).summary();
     }
 
     private String clusterOf(URI endpoint) {

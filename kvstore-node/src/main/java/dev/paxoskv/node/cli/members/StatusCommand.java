@@ -1,8 +1,5 @@
 package dev.paxoskv.node.cli.members;
 
-import dev.paxoskv.node.cli.client.ClusterIds;
-import java.util.stream.Collectors;
-import java.util.Map;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.paxoskv.client.error.PaxosKvException;
@@ -12,6 +9,7 @@ import dev.paxoskv.client.internal.wire.Wire;
 import dev.paxoskv.client.model.Cluster;
 import dev.paxoskv.client.model.MemberInfo;
 import dev.paxoskv.node.cli.client.ClientCommand;
+import dev.paxoskv.node.cli.client.ClusterIds;
 import dev.paxoskv.node.cli.client.OneLine;
 import dev.paxoskv.node.cli.client.OutputJson;
 import dev.paxoskv.node.cli.client.PlacementReport;
@@ -26,8 +24,10 @@ import java.net.URI;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -67,7 +67,8 @@ public final class StatusCommand extends ClientCommand {
             all = ask(memberAddresses(all)).stream()
                     .sorted(Comparator.comparing(EndpointStatus::name))
                     .toList();
-            all.forEach(status -> clusters.add(status.endpoint(), status.cluster().clusterId()));
+            all.forEach(
+                    status -> clusters.add(status.endpoint(), status.cluster().clusterId()));
         }
         List<EndpointStatus> shown = all;
         // version 0.1 passes on no placements
@@ -174,7 +175,9 @@ public final class StatusCommand extends ClientCommand {
                         "READY",
                         "VERSION")
                 .onlyWide("MEMBER", "BALLOT", "COMMITTED", "APPLIED", "EPOCH", "CONFIG", "LEVEL");
-        Map<String, Long> newest = all.stream().collect(Collectors.toMap(status -> status.cluster().clusterId(), EndpointStatus::commitIndex, Math::max));
+        Map<String, Long> newest = all.stream()
+                .collect(Collectors.toMap(
+                        status -> status.cluster().clusterId(), EndpointStatus::commitIndex, Math::max));
         for (EndpointStatus status : all) {
             if (status.error().isEmpty()) {
                 table.add(status.cells(newest.getOrDefault(status.cluster().clusterId(), 0L)));

@@ -1,14 +1,16 @@
 package dev.paxoskv.node.cli.insight;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import org.junit.jupiter.api.AfterEach;
+
 import dev.paxoskv.node.cli.CommandLineRun;
-import org.junit.jupiter.params.provider.CsvSource;
-import dev.paxoskv.node.cli.common.ExitCode;
 import dev.paxoskv.node.cli.FakeNode;
-import org.junit.jupiter.params.ParameterizedTest;
+import dev.paxoskv.node.cli.common.ExitCode;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+
 /** What {@code status}, {@code health} and {@code diagnose} make of endpoints that disagree. */
 class AllEndpointsTest {
     private static final String STATUS = "GET /api/v1/cluster/status";
@@ -28,7 +30,9 @@ class AllEndpointsTest {
     }
 
     private static void says(FakeNode node, String cluster, String state, String detail, String report) {
-        node.holding("health", "").answeringTo(STATUS, 200, report).answeringTo("GET /api/v1/cluster/timeline", 200, "{}");
+        node.holding("health", "")
+                .answeringTo(STATUS, 200, report)
+                .answeringTo("GET /api/v1/cluster/timeline", 200, "{}");
         node.saysOfItsCluster("""
                 {"cluster_id": "%s", "name": "n", "state": "%s", "detail": "%s", "ready": %s,
                  "members": [{"http_address": "%s"}]}""".formatted(cluster, state, detail, detail.isEmpty(), node.url()));
@@ -43,7 +47,16 @@ class AllEndpointsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"status", "status --cluster", "status -o json", "health", "health --cluster", "diagnose", "diagnose -o json"})
+    @ValueSource(
+            strings = {
+                "status",
+                "status --cluster",
+                "status -o json",
+                "health",
+                "health --cluster",
+                "diagnose",
+                "diagnose -o json"
+            })
     void failsOnlyForDifferentClusters(String command) {
         serves(first, "c1");
         serves(second, "c1");
@@ -60,8 +73,14 @@ class AllEndpointsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"c1, serving, '', n1 reaches 1 of 3", "c1, serving, rolled back, rolled back", "c1, removed, was removed, was removed", "'', unformed, lost its disk, lost its disk"})
-    void aMemberWithAQuorumJudgesAndTheOthersExplainThemselves(String cluster, String state, String detail, String shown) {
+    @CsvSource({
+        "c1, serving, '', n1 reaches 1 of 3",
+        "c1, serving, rolled back, rolled back",
+        "c1, removed, was removed, was removed",
+        "'', unformed, lost its disk, lost its disk"
+    })
+    void aMemberWithAQuorumJudgesAndTheOthersExplainThemselves(
+            String cluster, String state, String detail, String shown) {
         says(first, cluster, state, detail, LOST);
         serves(second, "c1");
 
