@@ -1,0 +1,65 @@
+/*
+ * Whether the few digests that members keep reveal a fork of any age, as in Digests.
+ * Bound: SLOTS (at most 15). The longer history has no recent digests, as after a restart.
+ *
+ * A fork needs a new leader, so no-ops begin or end at the first slot of at least one branch: it switches. A turn is a
+ * switch that ends them. A shorter branch that has only no-ops has no turn, and can stay unnoticed.
+ */
+#include "common.h"
+
+mtype = { turn_not_offered, newest_rung_only, not_rounded_up };
+hidden byte fork_is_found, no_false_alarm;
+
+#define POWER(slot) ((slot) & -(slot))
+#define IS_RUNG(slot, last) ((slot) <= (last) && (last) < (slot) + POWER(slot))
+
+byte fork;
+byte longer, nextPower;
+int anchors;
+byte shorter, lastTurn;
+bool inNoOps, hasOwnCommand;
+hidden byte s, found;
+
+inline applyLonger(switches) {
+  longer++;
+  when (switches) nextPower = 1 fi;
+  when (POWER(longer) >= nextPower && (switches || !PLANTED(not_rounded_up)))
+    nextPower = 2 * POWER(longer); anchors = anchors | ONLY(longer)
+  fi
+}
+
+inline applyBoth(longerSwitches, shorterSwitches, differ) {
+  longer < SLOTS && shorter == longer;
+  applyLonger(longerSwitches);
+  shorter++;
+  when (shorterSwitches && inNoOps) lastTurn = shorter fi;
+  inNoOps = inNoOps ^ shorterSwitches;
+  when (differ && !fork) fork = shorter fi;
+  hasOwnCommand = hasOwnCommand || fork && !inNoOps
+}
+
+inline meet() {
+  found = false;
+  for (s : 1 .. shorter) {
+    when (IS_RUNG(s, shorter) && (s == shorter || !PLANTED(newest_rung_only)) && (HAS(anchors, s) || IS_RUNG(s, longer)))
+      found = found || fork && s >= fork
+    fi
+  }
+  when (lastTurn && !PLANTED(turn_not_offered)) found = found || !HAS(anchors, lastTurn) || fork && lastTurn >= fork fi;
+  check(fork_is_found, found || !hasOwnCommand);
+  check(no_false_alarm, !found || fork)
+}
+
+active proctype histories() {
+end:
+  do
+  :: d_step { applyBoth(false, false, false) }
+  :: d_step { applyBoth(true, true, false) }
+  :: d_step { applyBoth(true, true, true) }
+  :: d_step { applyBoth(true, false, true) }
+  :: d_step { applyBoth(false, true, true) }
+  :: d_step { longer < SLOTS; applyLonger(false) }
+  :: d_step { longer < SLOTS; applyLonger(true) }
+  :: d_step { meet() }
+  od
+}
