@@ -2,8 +2,7 @@
  * Whether the few digests that members keep reveal a fork of any age, as in Digests.
  * Bound: SLOTS (at most 15). The longer history has no recent digests, as after a restart.
  *
- * A fork needs a new leader, so no-ops begin or end at the first slot of at least one branch: it switches. A turn is a
- * switch that ends them. A shorter branch that has only no-ops has no turn, and can stay unnoticed.
+ * A fork needs a new leader, so no-ops begin or end at the first slot of at least one branch: it switches. That slot is a turn.
  */
 #include "common.h"
 
@@ -17,7 +16,6 @@ byte fork;
 byte longer, nextPower;
 int anchors;
 byte shorter, lastTurn;
-bool inNoOps, hasOwnCommand;
 hidden byte s, found;
 
 inline applyLonger(switches) {
@@ -32,10 +30,8 @@ inline applyBoth(longerSwitches, shorterSwitches, differ) {
   longer < SLOTS && shorter == longer;
   applyLonger(longerSwitches);
   shorter++;
-  when (shorterSwitches && inNoOps) lastTurn = shorter fi;
-  inNoOps = inNoOps ^ shorterSwitches;
-  when (differ && !fork) fork = shorter fi;
-  hasOwnCommand = hasOwnCommand || fork && !inNoOps
+  when (shorterSwitches) lastTurn = shorter fi;
+  when (differ && !fork) fork = shorter fi
 }
 
 inline meet() {
@@ -46,7 +42,7 @@ inline meet() {
     fi
   }
   when (lastTurn && !PLANTED(turn_not_offered)) found = found || !HAS(anchors, lastTurn) || fork && lastTurn >= fork fi;
-  check(fork_is_found, found || !hasOwnCommand);
+  check(fork_is_found, found || !fork);
   check(no_false_alarm, !found || fork)
 }
 

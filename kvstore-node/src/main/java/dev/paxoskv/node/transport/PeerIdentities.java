@@ -1,5 +1,7 @@
 package dev.paxoskv.node.transport;
 
+import dev.paxoskv.node.replica.peers.PeerReports;
+
 import dev.paxoskv.client.internal.input.Hosts;
 import dev.paxoskv.node.paxos.formation.ListedPeer;
 import dev.paxoskv.node.paxos.formation.MemberLocations;
@@ -173,10 +175,10 @@ final class PeerIdentities {
             return Optional.of("it knows " + self.name() + " by another address, and rejects this node as a copy");
         }
         if (rejection == Reason.REASON_DIVERGED) {
-            return Optional.of("its data differs from that of " + self.name());
+            return Optional.of(PeerReports.OTHER_DATA + " from that of " + self.name());
         }
         if (rejection == Reason.REASON_OTHER_CLUSTER) {
-            return Optional.of("its address answers for another cluster");
+            return Optional.of(PeerReports.OTHER_CLUSTER);
         }
         String directory = standing.isRolledBack() ? "the data directory of " + self.name() : "its data directory";
         return rejection == Reason.REASON_ROLLED_BACK ? Optional.of(directory + " was rolled back") : Optional.empty();

@@ -3,7 +3,7 @@ package dev.paxoskv.node.paxos.standing;
 /**
  * The hash over all that a member has applied up to a slot. Two histories that differ at a slot differ at each later one.
  *
- * @param isTurn whether it also tells that this slot ends a run of no-ops
+ * @param isTurn whether it also tells that a run of no-ops begins at this slot, or has ended before it
  */
 public record Digest(long slot, long hash, boolean isTurn) {
     public Digest(long slot, long hash) {

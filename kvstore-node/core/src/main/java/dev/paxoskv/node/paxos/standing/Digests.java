@@ -13,7 +13,7 @@ import java.util.stream.Stream;
  * <p>Of all slots from a fork to the end of the shorter branch, one is divisible by the highest power of two. The shorter
  * branch has it among its <em>rungs</em>: its last slot, rounded down to each power. The longer branch has it among its
  * <em>anchors</em>: the slots at which it can have forked, rounded up to each power. At least one branch begins with a
- * new leader, and thus with no-ops. If only the shorter one does, the longer one lacks its <em>turn</em>, the slot after them.
+ * new leader, and thus with no-ops. If only the shorter one does, the longer one lacks its <em>turn</em>, where no-ops begin or end.
  */
 final class Digests {
     private static final int RECENT = 4096;
@@ -63,7 +63,7 @@ final class Digests {
         if (slot <= newest().slot() && contradict(digest)) {
             startAnewAt(slot);
         }
-        if (follows && last == Kind.NO_OP && kind == Kind.OTHER && slot > turn.slot()) {
+        if (follows && last != Kind.UNKNOWN && kind != last && slot > turn.slot()) {
             turn = new Digest(slot, digest.hash(), true);
         }
         if (kind != last || !follows) {

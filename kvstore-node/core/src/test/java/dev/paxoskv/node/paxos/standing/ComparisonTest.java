@@ -95,6 +95,15 @@ class ComparisonTest {
     }
 
     @Test
+    void aBranchOfOnlyNoOpsIsAForkToo() {
+        a.apply(1, 10_000);
+        b.apply(1, 20);
+        b.apply(0, 1);
+        a.meet(b);
+        assertThat(b.cause()).contains(Cause.DIVERGED);
+    }
+
+    @Test
     void theSideWithAMajorityServesWhileItHasIt() {
         fork();
         assertThat(a.cause()).contains(Cause.DIVERGED);
