@@ -7,6 +7,7 @@ import dev.paxoskv.client.model.RoleInfo.Permission;
 import dev.paxoskv.client.model.UserInfo;
 import dev.paxoskv.operator.admin.NodeAdmin.Reply;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -20,6 +21,9 @@ final class HttpNodeUsers implements NodeUsers {
 
     /** The code of the error for a wrong password. */
     private static final String WRONG_PASSWORD = "login_failed:";
+
+    /** No path can have these names. They are listed without their rights, so that all others can still be compared. */
+    private static final Set<String> DOTS = Set.of(".", "..");
 
     private final NodeRequests requests;
 
@@ -52,13 +56,19 @@ final class HttpNodeUsers implements NodeUsers {
             return Optional.empty();
         }
         for (String name : userNames.get().users()) {
-            Optional<UserInfo> user = requests.get(node, Call.get(user(name)), UserInfo.class);
+            Optional<UserInfo> user = DOTS.contains(name)
+                    ? Optional.of(new UserInfo(name, false, List.of()))
+                    : requests.get(node, Call.get(user(name)), UserInfo.class);
             if (user.isEmpty()) {
                 return Optional.empty();
             }
             users.put(name, user.get());
         }
         for (String name : roleNames.get().roles()) {
+            if (DOTS.contains(name)) {
+                roles.put(name, Set.of());
+                continue;
+            }
             Optional<RoleInfo> role = requests.get(node, Call.get(role(name)), RoleInfo.class);
             if (role.isEmpty()) {
                 return Optional.empty();
@@ -76,25 +86,29 @@ final class HttpNodeUsers implements NodeUsers {
 
     @Override
     public Reply change(NodeAddress node, UserChange change) {
-        return requests.send(node, call(change));
+        try {
+            return requests.send(node, call(change));
+        } catch (IllegalArgumentException invalid) {
+            return Reply.rejected(String.valueOf(invalid.getMessage()));
+        }
     }
 
     private static Call call(UserChange change) {
         return switch (change) {
-            case UserChange.AddRole(String role) -> Call.write("POST", ROLES).json(new AuthWire.NewRole(role));
+            case UserChange.AddRole(String role) -> Call.write("POST", ROLES).json(new AuthWire.NewRole(checked(role)));
             case UserChange.DeleteRole(String role) -> Call.write("DELETE", role(role));
             case UserChange.Grant(String role, Permission permission) ->
                 permissionChange("PUT", role, permission).with("access", permission.access());
             case UserChange.Revoke(String role, Permission permission) -> permissionChange("DELETE", role, permission);
             case UserChange.AddUser(String user, Optional<String> password) ->
-                Call.write("POST", USERS).json(new AuthWire.NewUser(user, password.orElse(null)));
+                Call.write("POST", USERS).json(new AuthWire.NewUser(checked(user), password.orElse(null)));
             case UserChange.DeleteUser(String user) -> Call.write("DELETE", user(user));
             case UserChange.ChangePassword(String user, String password) ->
                 Call.write("PUT", user(user) + "/password").json(new AuthWire.NewPassword(password));
             case UserChange.GrantRole(String user, String role) ->
-                Call.write("PUT", user(user) + "/roles/" + Call.escape(role));
+                Call.write("PUT", user(user) + "/roles/" + Call.escape(checked(role)));
             case UserChange.RevokeRole(String user, String role) ->
-                Call.write("DELETE", user(user) + "/roles/" + Call.escape(role));
+                Call.write("DELETE", user(user) + "/roles/" + Call.escape(checked(role)));
             case UserChange.Enable(boolean enabled) -> Call.write("POST", ROOT + (enabled ? "/enable" : "/disable"));
         };
     }
@@ -107,10 +121,18 @@ final class HttpNodeUsers implements NodeUsers {
     }
 
     private static String user(String name) {
-        return USERS + "/" + Call.escape(name);
+        return USERS + "/" + Call.escape(checked(name));
     }
 
     private static String role(String name) {
-        return ROLES + "/" + Call.escape(name);
+        return ROLES + "/" + Call.escape(checked(name));
+    }
+
+    private static String checked(String name) {
+        if (DOTS.contains(name)) {
+            throw new IllegalArgumentException("REST does not support the name \"" + name
+                    + "\": use another, and delete this one with etcdctl if it exists");
+        }
+        return name;
     }
 }

@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -46,6 +47,26 @@ class RealNodesTrustIT {
             assertThat(read(cluster, "demo-root-tls")).isEqualTo(NO_SUCH_KEY);
             assertThat(read(cluster, "shared-root")).isEqualTo(ofShared);
             assertThat(read(cluster, "apps-root")).isEqualTo(ofApplications);
+        }
+    }
+
+    @Test
+    void servesNobodyWithoutLoginWhileEntriesAreBad(@TempDir Path directory) throws IOException {
+        try (RealCluster cluster = new RealCluster(directory)) {
+            OperatorHarness<RealNodes> world = cluster.world;
+            world.apply(
+                    RealCluster.THREE.replace("replicas: 3", "replicas: 1")
+                            + "auth: {roles: [{name: '.'}], users: [{name: alice, passwordSecret: alice}, {name: '..'}, {name: bob, roles: [missing]}]}\n");
+            world.until(
+                    "the problems",
+                    () -> world.condition("UsersApplied")
+                            .filter(applied -> applied.getMessage().contains("Secret alice"))
+                            .isPresent());
+            assertThat(cluster.writes.readWithoutLogin(cluster.endpoint())).isEqualTo(401);
+
+            world.patch("{\"spec\":{\"auth\":{\"enabled\":false,\"roles\":[],\"users\":[]}}}");
+            world.until("no login", () -> world.has("UsersApplied", "True", "LoginDisabled") && world.isStable(1));
+            assertThat(cluster.writes.readWithoutLogin(cluster.endpoint())).isEqualTo(200);
         }
     }
 
