@@ -105,6 +105,18 @@ public record ClusterStatus(NodeStatus node, List<Reported> members, Map<MemberI
                             node.name() + " is not a member any more, and does not know the state of the cluster.",
                             "Use one of the members, and stop this node. To add it again, move its data directory aside, and start it on an empty one."));
         }
+        if (node.state() == NodeStatus.State.SERVING && !node.serves()) {
+            Alarm excluded = Alarm.critical(
+                    "excluded",
+                    node.name() + " does not serve: " + node.detail() + ".",
+                    "Keep its data directory. The other members may serve, so run paxoskv diagnose with all endpoints.");
+            return Stream.concat(
+                            Stream.of(excluded),
+                            members.stream()
+                                    .flatMap(each -> ofMember(each).stream())
+                                    .filter(Alarm::isCritical))
+                    .toList();
+        }
         return Stream.of(
                         ofCluster().stream(),
                         members.stream().flatMap(each -> ofMember(each).stream()),

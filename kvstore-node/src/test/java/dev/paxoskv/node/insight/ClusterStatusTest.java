@@ -13,6 +13,8 @@ import dev.paxoskv.node.paxos.model.Configuration;
 import dev.paxoskv.node.paxos.model.Genesis;
 import dev.paxoskv.node.paxos.model.Member;
 import dev.paxoskv.node.paxos.model.MemberId;
+import dev.paxoskv.node.paxos.standing.Exclusion;
+import dev.paxoskv.node.paxos.standing.Verdict;
 import dev.paxoskv.node.replica.NodeStatus;
 import dev.paxoskv.node.replica.peers.PeerReports;
 import dev.paxoskv.node.replica.space.SpaceStatus;
@@ -117,6 +119,18 @@ class ClusterStatusTest {
         assertThat(alarm.severity()).isEqualTo("critical");
         assertThat(alarm.problem()).contains(reason + " (details)");
         assertThat(alarm.action()).contains("keep all data directories").doesNotContain("replace");
+    }
+
+    @Test
+    void aNodeThatIsOutExplainsItselfAndDoesNotReportALostQuorum() {
+        NodeStatus out = status().node()
+                .under(new Verdict(new Exclusion(Exclusion.Cause.DIVERGED, "the remedy", false), List.of()));
+        Reported other = new Reported(member(3), false, null, PeerReports.OTHER_DATA);
+
+        List<Alarm> alarms = new ClusterStatus(out, List.of(up(1, 0), down(2), other), Map.of()).alarms();
+
+        assertThat(alarms).extracting(Alarm::code).containsExactly("excluded", "diverged");
+        assertThat(alarms.getFirst().problem()).contains("the remedy");
     }
 
     @Test
