@@ -33,7 +33,8 @@ record Administrator(Site site, Supplier<Repair.Founder> founder) {
                 () -> risk(others, "member", "update", target.name(), "--peer=" + new Machine(site, "unused").peer());
             case REFOUND -> () -> startAlone(target, target::wipe);
             case ROLL_BACK_FOUNDER ->
-                () -> startAlone(target, () -> target.install(founder.get().image()));
+                () -> startAlone(
+                        target, () -> target.install(target.copyOf(founder.get().image())));
             case RESTORE_ONE -> () -> restart(target, () -> target.restore(snapshot(target)));
             case RESTORE_EACH -> () -> restoreEach(snapshot(target));
             case FORK -> () -> fork(target, others);
@@ -90,7 +91,7 @@ record Administrator(Site site, Supplier<Repair.Founder> founder) {
         assertThat(rehearsal.load().exclusions())
                 .as("exclusions of the rehearsal")
                 .isEmpty();
-        rehearsal.kill();
+        rehearsal.wipe();
     }
 
     private void copy(Machine original) {

@@ -59,7 +59,9 @@ final class Inspector {
                     .as("the verdicts last: %s", now)
                     .isGreaterThan(now.hasQuorum() ? STEADY : STEADY_WITHOUT_QUORUM);
         }
-        if (!now.hasQuorum()) {
+        if (now.hasQuorum()) {
+            assertThat(now.in()).as("members at their addresses").allMatch(Said::isAtListedAddress);
+        } else {
             checkAgreement(now.endpoints().stream()
                     .map(each -> Content.of(each, "stale"))
                     .toList());

@@ -122,10 +122,9 @@ final class Machine {
                 .toArray(String[]::new);
     }
 
-    /** Kills the node, and gives it an empty directory. The old one is kept. */
+    /** Kills the node, and gives it an empty directory. */
     void wipe() {
-        kill();
-        data = site.newPath(name);
+        install(site.newPath(name));
     }
 
     /** Copies the directory of the running node at one moment, like a snapshot of its volume. */
@@ -138,13 +137,14 @@ final class Machine {
         }
     }
 
-    /** Kills the node, and gives it a copy of an {@link #image}. */
+    /** Kills the node, and gives it another directory. Deletes the old one, because each has a large reserve file. */
     void install(Path image) {
         kill();
-        data = copyOf(image);
+        assertThat(Commands.succeeds("rm", "-rf", data.toString())).isTrue();
+        data = image;
     }
 
-    private Path copyOf(Path directory) {
+    Path copyOf(Path directory) {
         Path copy = site.newPath(name);
         assertThat(Commands.succeeds("cp", "-Rp", directory.toString(), copy.toString()))
                 .isTrue();

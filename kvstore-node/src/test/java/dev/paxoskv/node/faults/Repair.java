@@ -96,7 +96,7 @@ final class Repair {
     private void stopCopy(Said copy) {
         assertThat(copy.detail()).containsIgnoringCase("stop");
         site.note("  stop the copy " + copy.machine());
-        copy.machine().kill();
+        copy.machine().wipe();
         site.machines().remove(copy.machine());
     }
 

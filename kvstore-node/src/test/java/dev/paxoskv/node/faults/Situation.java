@@ -39,6 +39,11 @@ record Situation(List<Said> nodes) {
                     status.path("members").valueStream().map(Listed::of).toList());
         }
 
+        boolean isAtListedAddress() {
+            String own = machine.peer();
+            return members.stream().anyMatch(it -> id.equals(it.id) && own.equals(it.peer));
+        }
+
         boolean isOut() {
             return !reason.isEmpty();
         }
