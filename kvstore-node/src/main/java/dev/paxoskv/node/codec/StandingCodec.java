@@ -30,6 +30,7 @@ public final class StandingCodec {
                 .setRolledBack(state.journal().rolledBack())
                 .setReplacedCluster(encode(state.others().replaced()))
                 .setCompleteAfter(state.comparison().completeAfter())
+                .setServed(state.others().served())
                 .setRetired(state.retired())
                 .setDisplacement(state.displacement());
         state.journal().marks().forEach(mark -> out.addMarks(encode(mark)));
@@ -88,7 +89,7 @@ public final class StandingCodec {
         return new Standing.State(
                 new JournalHistory.State(new TreeMap<>(in.getWritersMap()), marks, in.getRolledBack()),
                 new Comparison.State(decode(in.getDigestsList()), in.getCompleteAfter(), differences),
-                new OtherClusters.State(rivals, ignored, cluster(in.getReplacedCluster())),
+                new OtherClusters.State(rivals, ignored, cluster(in.getReplacedCluster()), in.getServed()),
                 in.getRetired(),
                 in.getDisplacement());
     }

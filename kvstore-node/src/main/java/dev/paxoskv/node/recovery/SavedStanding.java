@@ -6,7 +6,6 @@ import dev.paxoskv.node.paxos.model.Configuration;
 import dev.paxoskv.node.paxos.model.Configurations;
 import dev.paxoskv.node.paxos.model.Genesis;
 import dev.paxoskv.node.paxos.model.MemberId;
-import dev.paxoskv.node.paxos.standing.Advice;
 import dev.paxoskv.node.paxos.standing.Exclusion;
 import dev.paxoskv.node.paxos.standing.Standing;
 import dev.paxoskv.node.storage.HeldDirectory;
@@ -29,9 +28,10 @@ public final class SavedStanding {
     }
 
     /**
-     * Returns why the node would not serve after a start, and ends that on request.
+     * Ends the cause of the exclusion on request. Returns why the node would not serve after a start, also if that is another
+     * cause behind the first one.
      *
-     * @throws StorageException if the directory is in use or has no cluster, or if its own log has removed the member
+     * @throws StorageException if the directory is in use or has no cluster, or if the member was removed
      */
     public static Optional<String> readmit(Path directory, StorageEngine engine, boolean overrules) throws IOException {
         try (HeldDirectory held = engine.hold(directory)) {
@@ -43,19 +43,26 @@ public final class SavedStanding {
                 Configuration latest = Configurations.of(
                                 genesis, data.recovered().configurations())
                         .latest();
-                if (latest.isRemoved(data.member())) {
-                    throw new StorageException(Advice.removed(data.member()) + ". A removal cannot be taken back");
-                }
+
                 HistoryFile file = new HistoryFile(directory);
                 Standing.State saved = StandingCodec.decode(data.member(), file.read());
-                Standing standing = new Standing(data.member(), saved, 0, 0);
-                standing.configured(List.of(latest));
-                if (overrules && standing.verdict().isOut()) {
-                    file.write(StandingCodec.encode(data.member(), saved.readmitted()));
+                Optional<Exclusion> found = judge(data.member(), saved, latest);
+                if (overrules && found.isPresent()) {
+                    if (found.get().cause() == Exclusion.Cause.REMOVED) {
+                        throw new StorageException(found.get().text() + ". A removal cannot be taken back");
+                    }
+                    saved = saved.readmitted(found.get().cause());
+                    file.write(StandingCodec.encode(data.member(), saved));
                 }
-                return Optional.ofNullable(standing.verdict().exclusion()).map(Exclusion::text);
+                return judge(data.member(), saved, latest).map(Exclusion::text);
             }
         }
+    }
+
+    private static Optional<Exclusion> judge(MemberId member, Standing.State saved, Configuration latest) {
+        Standing standing = new Standing(member, saved, 0, 0);
+        standing.configured(List.of(latest));
+        return Optional.ofNullable(standing.verdict().exclusion());
     }
 
     private static StorageException withoutCluster(Path directory) {

@@ -113,8 +113,13 @@ public record NodeStatus(
     }
 
     private NodeStatus with(String reason, Verdict current) {
+        // after a restart, the verdict knows of a removal before the replica does
+        boolean retired = state == State.SERVING
+                && current.exclusion() instanceof Exclusion out
+                && out.cause() == Exclusion.Cause.REMOVED
+                && out.isFinal();
         return new NodeStatus(
-                state,
+                retired ? State.REMOVED : state,
                 reason,
                 member,
                 name,

@@ -163,13 +163,17 @@ final class ClusterMember implements RenewalBackup {
         starter.start();
     }
 
+    /** Also records that this node has served, because a node that hears so gives way, and must not stop it after a restart. */
     private Introduction running(Introduction formed) {
         SharedStanding known = standing;
-        return known == null
-                ? formed
-                : formed.running(
-                        service.status().isReady(),
-                        known.get(now -> now.others().replaced()).orElse(null));
+        if (known == null) {
+            return formed;
+        }
+        boolean isReady = service.status().isReady();
+        if (isReady) {
+            known.report(now -> now.others().serves());
+        }
+        return formed.running(isReady, known.get(now -> now.others().replaced()).orElse(null));
     }
 
     private CompletableFuture<Introduction> identify(FormationRunner runner, String address) {

@@ -78,7 +78,9 @@ class AddFirstIT {
         assertThat(hasty.output()).as("it has no HTTP port").doesNotContain("Listening on");
         try (GrpcClient misled = new GrpcClient(ports.getFirst(), GrpcClient.TIMEOUT)) {
             assertThatThrownBy(() -> misled.stub().put(GrpcClient.putRequest("k", ByteString.EMPTY)))
-                    .hasMessageContaining("etcdserver: server stopped");
+                    .as("the connection fails, so clients use other members")
+                    .hasMessageStartingWith("UNAVAILABLE")
+                    .hasMessageNotContaining("etcdserver");
         }
         assertThat(list(1).getMembersList())
                 .extracting(each -> each.getID())
@@ -86,7 +88,9 @@ class AddFirstIT {
 
         remove(first);
         remove(third);
-        voter.kill();
+        assertThat(voter.awaitEnd(TestCluster.PATIENCE))
+                .as("the exit code of a removed member")
+                .isZero();
         GrpcClient.answered(() -> clients.get(1).stub().put(GrpcClient.putRequest("k", ByteString.EMPTY)));
     }
 
@@ -157,9 +161,8 @@ class AddFirstIT {
 
     private void awaitKeptOut(NodeProcess wiped) {
         wiped.start();
-        until(() -> wiped.output().contains(KEPT_OUT));
-        wiped.kill();
-        assertThat(wiped.output()).doesNotContain("formed cluster", "joined cluster");
+        assertThat(wiped.awaitEnd(TestCluster.PATIENCE)).as(wiped::output).isOne();
+        assertThat(wiped.output()).contains(KEPT_OUT).doesNotContain("formed cluster", "joined cluster");
     }
 
     private void until(BooleanSupplier condition) {

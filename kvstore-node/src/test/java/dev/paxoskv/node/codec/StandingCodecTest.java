@@ -25,7 +25,7 @@ class StandingCodecTest {
         Standing.State state = new Standing.State(
                 new JournalHistory.State(new TreeMap<>(Map.of(4L, 5L)), List.of(new JournalMark(other, 6, 7)), true),
                 new Comparison.State(List.of(new Digest(8, -9, true)), 3, new TreeMap<>(Map.of(other, 8L))),
-                new OtherClusters.State(List.of(rival), List.of(new ClusterId(10)), new ClusterId(11)),
+                new OtherClusters.State(List.of(rival), List.of(new ClusterId(10)), new ClusterId(11), true),
                 true,
                 "elsewhere");
         byte[] saved = StandingCodec.encode(self, state);

@@ -29,8 +29,8 @@ record Diagnosis(URI judge, Received<StatusReport> report) {
     /** To a node that is cut off or out, a working cluster looks lost. */
     private static final Comparator<View> BY_KNOWLEDGE = Comparator.comparing(View::serves)
             .thenComparing(View::takesPart)
-            .thenComparing(view -> view.status().reachableVoters())
-            .thenComparing(view -> view.status().voters());
+            .thenComparingInt(view -> view.status().reachableVoters())
+            .thenComparingInt(view -> view.status().voters());
 
     /** What one endpoint says about itself, and about all members. */
     record View(Cluster node, Received<StatusReport> report) {
@@ -102,7 +102,7 @@ record Diagnosis(URI judge, Received<StatusReport> report) {
                         node.name() + " at " + endpoint + " does not serve: " + text,
                         view.takesPart()
                                 ? "Check the network between this node and the other members, which have a quorum."
-                                : "Use the other endpoints until this is resolved. The log of the node has more."));
+                                : "Use an endpoint that serves, if there is one. The log of the node has more."));
     }
 
     private static JsonNode tree(Alarm alarm) {

@@ -166,8 +166,14 @@ final class ClusterChanges implements AutoCloseable {
     /** Waits until the configuration of this epoch is committed: it is in force, and its voters have all earlier entries. */
     void awaitSettled(long epoch) {
         await("the change is committed; waiting until it is in force everywhere", () -> {
-            ClusterInfo now = confirmed();
-            return now.epoch() >= epoch && now.committed();
+            try {
+                ClusterInfo now = confirmed();
+                return now.epoch() >= epoch && now.committed();
+            } catch (UnavailableException unconfirmed) {
+                // the only endpoint may have removed itself; it gets this state when the cluster no longer needs it
+                ClusterInfo known = ClusterInfo.of(client.send(ClusterInfo.READ));
+                return known.epoch() >= epoch && known.node().state().equals("removed");
+            }
         });
     }
 

@@ -38,7 +38,7 @@ public final class ReadmitCommand implements Callable<Integer> {
             description = "The data directory of the node, which must be stopped.")
     private Path directory = Path.of("");
 
-    @Option(names = "--force", description = "End the exclusion.")
+    @Option(names = "--force", description = "End the cause that the command shows without this option.")
     private boolean force;
 
     public ReadmitCommand(Console console) {
@@ -58,16 +58,14 @@ public final class ReadmitCommand implements Callable<Integer> {
         } catch (IOException failure) {
             throw new CommandFailure(ExitCode.ERROR, "cannot use " + directory + ": " + Causes.of(failure));
         }
-        if (reason.isPresent() && !force) {
+        if (reason.isPresent()) {
             throw new CommandFailure(
                     ExitCode.ERROR,
-                    reason.get() + ".\nNothing was changed. To let the node serve in spite of this, add --force");
+                    force
+                            ? "one cause has ended, but the node is still out: " + reason.get()
+                            : reason.get() + ".\nNothing was changed. To overrule this cause, add --force");
         }
-        console.out()
-                .println(
-                        reason.isPresent()
-                                ? "The exclusion has ended. Start the node."
-                                : "The node is not excluded; nothing was changed.");
+        console.out().println("Nothing keeps the node out. Start it.");
         return ExitCode.OK;
     }
 }

@@ -127,7 +127,8 @@ final class Joining {
         return stranger(cluster) + ", because member " + other.id() + " (" + other.name() + " at " + other.peerAddress()
                 + ") has already started with another directory, which has its votes. Start the node with that"
                 + " directory. If it is lost, and unless the Kubernetes operator replaces the member, run: paxoskv member remove "
-                + other.id() + ", and then add this node as member " + self + ": " + addCommand();
+                + other.id() + ", start this node again if it has exited, and add it as member " + self + ": "
+                + addCommand();
     }
 
     private String stranger(ClusterId cluster) {

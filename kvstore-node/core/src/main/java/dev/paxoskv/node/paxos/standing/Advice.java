@@ -13,7 +13,7 @@ public final class Advice {
             + " 'paxoskv recover' on the one whose data you want to keep";
     private static final String READMIT =
             " To keep this node's cluster instead, stop the nodes of the other one for good,"
-                    + " stop this node, and run 'paxoskv readmit' on its directory";
+                    + " stop this node, and run 'paxoskv readmit --force' on its directory";
 
     private Advice() {}
 
@@ -21,7 +21,7 @@ public final class Advice {
     public static String rolledBack(MemberId member) {
         return "the data directory of member " + member
                 + " was rolled back: it lacks data that the member had on disk, so it must not vote. Start the node with"
-                + " its newest directory. If that is lost, " + replace(member);
+                + " its newest directory. If that is lost, or the node has served on this one, " + replace(member);
     }
 
     /** Explains a removal, on either side. */
@@ -55,7 +55,10 @@ public final class Advice {
         return isSibling
                 ? found
                         + ", which was restored too. Each restore creates a cluster of its own, so keep only one node: the"
-                        + " one that serves, or else any. Stop each other node, " + REJOIN + "." + READMIT
+                        + " one that serves, or else one that clients have written to, or else any."
+                        + " Stop all other nodes, move their data directories aside, and start"
+                        + " them with empty ones (with --join, or --initial-cluster-state=existing). When all of them run,"
+                        + " add each with 'paxoskv member add'." + READMIT
                 : found + ", which serves and expects this node. To join it, run 'paxoskv member remove' there if it"
                         + " lists this node, stop this node, " + REJOIN + "." + READMIT;
     }

@@ -25,6 +25,7 @@ public final class OtherClusters {
     private final Map<ClusterId, Rival> rivals = new LinkedHashMap<>();
     private final List<ClusterId> ignored;
     private final @Nullable ClusterId replaced;
+    private boolean served;
 
     /**
      * A cluster to which this node gives way.
@@ -43,17 +44,20 @@ public final class OtherClusters {
      *
      * @param ignored the clusters beside which an administrator has told this node to serve
      * @param replaced the cluster from which this one was recovered
+     * @param served whether this node was ever ready, so that it may have writes of its own
      */
     public record State(
             List<Rival> rivals,
             List<ClusterId> ignored,
-            @Nullable ClusterId replaced) {
+            @Nullable ClusterId replaced,
+            boolean served) {
         State ignoringAll() {
             return new State(
                     List.of(),
                     Stream.concat(ignored.stream(), rivals.stream().map(Rival::cluster))
                             .toList(),
-                    replaced);
+                    replaced,
+                    served);
         }
     }
 
@@ -61,10 +65,11 @@ public final class OtherClusters {
         saved.rivals().forEach(rival -> rivals.put(rival.cluster(), rival));
         ignored = saved.ignored();
         replaced = saved.replaced();
+        served = saved.served();
     }
 
     State state() {
-        return new State(List.copyOf(rivals.values()), ignored, replaced);
+        return new State(List.copyOf(rivals.values()), ignored, replaced, served);
     }
 
     /** The cluster from which this one was recovered. */
@@ -84,6 +89,11 @@ public final class OtherClusters {
         return plan.mode() != FormationPlan.Mode.MANAGED
                 && own.latest().members().size() == 1
                 && own.latest().removed().isEmpty();
+    }
+
+    /** This node is ready for clients. */
+    public void serves() {
+        served = true;
     }
 
     void reachedQuorum() {
@@ -106,7 +116,8 @@ public final class OtherClusters {
         }
         Meeting meeting = new Meeting(plan, self, own, address, answer, theirs);
         Optional.ofNullable(rivals.get(cluster))
-                .or(() -> meeting.reasonToGiveWay().map(text -> new Rival(cluster, List.of(), text, false)))
+                .or(() -> meeting.reasonToGiveWay(served || self.serves())
+                        .map(text -> new Rival(cluster, List.of(), text, false)))
                 .or(() -> hasQuorum ? Optional.empty() : meeting.successor())
                 .filter(_ -> rivals.size() < MAX_RIVALS)
                 .ifPresent(rival -> rivals.put(cluster, rival.at(meeting.theirAddresses())));
@@ -132,7 +143,7 @@ public final class OtherClusters {
             String address,
             Introduction answer,
             Membership theirs) {
-        Optional<String> reasonToGiveWay() {
+        Optional<String> reasonToGiveWay(boolean hasServed) {
             ClusterId cluster = theirs.genesis().cluster();
             if (own.genesis().cluster().equals(answer.replaced()) && includes(addresses(own), address)) {
                 return Optional.of(Advice.replaced(address, cluster));
@@ -146,8 +157,8 @@ public final class OtherClusters {
                         .filter(lost -> ListedPeer.same(lost.peerAddress(), ownAddress()))
                         .map(lost -> Advice.founded(address, cluster, lost));
             }
-            // a leftover without a quorum stops no restore, and a node that starts stops none that serves
-            boolean conflicts = (answer.serves() && expectsThisNode()) || (!self.serves() && isListed() && isSibling());
+            // a leftover without a quorum stops no restore, and only a node that serves stops one that may have writes
+            boolean conflicts = (answer.serves() && expectsThisNode()) || (!hasServed && isListed() && isSibling());
             return conflicts ? Optional.of(Advice.restored(address, cluster, isSibling())) : Optional.empty();
         }
 

@@ -63,22 +63,26 @@ public final class Standing {
             return new State(
                     JournalHistory.State.empty(),
                     new Comparison.State(List.of(), 0, new TreeMap<>()),
-                    new OtherClusters.State(List.of(), List.of(), lost),
+                    new OtherClusters.State(List.of(), List.of(), lost, false),
                     false,
                     "");
         }
 
         /**
-         * The state after an administrator has overruled the evidence. The known other clusters never count again. Members
+         * The state after an administrator has overruled one cause. The known other clusters never count again. Members
          * that still have evidence bring it back.
          */
-        public State readmitted() {
+        public State readmitted(Cause cause) {
             return new State(
-                    new JournalHistory.State(journal.writers(), journal.marks(), false),
-                    new Comparison.State(comparison.digests(), comparison.completeAfter(), new TreeMap<>()),
-                    others.ignoringAll(),
-                    false,
-                    "");
+                    cause == Cause.ROLLED_BACK
+                            ? new JournalHistory.State(journal.writers(), journal.marks(), false)
+                            : journal,
+                    cause == Cause.DIVERGED
+                            ? new Comparison.State(comparison.digests(), comparison.completeAfter(), new TreeMap<>())
+                            : comparison,
+                    cause == Cause.SECOND_CLUSTER ? others.ignoringAll() : others,
+                    retired,
+                    cause == Cause.OTHER_ADDRESS ? "" : displacement);
         }
     }
 

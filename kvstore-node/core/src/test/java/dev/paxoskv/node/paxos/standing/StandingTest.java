@@ -174,6 +174,23 @@ class StandingTest {
     }
 
     @Test
+    void aRestoreThatHasServedKeepsItsPlaceAfterARestart() {
+        Node first = lone(1, 2, 2, 3);
+        first.member.standing.others().serves();
+        first.member.restart();
+        assertThat(first.ask(lone(2, 2, 1, 3))).isEmpty();
+    }
+
+    @Test
+    void anAdministratorOverrulesOnlyTheCauseThatWasShown() {
+        Node founder = lone(1, 1);
+        founder.member.standing.journal().heard(new JournalMark(founder.member.id, 200, 0), 100);
+        assertThat(founder.ask(new Node(2, 2, OLD))).contains(Cause.SECOND_CLUSTER);
+        founder.member.readmit();
+        assertThat(founder.member.cause()).contains(Cause.ROLLED_BACK);
+    }
+
+    @Test
     void aRehearsalAndItsOriginalBothServe() {
         Node original = lone(1, 2, 2, 3).serving();
         assertThat(lone(4, 3, 1, 2).ask(original)).isEmpty();

@@ -47,7 +47,7 @@ final class TestMember {
     }
 
     void readmit() {
-        standing = start(standing.state().readmitted());
+        standing = start(standing.state().readmitted(cause().orElseThrow()));
     }
 
     /** Applies the same command several times; 0 is a no-op. */

@@ -22,6 +22,7 @@ import io.netty.handler.codec.http.HttpRequest;
 import io.netty.handler.codec.http.HttpResponse;
 import io.netty.handler.codec.http.HttpVersion;
 import io.netty.handler.codec.http.LastHttpContent;
+import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 import javax.net.ssl.SSLSession;
 import org.jspecify.annotations.Nullable;
@@ -38,6 +39,11 @@ public record RestRelay(NodeTls tls, Budget memory) {
     static final int MAX_LINE_BYTES = 100 << 10;
 
     private static final int PART_BYTES = 64 << 10;
+
+    /** Without its outcome, clients would take the status for that of a proxy, and not try another member. */
+    private static final String STARTING = """
+            {"type":"tag:paxoskv.dev,2026:not_serving","title":"Not serving","status":503,"code":"not_serving",\
+            "detail":"the node is starting; try again later","outcome":"none"}""";
 
     /** Not the console and other pages, because the client ports reject all requests of web pages. */
     static boolean serves(String path) {
@@ -66,7 +72,7 @@ public record RestRelay(NodeTls tls, Budget memory) {
                 var _ = connected.channel().writeAndFlush(whole).addListener(ChannelFutureListener.CLOSE_ON_FAILURE);
             } else {
                 waiting.end();
-                answer.sendText(503, "the node is starting; try again later\n");
+                answer.send(503, "application/problem+json", STARTING.getBytes(StandardCharsets.UTF_8));
             }
         });
         answer.onChange(response::resume, () -> {

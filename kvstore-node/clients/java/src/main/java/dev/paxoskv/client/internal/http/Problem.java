@@ -22,7 +22,7 @@ import java.util.Set;
  * @param ofNode whether a node has sent it, and not a proxy or another server
  */
 public record Problem(int status, String code, String text, String outcome, boolean ofNode) {
-    private static final int MAX_TEXT = 500;
+    private static final int MAX_TEXT = 1000;
     private static final String UNKNOWN_PATH = "path_not_found";
     private static final Set<Integer> NOT_SERVED = Set.of(404, 405, 415, 501);
 
