@@ -114,10 +114,9 @@ public record NodeStatus(
 
     private NodeStatus with(String reason, Verdict current) {
         // after a restart, the verdict knows of a removal before the replica does
-        boolean retired = state == State.SERVING
-                && current.exclusion() instanceof Exclusion out
-                && out.cause() == Exclusion.Cause.REMOVED
-                && out.isFinal();
+        Exclusion out = current.exclusion();
+        boolean retired =
+                state == State.SERVING && out != null && out.cause() == Exclusion.Cause.REMOVED && out.isFinal();
         return new NodeStatus(
                 retired ? State.REMOVED : state,
                 reason,

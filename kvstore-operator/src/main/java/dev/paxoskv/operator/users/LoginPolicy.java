@@ -31,7 +31,7 @@ public record LoginPolicy(boolean required, List<MemberOptions> members) {
         boolean gated = template != null && template.gated() && tls != TlsSpec.Mode.Disabled;
         boolean byDefault = DefaultLogin.isRequired(cluster, tls);
         boolean disabled = spec != null && Boolean.FALSE.equals(spec.enabled());
-        boolean required = spec == null || rejected ? gated || (byDefault && !disabled) : !disabled;
+        boolean required = (spec == null || rejected) ? (gated || (byDefault && !disabled)) : !disabled;
         return new LoginPolicy(
                 required,
                 Stream.concat(Stream.ofNullable(template), pods.stream()).toList());
