@@ -28,6 +28,8 @@ class ReleasedRoutesTest extends HttpTestBase {
         }
         List<String> unknown = new ArrayList<>(lines);
         unknown.removeIf(line -> !isInRequest(line) || isKnown(line));
+        // one of the routes reports a failing archiver, and other tests share the node
+        request().delete("/api/v1/admin/archiver").then().statusCode(204);
         assertThat(unknown).isEmpty();
     }
 

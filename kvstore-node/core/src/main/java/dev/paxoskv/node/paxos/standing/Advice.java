@@ -7,8 +7,8 @@ import java.util.Collection;
 
 /** Tells administrators why a node is out, and what to do. Any directory may have the only copy of a write, so none is deleted. */
 public final class Advice {
-    private static final String REJOIN = "move its data directory aside, start it with an empty one (with --join, or"
-            + " --initial-cluster-state=existing), and add it with 'paxoskv member add'";
+    private static final String REJOIN = "move its directory aside, start it with an empty data directory (with"
+            + " --join, or --initial-cluster-state=existing), and add it with 'paxoskv member add'";
     private static final String WITHOUT_QUORUM = " If the other members have no quorum, stop all members, and run"
             + " 'paxoskv recover' on the one whose data you want to keep";
     private static final String READMIT =
