@@ -5,17 +5,19 @@ import dev.paxoskv.client.model.UserInfo;
 import dev.paxoskv.operator.admin.NodeUsers.UserChange;
 import dev.paxoskv.operator.admin.NodeUsers.UserTable;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Compares the desired users and roles with those of a cluster.
  *
- * <p>Withdrawals come before grants, so nobody has a right in between that neither the old nor the new state gives. The user
+ * <p>Withdrawals come before grants, unless a grant {@linkplain #exchanged may take their place}. The user
  * root always exists, because the operator logs in with it.
  *
  * @param exclusive whether to delete other users, roles and permissions
@@ -106,6 +108,40 @@ record UserPlan(boolean exclusive, Map<String, DesiredUser> users, Map<String, S
         roles.forEach((role, permissions) -> grantPermissions(role, permissions, now, changes));
         users.forEach((name, user) -> grantRoles(name, user, now, changes));
         return changes;
+    }
+
+    /**
+     * Selects the withdrawals from users that stay and also gain a right. These follow the grants, so that a client keeps an
+     * access that only moves to another role or range.
+     */
+    Predicate<UserChange> exchanged(UserTable now) {
+        Set<String> gaining = new HashSet<>();
+        Set<String> theirRoles = new HashSet<>();
+        users.forEach((name, user) -> {
+            UserInfo held = now.users().get(name);
+            if (held != null && !user.replaces(held) && gains(user, held, now)) {
+                gaining.add(name);
+                theirRoles.addAll(held.roles());
+            }
+        });
+        return change -> switch (change) {
+            case UserChange.RevokeRole revoke -> gaining.contains(revoke.user());
+            case UserChange.Revoke revoke -> theirRoles.contains(revoke.role());
+            case UserChange.Grant narrower -> theirRoles.contains(narrower.role());
+            case UserChange.DeleteRole(String role) -> theirRoles.contains(role);
+            case UserChange _ -> false;
+        };
+    }
+
+    private boolean gains(DesiredUser user, UserInfo held, UserTable now) {
+        return user.roles().stream()
+                .anyMatch(role -> held.roles().contains(role) ? grows(role, now) : user.problem() == null);
+    }
+
+    private boolean grows(String role, UserTable now) {
+        Set<Permission> held = now.roles().getOrDefault(role, Set.of());
+        return roles.getOrDefault(role, Set.of()).stream()
+                .anyMatch(permission -> !held.contains(permission) && !narrows(permission, held));
     }
 
     private static void grantPermissions(

@@ -9,6 +9,7 @@ import dev.paxoskv.operator.admin.NodeUsers.UserTable;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /** One attempt to apply a plan. It goes on after a rejected change, as long as the member answers. */
 final class UserUpdate {
@@ -23,12 +24,15 @@ final class UserUpdate {
         this.member = member;
     }
 
-    /** Withdraws rights, replaces passwords, and then grants rights. Returns what has failed. */
+    /** Withdraws rights, replaces passwords, grants rights, and withdraws those that they replace. Returns what has failed. */
     static List<String> run(NodeUsers members, NodeAddress member, UserPlan plan, UserTable now) {
         UserUpdate update = new UserUpdate(members, member);
-        plan.withdrawals(now).forEach(update::send);
+        List<UserChange> withdrawals = plan.withdrawals(now);
+        Predicate<UserChange> exchanged = plan.exchanged(now);
+        withdrawals.stream().filter(exchanged.negate()).forEach(update::send);
         plan.users().forEach((name, user) -> user.password().ifPresent(text -> update.keepPassword(name, text, now)));
         plan.grants(now).forEach(update::send);
+        withdrawals.stream().filter(exchanged).forEach(update::send);
         return update.failures;
     }
 

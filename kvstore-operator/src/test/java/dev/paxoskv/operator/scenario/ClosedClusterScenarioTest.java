@@ -143,4 +143,29 @@ class ClosedClusterScenarioTest {
                         new UserChange.AddUser("fred", Optional.empty()),
                         new UserChange.GrantRole("fred", "r"));
     }
+
+    @Test
+    void aUserMovesToAnotherRoleWithoutAGap() {
+        world.apply(ONE + """
+            auth:
+              roles: [{name: r, permissions: [{access: Read, key: a}]}]
+              users: [{name: alice, roles: [r]}, {name: carol, roles: [r]}]
+            """);
+        world.until("a member", () -> world.isStable(1));
+        changes.clear();
+
+        patch("""
+            'auth':{'roles':[{'name':'s','permissions':[{'access':'Read','key':'a'}]}],
+            'users':[{'name':'alice','roles':['missing','s']}]}
+            """);
+        assertThat(problems()).contains("role missing to the user alice");
+        assertThat(changes)
+                .containsExactly(
+                        new UserChange.DeleteUser("carol"),
+                        new UserChange.AddRole("s"),
+                        new UserChange.Grant("s", KeyAccess.ofKey("read", "a")),
+                        new UserChange.GrantRole("alice", "s"),
+                        new UserChange.RevokeRole("alice", "r"),
+                        new UserChange.DeleteRole("r"));
+    }
 }
