@@ -82,7 +82,7 @@ class MutationTest {
                         "late completion counts for a later value",
                         "rule 5",
                         (g, s) -> new DiskDefects.LateCompletionReleasesVote(),
-                        140),
+                        229),
                 new Mutation("failed sync ignored", "rule 5", (g, s) -> new DiskDefects.FailedSyncIgnored(), 2),
                 new Mutation(
                         "promise omits accepted entries",
@@ -93,7 +93,7 @@ class MutationTest {
                         "rule 3",
                         (g, s) -> new PhaseOneDefects.FirstChunkIsEnough()),
                 new Mutation("ballot raised without Phase 1", "rule 1", PhaseOneDefects.OwnPromiseIsEnough::new),
-                new Mutation("rejections ignored", "rule 2", (g, s) -> new ElectionDefects.IgnoresRejections(), 1875),
+                new Mutation("rejections ignored", "rule 2", (g, s) -> new ElectionDefects.IgnoresRejections(), 2882),
                 new Mutation(
                         "read index before a slot of the leader's ballot",
                         "rule 8 (i)",
