@@ -1,7 +1,5 @@
 package dev.paxoskv.node.transport;
 
-import dev.paxoskv.node.replica.peers.PeerReports;
-
 import dev.paxoskv.client.internal.input.Hosts;
 import dev.paxoskv.node.paxos.formation.ListedPeer;
 import dev.paxoskv.node.paxos.formation.MemberLocations;
@@ -11,6 +9,7 @@ import dev.paxoskv.node.paxos.model.MemberId;
 import dev.paxoskv.node.paxos.standing.Advice;
 import dev.paxoskv.node.paxos.standing.Exclusion.Cause;
 import dev.paxoskv.node.paxos.standing.Standing;
+import dev.paxoskv.node.replica.peers.PeerReports;
 import dev.paxoskv.node.transport.Admission.Denied;
 import dev.paxoskv.peer.v1.ConnectReply;
 import dev.paxoskv.peer.v1.ConnectReply.Reason;
