@@ -2,6 +2,7 @@ package dev.paxoskv.node.cli.offline;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
+import io.netty.handler.codec.http.QueryStringDecoder;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -9,14 +10,17 @@ import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
-/** An in-memory server with the parts of S3 and STS that snapshots need. */
+/** An in-memory server with the parts of S3 and STS that snapshots and archives need. */
 public final class FakeBucket implements AutoCloseable {
     /** The key that clients get for a token. */
     static final String TEMPORARY_KEY = "TEMPORARY";
@@ -37,6 +41,8 @@ public final class FakeBucket implements AutoCloseable {
     /** Whether the server damages the data that it stores. */
     volatile boolean damages;
 
+    private volatile @Nullable BucketPolicy policy;
+
     private final HttpServer server;
 
     public FakeBucket() throws IOException {
@@ -46,8 +52,18 @@ public final class FakeBucket implements AutoCloseable {
         BucketSettings.use(url());
     }
 
-    private String url() {
+    public String url() {
         return "http://127.0.0.1:" + server.getAddress().getPort();
+    }
+
+    /** Denies the requests that a policy does not allow. */
+    public void enforce(BucketPolicy rights) {
+        policy = rights;
+    }
+
+    /** Adds an unfinished upload, as a killed command leaves it. */
+    public void abandonUpload(String path) {
+        uploads.put(path, new TreeMap<>());
     }
 
     /** Replaces the key of the commands with a token, which they exchange for a temporary key. */
@@ -74,6 +90,12 @@ public final class FakeBucket implements AutoCloseable {
                     .matcher(exchange.getRequestHeaders().getFirst("Authorization"))
                     .results()
                     .forEach(key -> keys.add(key.group(1)));
+            BucketPolicy rights = policy;
+            if (rights != null
+                    && !rights.allows(method, path, parameters(exchange).keySet())) {
+                exchange.sendResponseHeaders(403, -1);
+                return;
+            }
             switch (method) {
                 case "PUT" -> put(exchange, path, query, body);
                 case "POST" -> post(exchange, path, query);
@@ -136,12 +158,41 @@ public final class FakeBucket implements AutoCloseable {
                             .append(upload.replaceFirst("^/[^/]+/", ""))
                             .append("</Key><UploadId>1</UploadId></Upload>"));
             send(exchange, 200, list.append("</ListMultipartUploadsResult>").toString());
+        } else if (query.contains("list-type")) {
+            send(
+                    exchange,
+                    200,
+                    listing(
+                            path.replace("/", ""),
+                            parameters(exchange)
+                                    .getOrDefault("prefix", List.of(""))
+                                    .getFirst()));
         } else if (found == null) {
             send(exchange, 404, "<Error><Code>NoSuchKey</Code><Message>no such key</Message></Error>");
         } else {
             exchange.sendResponseHeaders(200, found.length);
             exchange.getResponseBody().write(found);
         }
+    }
+
+    private static Map<String, List<String>> parameters(HttpExchange exchange) {
+        return new QueryStringDecoder(exchange.getRequestURI()).parameters();
+    }
+
+    private String listing(String bucket, String prefix) {
+        String start = "/" + bucket + "/" + prefix;
+        Set<String> rows = new TreeSet<>();
+        objects.forEach((path, content) -> {
+            if (path.startsWith(start)) {
+                String[] rest = path.substring(start.length()).split("/", 2);
+                rows.add(
+                        rest.length == 2
+                                ? "<CommonPrefixes><Prefix>%s/</Prefix></CommonPrefixes>".formatted(prefix + rest[0])
+                                : "<Contents><Key>%s</Key><Size>%d</Size></Contents>"
+                                        .formatted(prefix + rest[0], content.length));
+            }
+        });
+        return "<ListBucketResult><Name>" + bucket + "</Name>" + String.join("", rows) + "</ListBucketResult>";
     }
 
     private static void send(HttpExchange exchange, int status, String xml) throws IOException {
