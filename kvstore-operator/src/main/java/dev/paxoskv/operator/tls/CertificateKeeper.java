@@ -81,6 +81,7 @@ public final class CertificateKeeper {
             kept.login = secrets.login();
             if (spec != null && mode != Mode.Disabled && !readOnly) {
                 renew(cluster, secrets, spec, kept);
+                secrets.adoptOrphans();
             }
         } catch (UnusableException | ForeignObjectException e) {
             kept.fail(String.valueOf(e.getMessage()));

@@ -78,7 +78,9 @@ public final class ClientSecret {
         next.put(PASSWORD, password);
         next.put("http-endpoint", endpoint(Names.HTTP_PORT));
         next.put("grpc-endpoint", endpoint(Names.GRPC_PORT));
-        if (!old.entrySet().containsAll(next.entrySet())) {
+        if (held == null
+                || !held.hasOwnerReferenceFor(cluster)
+                || !old.entrySet().containsAll(next.entrySet())) {
             secrets.write(held, name(), next, Map.of());
         }
         return password;

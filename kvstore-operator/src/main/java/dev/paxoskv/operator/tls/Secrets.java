@@ -19,6 +19,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Base64;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -56,6 +57,9 @@ final class Secrets {
 
     /** The Secret of the user root as last read. A write fails if it has changed since. */
     private @Nullable Secret root;
+
+    /** Whether a Secret of this cluster was read that has no owner. */
+    private boolean foundOrphan;
 
     Secrets(KubernetesClient client, PaxosKVCluster cluster) {
         this.client = client;
@@ -214,6 +218,23 @@ final class Secrets {
     private void requireOwn(Secret secret) {
         if (!Names.isOwned(secret, cluster)) {
             throw new ForeignObjectException("Secret", secret.getMetadata().getName());
+        }
+        foundOrphan |= !secret.hasOwnerReferenceFor(cluster);
+    }
+
+    /** Gives restored Secrets their owner again, so that they are deleted with the cluster. */
+    void adoptOrphans() {
+        if (!foundOrphan) {
+            return;
+        }
+        // The first one may be unused. If this is interrupted, the others lead here again.
+        for (String secret :
+                List.of(Names.app(name), Names.authority(name), Names.rootTls(name), Names.nodeTls(name))) {
+            Secret found = get(secret).orElse(null);
+            if (found != null && Names.isOwned(found, cluster) && !found.hasOwnerReferenceFor(cluster)) {
+                var _ = found.addOwnerReference(Names.owner(cluster));
+                var _ = client.resource(found).update();
+            }
         }
     }
 

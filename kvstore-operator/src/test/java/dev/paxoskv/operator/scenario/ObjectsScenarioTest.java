@@ -13,7 +13,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -129,9 +128,11 @@ class ObjectsScenarioTest {
                 .networkPolicies()
                 .inNamespace(world.namespace)
                 .withName("demo-peers"));
-        Stream.concat(
-                        world.client.secrets().inNamespace(world.namespace).resources(),
-                        world.client.configMaps().inNamespace(world.namespace).resources())
+        world.client.secrets().inNamespace(world.namespace).resources().forEach(owned::add);
+        world.client
+                .configMaps()
+                .inNamespace(world.namespace)
+                .resources()
                 .filter(object ->
                         !object.get().getMetadata().getOwnerReferences().isEmpty())
                 .forEach(owned::add);
