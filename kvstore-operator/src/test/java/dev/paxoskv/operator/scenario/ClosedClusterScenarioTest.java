@@ -20,6 +20,8 @@ import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests that no problem with a user leaves a cluster open, or keeps a withdrawn right. */
 class ClosedClusterScenarioTest {
@@ -63,6 +65,34 @@ class ClosedClusterScenarioTest {
                         new UserChange.AddUser("root", Optional.empty()),
                         new UserChange.GrantRole("root", "root"),
                         new UserChange.Enable(true));
+    }
+
+    @Test
+    @Tag("full")
+    void firstPodOfARestoreIsClosed() {
+        world.apply(
+                ONE + ALICE + "bootstrap: {restore: {s3: {bucket: backups, credentialsSecret: keys}, path: one}}\n");
+        world.until("a pod", () -> !world.kubelet.pods().isEmpty());
+        assertThat(gatedPods()).isOne();
+        assertThat(problems()).contains("Secret alice");
+        assertThat(changes).contains(new UserChange.Enable(true));
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1, 2})
+    @Tag("full")
+    void nextOperatorClosesWhatTheFirstHasBegun(int steps) {
+        world.nodes.users.mostChanges = steps;
+        world.apply(ONE);
+        assertThat(problems()).contains("no answer");
+        world.stopOperator();
+        assertThat(changes).hasSize(steps);
+        assertThat(gatedPods()).isOne();
+        world.nodes.users.mostChanges = Integer.MAX_VALUE;
+        world.restartOperator();
+        world.until("a login", () -> world.has("UsersApplied", "True", "LoginRequired"));
+        assertThat(changes).contains(new UserChange.Enable(true));
+        assertThat(gatedPods()).isOne();
     }
 
     @Test

@@ -28,6 +28,9 @@ final class SimulatedUsers implements NodeUsers {
     /** Whether the members cannot check passwords. */
     volatile boolean overloaded;
 
+    /** Later changes do not arrive. */
+    volatile int mostChanges = Integer.MAX_VALUE;
+
     final AtomicInteger passwordChanges = new AtomicInteger();
     final List<UserChange> changes = new CopyOnWriteArrayList<>();
     private int revision = 1;
@@ -57,6 +60,9 @@ final class SimulatedUsers implements NodeUsers {
 
     @Override
     public synchronized Reply change(NodeAddress node, UserChange change) {
+        if (changes.size() >= mostChanges) {
+            return Reply.rejected("no answer");
+        }
         if (change instanceof UserChange.AddUser add && users.containsKey(add.user())) {
             return Reply.rejected("the user exists");
         }
