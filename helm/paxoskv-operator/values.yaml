@@ -47,6 +47,9 @@ rbac:
   # With watchNamespaces: keeps the finalizers of backups from blocking the deletion of such a namespace.
   # It lets the operator read and patch PaxosKVBackups in all namespaces.
   releaseBackups: false
+  # Grants delete on Secrets, ConfigMaps, service accounts and Certificates. The operator deletes none of them, but needs this
+  # to adopt restored ones if the API server checks owner references, as that of OpenShift does.
+  deleteToAdopt: true
 
 serviceAccount:
   create: true

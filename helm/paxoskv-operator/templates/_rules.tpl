@@ -1,5 +1,7 @@
 {{/* The permissions of the operator in each namespace with clusters, as in deploy/rbac/clusters-role.yaml. */}}
 {{- define "paxoskv-operator.clusterRules" -}}
+{{- /* The value is missing after an upgrade with --reuse-values. */ -}}
+{{- $toAdopt := ternary ", delete" "" (dig "deleteToAdopt" true .Values.rbac) -}}
 # The operator removes invalid recovery requests from the spec.
 - apiGroups: [paxoskv.dev]
   resources: [paxoskvclusters]
@@ -32,7 +34,7 @@
 # permission if the API server checks owner references, as that of OpenShift does.
 - apiGroups: [""]
   resources: [serviceaccounts]
-  verbs: [get, list, watch, create, patch, delete]
+  verbs: [get, list, watch, create, patch{{ $toAdopt }}]
 - apiGroups: [policy]
   resources: [poddisruptionbudgets]
   verbs: [get, list, watch, create, patch, delete]
@@ -46,15 +48,15 @@
 # How the cluster was formed, and the certificate authorities for clients. The operator reads both by name.
 - apiGroups: [""]
   resources: [configmaps]
-  verbs: [get, create, patch, delete]
+  verbs: [get, create, patch{{ $toAdopt }}]
 # Certificates of the members. The operator reads Secrets by name, and does not watch them.
 - apiGroups: [""]
   resources: [secrets]
-  verbs: [get, create, update, delete]
+  verbs: [get, create, update{{ $toAdopt }}]
 # Only used with cert-manager.
 - apiGroups: [cert-manager.io]
   resources: [certificates]
-  verbs: [get, create, patch, delete]
+  verbs: [get, create, patch{{ $toAdopt }}]
 - apiGroups: [""]
   resources: [persistentvolumeclaims]
   verbs: [get, list, watch, create, patch, delete]

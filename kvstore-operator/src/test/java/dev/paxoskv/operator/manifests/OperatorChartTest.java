@@ -93,6 +93,27 @@ class OperatorChartTest {
                 .isEqualTo("shop,billing");
     }
 
+    private static List<String> permissions(String values) {
+        return named(template(values), "ClusterRole", NAME + "-clusters")
+                .path("rules")
+                .valueStream()
+                .flatMap(rule -> rule.path("verbs")
+                        .valueStream()
+                        .map(verb ->
+                                verb.asText() + " " + rule.at("/resources/0").asText()))
+                .toList();
+    }
+
+    @Test
+    void dropsOnlyTheRightsForAdoption() {
+        List<String> fewer = permissions("rbac: {deleteToAdopt: false}");
+        assertThat(permissions("{}"))
+                .containsAll(fewer)
+                .filteredOn(permission -> !fewer.contains(permission))
+                .containsExactlyInAnyOrder(
+                        "delete secrets", "delete configmaps", "delete serviceaccounts", "delete certificates");
+    }
+
     private static String variable(JsonNode deployment, String name) {
         return container(deployment)
                 .path("env")
