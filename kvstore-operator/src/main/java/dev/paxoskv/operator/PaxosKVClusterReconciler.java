@@ -1,6 +1,7 @@
 package dev.paxoskv.operator;
 
 import dev.paxoskv.operator.act.Actor;
+import dev.paxoskv.operator.act.Attempts;
 import dev.paxoskv.operator.act.Outcome;
 import dev.paxoskv.operator.admin.NodeAdmin.Reply;
 import dev.paxoskv.operator.api.v1alpha1.ClassSpec;
@@ -18,6 +19,7 @@ import dev.paxoskv.operator.metrics.OperatorMetrics;
 import dev.paxoskv.operator.observe.CachedObjects;
 import dev.paxoskv.operator.observe.ClusterObjects;
 import dev.paxoskv.operator.observe.LiveObjects;
+import dev.paxoskv.operator.observe.MemberPulse;
 import dev.paxoskv.operator.observe.Observed;
 import dev.paxoskv.operator.observe.Observer;
 import dev.paxoskv.operator.observe.SpecReading;
@@ -55,12 +57,11 @@ import io.javaoperatorsdk.operator.processing.event.source.informer.InformerEven
 import jakarta.inject.Inject;
 import java.time.Clock;
 import java.time.Duration;
-import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -96,11 +97,8 @@ public class PaxosKVClusterReconciler implements Reconciler<PaxosKVCluster> {
     private final ArchiveKeeper archives;
     private final OperatorMetrics metrics;
     private final Clock clock;
-
-    /** The latest rejections of larger volumes. The operator retries later, so that other changes can continue. */
-    private final Map<ResourceID, GrowthRejection> growthRejections = new ConcurrentHashMap<>();
-
-    private record GrowthRejection(Instant at, String size, String text) {}
+    private final Attempts attempts;
+    private final MemberPulse pulse;
 
     @Inject
     PaxosKVClusterReconciler(
@@ -135,15 +133,17 @@ public class PaxosKVClusterReconciler implements Reconciler<PaxosKVCluster> {
         this.archives = archives;
         this.metrics = metrics;
         this.clock = clock;
+        this.attempts = new Attempts(settings.growthRetry());
+        this.pulse = new MemberPulse(observer, settings.busyInterval());
     }
 
     @Override
     public List<EventSource<?, PaxosKVCluster>> prepareEventSources(EventSourceContext<PaxosKVCluster> context) {
-        return Stream.concat(
-                        ObjectKeeper.TYPES.stream(),
-                        Stream.of(StatefulSet.class, Pod.class, PersistentVolumeClaim.class))
-                .<EventSource<?, PaxosKVCluster>>map(type -> informer(type, context))
-                .toList();
+        List<EventSource<?, PaxosKVCluster>> sources = new ArrayList<>();
+        Stream.concat(ObjectKeeper.TYPES.stream(), Stream.of(StatefulSet.class, Pod.class, PersistentVolumeClaim.class))
+                .forEach(type -> sources.add(informer(type, context)));
+        sources.add(pulse);
+        return sources;
     }
 
     /** Watches only objects with the label of a cluster, because there may be many others. */
@@ -172,7 +172,8 @@ public class PaxosKVClusterReconciler implements Reconciler<PaxosKVCluster> {
         List<TlsStage> stages = pods.stream().map(MemberOptions::tls).toList();
         TlsState tls = certificates.keep(cluster, rejection != null, current, stages, isPaused(cluster));
         LoginPolicy policy = LoginPolicy.of(cluster, rejection != null, tls.mode(), current, pods);
-        SpecReading spec = SpecReading.of(cluster, rejection, growthRejection(cluster), tls.desired(), clock.instant());
+        SpecReading spec = SpecReading.of(
+                cluster, rejection, attempts.setbacks(cluster, clock.instant()), tls.desired(), clock.instant());
         Observed seen = observer.observe(cluster, spec.intent(), tls.trust(), cached);
         Action action = planner.decide(seen.observation());
         if (action.mutates()) {
@@ -267,16 +268,6 @@ public class PaxosKVClusterReconciler implements Reconciler<PaxosKVCluster> {
                 .toList();
     }
 
-    /** Why the storage recently rejected larger volumes. Null if the operator may try to grow them. */
-    private @Nullable String growthRejection(PaxosKVCluster cluster) {
-        GrowthRejection last = growthRejections.get(ResourceID.fromResource(cluster));
-        return last == null
-                        || !last.size().equals(cluster.getSpec().storage().size())
-                        || last.at().plus(settings.growthRetry()).isBefore(clock.instant())
-                ? null
-                : last.text();
-    }
-
     private static @Nullable String authorities(TlsState tls) {
         return tls.trust() == null ? null : tls.trust().authorities();
     }
@@ -313,18 +304,9 @@ public class PaxosKVClusterReconciler implements Reconciler<PaxosKVCluster> {
 
     private void recordOutcome(PaxosKVCluster cluster, Observed seen, Action action, Outcome outcome) {
         metrics.reconciled(action, outcome);
-        if (!StatusBuilder.isEvent(outcome)) {
-            return;
-        }
-        events.publish(cluster, seen.observation(), action, outcome);
-        ResourceID id = ResourceID.fromResource(cluster);
-        if (action instanceof Action.GrowClaim && outcome.result() == Outcome.Result.REJECTED) {
-            growthRejections.put(
-                    id,
-                    new GrowthRejection(
-                            clock.instant(), cluster.getSpec().storage().size(), outcome.text()));
-        } else if (action instanceof Action.GrowClaim) {
-            growthRejections.remove(id);
+        attempts.record(cluster, action, outcome, clock.instant());
+        if (StatusBuilder.isEvent(outcome)) {
+            events.publish(cluster, seen.observation(), action, outcome);
         }
     }
 
@@ -341,8 +323,9 @@ public class PaxosKVClusterReconciler implements Reconciler<PaxosKVCluster> {
             IssuerNotice.of(cluster.getSpec().tls(), cluster.getStatus(), status)
                     .ifPresent(text -> events.tell(cluster, false, "IssuerNotTrustedForClients", text));
         }
-        return UpdateControl.<PaxosKVCluster>noUpdate()
-                .rescheduleAfter(outdated ? settings.afterChange() : interval(found));
+        Duration pause = outdated ? settings.afterChange() : interval(found);
+        pulse.watch(ResourceID.fromResource(cluster), found.seen().hosts().values(), pause);
+        return UpdateControl.<PaxosKVCluster>noUpdate().rescheduleAfter(pause);
     }
 
     private Duration interval(Findings found) {

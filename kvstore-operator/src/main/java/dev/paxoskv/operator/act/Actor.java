@@ -82,7 +82,10 @@ public final class Actor {
                 case Action.RecreateSet change -> new ObjectChanges(client, cluster).orphan(change);
                 case Action.RecordBootstrap change -> new ObjectChanges(client, cluster).record(change, ids.next());
                 case Action.MarkClaim change -> new ObjectChanges(client, cluster).mark(change, seen);
-                case Action.RestartPod change -> new ObjectChanges(client, cluster).restart(change);
+                case Action.RestartPod change ->
+                    new ObjectChanges(client, cluster).stop(change.ordinal(), change.uid(), change.gentle());
+                case Action.StopMember change ->
+                    new ObjectChanges(client, cluster).stop(change.ordinal(), change.uid(), change.gentle());
                 case Action.DeleteClaim change -> new ObjectChanges(client, cluster).delete(change);
                 case Action.GrowClaim change -> new ObjectChanges(client, cluster).grow(change);
                 case Action.SetClaimOwner change -> new ObjectChanges(client, cluster).setOwner(change);

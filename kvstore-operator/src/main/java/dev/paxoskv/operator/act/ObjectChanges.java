@@ -138,13 +138,13 @@ final class ObjectChanges {
     }
 
     /** Evicts a pod whose member works, which respects the disruption budget. Deletes any other pod. */
-    Outcome restart(Action.RestartPod change) {
-        String pod = Names.pod(name, change.ordinal());
+    Outcome stop(int ordinal, String uid, boolean gentle) {
+        String pod = Names.pod(name, ordinal);
         Pod found = client.pods().inNamespace(namespace).withName(pod).get();
-        if (!change.gentle()) {
-            return deleteIfSame("/api/v1", found, change.uid(), DeletionPropagation.BACKGROUND);
+        if (!gentle) {
+            return deleteIfSame("/api/v1", found, uid, DeletionPropagation.BACKGROUND);
         }
-        if (found == null || !change.uid().equals(found.getMetadata().getUid())) {
+        if (found == null || !uid.equals(found.getMetadata().getUid())) {
             return Outcome.outdated();
         }
         boolean evicted = client.pods()
@@ -157,7 +157,7 @@ final class ObjectChanges {
                         .endMetadata()
                         .withDeleteOptions(new DeleteOptionsBuilder()
                                 .withNewPreconditions()
-                                .withUid(change.uid())
+                                .withUid(uid)
                                 .endPreconditions()
                                 .build())
                         .build());

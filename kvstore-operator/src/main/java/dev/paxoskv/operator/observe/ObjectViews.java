@@ -184,6 +184,12 @@ final class ObjectViews {
                         .allMatch(container -> Boolean.TRUE.equals(container.getReady()));
     }
 
+    /** Whether a pod has stopped for good. It still shows its address, where a request would wait for its timeout. */
+    static boolean hasEnded(Pod pod) {
+        String phase = pod.getStatus() == null ? null : pod.getStatus().getPhase();
+        return "Succeeded".equals(phase) || "Failed".equals(phase);
+    }
+
     static boolean isReady(Pod pod) {
         return readiness(pod)
                 .filter(condition -> "True".equals(condition.getStatus()))

@@ -3,10 +3,11 @@ package dev.paxoskv.operator.observe;
 import dev.paxoskv.client.internal.wire.AdminWire;
 import dev.paxoskv.operator.admin.NodeAddress;
 import dev.paxoskv.operator.plan.ClusterObservation;
+import dev.paxoskv.operator.plan.Membership;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -31,14 +32,20 @@ public record Observed(
         withoutSpace = List.copyOf(withoutSpace);
     }
 
-    /** A member that serves requests while there is a quorum. That of a copy could pass them to the original cluster. */
+    /**
+     * A member that serves requests while there is a quorum. That of a copy could pass them to the original cluster. Prefers
+     * the leader, because the others may be joining or stopping.
+     */
     public Optional<NodeAddress> readyMember() {
-        return observation.membership() == null || observation.isCopy()
-                ? Optional.empty()
-                : statuses.entrySet().stream()
-                        .filter(status -> status.getValue().ready())
-                        .map(status -> hosts.get(status.getKey()))
-                        .filter(Objects::nonNull)
-                        .findFirst();
+        Membership membership = observation.membership();
+        if (membership == null || observation.isCopy()) {
+            return Optional.empty();
+        }
+        int leader = membership.leader().map(Membership.Member::ordinal).orElse(-1);
+        return statuses.entrySet().stream()
+                .filter(status -> status.getValue().ready())
+                .map(Map.Entry::getKey)
+                .min(Comparator.comparingInt(ordinal -> ordinal == leader ? -1 : ordinal))
+                .map(hosts::get);
     }
 }

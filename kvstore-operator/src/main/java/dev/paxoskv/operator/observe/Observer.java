@@ -103,6 +103,14 @@ public final class Observer {
                 report.map(found -> NodeViews.withoutSpace(name, found)).orElse(List.of()));
     }
 
+    /** Whether each of these nodes answers, and serves clients. */
+    boolean areReady(List<NodeAddress> nodes) {
+        return admin.statuses(nodes).values().stream()
+                        .filter(AdminWire.Status::ready)
+                        .count()
+                == nodes.size();
+    }
+
     /**
      * Pods use claims by name, even without the label of the cluster. The selector does not find such claims. So this reads
      * them by name if no claim of the cluster has the name.
@@ -160,7 +168,7 @@ public final class Observer {
         Map<Integer, NodeAddress> hosts = new HashMap<>();
         pods.forEach((ordinal, pod) -> {
             String address = pod.getStatus() == null ? null : pod.getStatus().getPodIP();
-            if (address != null && !address.isEmpty()) {
+            if (address != null && !address.isEmpty() && !ObjectViews.hasEnded(pod)) {
                 boolean secured = tls(pod.getMetadata()) != TlsStage.OFF;
                 hosts.put(ordinal, new NodeAddress(address, secured ? trust : null));
             }

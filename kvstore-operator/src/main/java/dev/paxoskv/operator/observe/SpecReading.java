@@ -9,6 +9,7 @@ import dev.paxoskv.operator.api.v1alpha1.StorageSpec;
 import dev.paxoskv.operator.api.v1alpha1.TlsSpec;
 import dev.paxoskv.operator.api.v1alpha1.UpdateStrategySpec;
 import dev.paxoskv.operator.plan.Intent;
+import dev.paxoskv.operator.plan.Setbacks;
 import dev.paxoskv.operator.plan.TlsStage;
 import io.fabric8.kubernetes.api.model.Quantity;
 import java.time.Duration;
@@ -47,20 +48,16 @@ public record SpecReading(Intent intent, @Nullable Rejection rejection) {
      * Reads a resource.
      *
      * @param rejection the result of {@link #check}
-     * @param growthRejection why the storage recently rejected larger volumes; null if the operator may grow them
+     * @param setbacks what the operator does not try again for now
      * @param tls which connections the members should accept
      */
     public static SpecReading of(
-            PaxosKVCluster cluster,
-            @Nullable Rejection rejection,
-            @Nullable String growthRejection,
-            TlsStage tls,
-            Instant now) {
-        return new SpecReading(intent(cluster, growthRejection, rejection != null, tls, now), rejection);
+            PaxosKVCluster cluster, @Nullable Rejection rejection, Setbacks setbacks, TlsStage tls, Instant now) {
+        return new SpecReading(intent(cluster, setbacks, rejection != null, tls, now), rejection);
     }
 
     private static Intent intent(
-            PaxosKVCluster cluster, @Nullable String growthRejection, boolean rejected, TlsStage tls, Instant now) {
+            PaxosKVCluster cluster, Setbacks setbacks, boolean rejected, TlsStage tls, Instant now) {
         PaxosKVClusterSpec spec = cluster.getSpec();
         Map<String, String> annotations =
                 Objects.requireNonNullElse(cluster.getMetadata().getAnnotations(), Map.of());
@@ -75,7 +72,7 @@ public record SpecReading(Intent intent, @Nullable Rejection rejection) {
                 spec.storage().deletionPolicy() == StorageSpec.DeletionPolicy.Delete,
                 strategy == null || strategy.type() != UpdateStrategySpec.Type.Manual,
                 new Quantity(spec.storage().size()).getNumericalAmount().longValue(),
-                growthRejection,
+                setbacks,
                 spec.bootstrap() != null
                         && (spec.bootstrap().restore() != null
                                 || spec.bootstrap().archive() != null),

@@ -67,6 +67,13 @@ public sealed interface Action {
     /** Promotes a learner to a voter. */
     record Promote(long epoch, int ordinal, String memberId) implements Change {}
 
+    /**
+     * Deletes the pod of a member that is about to be removed, so that its clients move to other members.
+     *
+     * @param gentle whether to respect the disruption budget
+     */
+    record StopMember(int ordinal, String uid, boolean gentle) implements Change {}
+
     /** Removes a member from the configuration. */
     record Remove(long epoch, int ordinal, String memberId, String text) implements Change {}
 
@@ -149,6 +156,7 @@ public sealed interface Action {
         /** The user must restart the pods of an older template. */
         MANUAL,
         REPLACING,
+        SCALING_DOWN,
         FROZEN,
         /** The storage rejected larger volumes. */
         STORAGE_REJECTED,

@@ -49,6 +49,7 @@ final class ForeignClaims {
                         hibernatingPods(now, replicas));
             case StartSurvivor(int survivor, String _) -> IntStream.of(survivor);
             case RestartPod(int ordinal, String _, boolean _, String _) -> IntStream.of(ordinal);
+            case Action.StopMember(int ordinal, String _, boolean _) -> IntStream.of(ordinal);
             case CreateClaim(int ordinal) -> IntStream.of(ordinal);
             case Bootstrap(int ordinal, String _, String _) -> IntStream.of(ordinal);
             case RecordBootstrap _ -> IntStream.of(0);

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param deleteClaims claims that no member needs are deleted, and all of them with the resource
  * @param rolls outdated pods that work are restarted
  * @param storageBytes the size of a volume
- * @param growthRejection why the storage recently rejected larger volumes; null if the operator may grow them
+ * @param setbacks what the operator does not try again for now
  * @param restores the cluster starts from a backup
  * @param tls which connections the members should accept
  * @param replace the id of the member to replace
@@ -28,7 +28,7 @@ public record Intent(
         boolean deleteClaims,
         boolean rolls,
         long storageBytes,
-        @Nullable String growthRejection,
+        Setbacks setbacks,
         boolean restores,
         TlsStage tls,
         @Nullable String replace,

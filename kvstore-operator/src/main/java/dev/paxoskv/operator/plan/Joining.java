@@ -4,7 +4,6 @@ import dev.paxoskv.operator.plan.Action.AddLearner;
 import dev.paxoskv.operator.plan.Action.DeleteClaim;
 import dev.paxoskv.operator.plan.Action.MarkClaim;
 import dev.paxoskv.operator.plan.Action.Promote;
-import dev.paxoskv.operator.plan.Action.Remove;
 import dev.paxoskv.operator.plan.Action.RestartPod;
 import dev.paxoskv.operator.plan.Action.Why;
 import dev.paxoskv.operator.plan.Membership.Member;
@@ -26,10 +25,10 @@ final class Joining {
     private static Optional<Action> learner(ClusterState now, Member learner) {
         long epoch = now.membership().epoch();
         if (!now.intent().frozen() && learner.ordinal() >= now.intent().replicas()) {
-            return Optional.of(new Remove(epoch, learner.ordinal(), learner.id(), "it is no longer needed"));
+            return Optional.of(Leaving.next(now, learner, "it is no longer needed"));
         }
         if (Repair.needsReplacement(now, learner)) {
-            return Optional.of(new Remove(epoch, learner.ordinal(), learner.id(), "a new member replaces it"));
+            return Optional.of(Leaving.next(now, learner, "a new member replaces it"));
         }
         Optional<PodView> pod = now.podOf(learner);
         if (pod.isPresent() && learner.caughtUp()) {

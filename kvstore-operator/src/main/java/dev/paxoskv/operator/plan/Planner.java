@@ -13,7 +13,8 @@ import java.util.function.BiFunction;
  *
  * <p>All rules guarantee:
  * <ul>
- * <li>A member leaves the configuration before its pod and its volume are deleted. A pod exists before it becomes a member.
+ * <li>A member leaves the configuration before it loses its volume or its place in the StatefulSet.
+ * <li>A pod exists before it becomes a member.
  * <li>Nothing is removed unless the remaining voters have a quorum that has caught up.
  * <li>A cluster is formed once.
  * </ul>

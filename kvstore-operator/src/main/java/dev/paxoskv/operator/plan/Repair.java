@@ -84,8 +84,7 @@ final class Repair {
     private static Optional<Action> replace(ClusterState now, Member member) {
         return member.leader()
                 ? now.successorOf(member).map(successor -> new TransferLeader(successor.ordinal(), successor.id()))
-                : Optional.of(new Remove(
-                        now.membership().epoch(), member.ordinal(), member.id(), "a new member replaces it"));
+                : Optional.of(Leaving.next(now, member, "a new member replaces it"));
     }
 
     /**

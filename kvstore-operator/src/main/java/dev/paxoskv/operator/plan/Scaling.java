@@ -1,7 +1,6 @@
 package dev.paxoskv.operator.plan;
 
 import dev.paxoskv.operator.plan.Action.DeleteClaim;
-import dev.paxoskv.operator.plan.Action.Remove;
 import dev.paxoskv.operator.plan.Action.SetReplicas;
 import dev.paxoskv.operator.plan.Action.TransferLeader;
 import dev.paxoskv.operator.plan.Action.Why;
@@ -9,7 +8,7 @@ import dev.paxoskv.operator.plan.Membership.Member;
 import java.util.Comparator;
 import java.util.Optional;
 
-/** Rules for scaling. Up: first the pod, then the member. Down: first the member, then the pod, last the claim. */
+/** Rules for scaling. Up: first the pod, then the member. Down: the clients, the member, the pod, the claim. */
 final class Scaling {
 
     private Scaling() {}
@@ -64,7 +63,7 @@ final class Scaling {
             return new Action.Wait(Why.SETTLING, "waiting until the latest change of the members is committed");
         }
         return now.lastingMajorityAfterRemoving(member)
-                ? new Remove(now.membership().epoch(), member.ordinal(), member.id(), "spec.replicas is lower")
+                ? Leaving.next(now, member, "spec.replicas is lower")
                 : new Action.Wait(Why.UNSAFE, "cannot remove a member: the other members would have no quorum");
     }
 }

@@ -29,23 +29,24 @@ final class Storage {
     }
 
     private static Optional<Action> resize(ClusterState now) {
-        if (now.intent().frozen() || now.intent().growthRejection() != null || Restoring.hasNotBegun(now)) {
+        if (now.intent().frozen() || Restoring.hasNotBegun(now)) {
             return Optional.empty();
         }
         long wanted = now.intent().storageBytes();
-        return tooSmall(now)
-                .or(() -> needed(now)
-                        .filter(claim ->
-                                claim.size().request(wanted) != claim.size().requestedBytes())
-                        .findFirst())
+        return Stream.concat(
+                        tooSmall(now),
+                        needed(now)
+                                .filter(claim -> claim.size().request(wanted)
+                                        != claim.size().requestedBytes()))
+                .filter(claim -> !now.intent().setbacks().growth().containsKey(claim.ordinal()))
+                .findFirst()
                 .map(claim ->
                         new GrowClaim(claim.ordinal(), claim.uid(), claim.size().request(wanted)));
     }
 
-    private static Optional<ClaimView> tooSmall(ClusterState now) {
+    private static Stream<ClaimView> tooSmall(ClusterState now) {
         return needed(now)
-                .filter(claim -> claim.size().requestedBytes() < now.intent().storageBytes())
-                .findFirst();
+                .filter(claim -> claim.size().requestedBytes() < now.intent().storageBytes());
     }
 
     /** The claims of members and of future members. Kubernetes resizes only those that have a volume. */
@@ -86,8 +87,11 @@ final class Storage {
 
     /** Reports that the volumes are too small. The operator tries again later. */
     static Optional<Action> rejectedGrowth(ClusterState now) {
-        String rejection = now.intent().growthRejection();
-        return rejection == null ? Optional.empty() : tooSmall(now).map(_ -> new Wait(Why.STORAGE_REJECTED, rejection));
+        return tooSmall(now)
+                .flatMap(claim ->
+                        Stream.ofNullable(now.intent().setbacks().growth().get(claim.ordinal())))
+                .findFirst()
+                .map(rejection -> new Wait(Why.STORAGE_REJECTED, rejection));
     }
 
     /** Waits for the storage, which grows a volume some time after its claim. */

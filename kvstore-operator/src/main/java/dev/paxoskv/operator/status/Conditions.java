@@ -160,8 +160,16 @@ public final class Conditions {
         return switch (why) {
             case PAUSED, HIBERNATING, FROZEN, STORAGE_REJECTED, NO_QUORUM, UNREACHABLE, STALLED, MANUAL, UNSAFE ->
                 false;
-            case RECOVERING, RESTORING, BOOTSTRAPPING, STARTING, SETTLING, CATCHING_UP, ROLLING, REPLACING, RESIZING ->
-                true;
+            case RECOVERING,
+                    RESTORING,
+                    BOOTSTRAPPING,
+                    STARTING,
+                    SETTLING,
+                    CATCHING_UP,
+                    ROLLING,
+                    REPLACING,
+                    SCALING_DOWN,
+                    RESIZING -> true;
         };
     }
 
@@ -228,7 +236,7 @@ public final class Conditions {
                             withPods("the members have no quorum", problems.troubled()));
         }
         List<String> down = problems.down();
-        String rejection = seen.intent().growthRejection();
+        String rejection = seen.intent().setbacks().growthRejection();
         if (down.isEmpty() && rejection != null && !(found.action() instanceof Action.Idle)) {
             return condition("Degraded", true, "ActionRejected", rejection);
         }

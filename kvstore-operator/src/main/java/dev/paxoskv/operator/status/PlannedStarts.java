@@ -30,7 +30,7 @@ public final class PlannedStarts {
      * A restart or a promotion.
      *
      * @param oldPod the UID of the pod that stops; empty for a promotion
-     * @param complete whether the member has been ready since
+     * @param complete whether the member has been ready since, or was removed
      */
     private record Start(Instant at, String oldPod, boolean complete) {}
 
@@ -71,6 +71,10 @@ public final class PlannedStarts {
     private void remember(String cluster, Action action, Instant now) {
         if (action instanceof Action.RestartPod restart && restart.gentle()) {
             starts.put(new Member(cluster, restart.ordinal()), new Start(now, restart.uid(), false));
+        } else if (action instanceof Action.StopMember stop) {
+            starts.put(new Member(cluster, stop.ordinal()), new Start(now, stop.uid(), false));
+        } else if (action instanceof Action.Remove removal) {
+            starts.replace(new Member(cluster, removal.ordinal()), new Start(now, "", true));
         } else if (action instanceof Action.Promote promotion) {
             starts.put(new Member(cluster, promotion.ordinal()), new Start(now, "", false));
         }

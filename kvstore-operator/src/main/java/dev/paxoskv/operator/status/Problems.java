@@ -77,7 +77,8 @@ final class Problems {
                 .filter(Objects::nonNull)
                 .map(ClaimSize.Resize::text)
                 .findFirst()
-                .orElse(Objects.requireNonNullElse(seen.intent().growthRejection(), "increase spec.storage.size"));
+                .orElse(Objects.requireNonNullElse(
+                        seen.intent().setbacks().growthRejection(), "increase spec.storage.size"));
         return full.isEmpty()
                 ? Optional.empty()
                 : Optional.of("the volumes of these claims are full: " + claims(full) + "; " + advice + otherCauses);

@@ -75,6 +75,7 @@ final class Sentences {
             case STALLED -> "RolloutStalled";
             case MANUAL -> "RestartPending";
             case REPLACING -> "ReplacingMember";
+            case SCALING_DOWN -> "ScalingDown";
         };
     }
 
@@ -120,9 +121,16 @@ final class Sentences {
                 new Phrase("ScalingUp", "add", "added", pod(learner.ordinal()) + " as a learner");
             case Action.Promote learner ->
                 new Phrase("ScalingUp", "promote", "promoted", pod(learner.ordinal()) + " to a voter");
+            case Action.StopMember member ->
+                new Phrase(
+                        leaving(member.ordinal()),
+                        "stop",
+                        "stopped",
+                        "pod " + pod(member.ordinal()),
+                        "its clients move to other members before it leaves the cluster");
             case Action.Remove member ->
                 new Phrase(
-                        member.ordinal() >= seen.intent().replicas() ? "ScalingDown" : "ReplacingMember",
+                        leaving(member.ordinal()),
                         "remove",
                         "removed",
                         "member " + pod(member.ordinal()) + " from the cluster",
@@ -189,6 +197,10 @@ final class Sentences {
             case Action.StartSurvivor survivor ->
                 new Phrase("Recovering", "start", "started", pod(survivor.survivor()) + " alone");
         };
+    }
+
+    private String leaving(int ordinal) {
+        return ordinal >= seen.intent().replicas() ? "ScalingDown" : "ReplacingMember";
     }
 
     private int currentPods() {

@@ -202,16 +202,22 @@ public final class StatusBuilder {
         IntStream ordinals = IntStream.concat(
                 Stream.concat(
                                 seen.pods().stream().map(PodView::ordinal),
-                                seen.claims().stream().map(ClaimView::ordinal))
+                                seen.claims().stream()
+                                        .map(ClaimView::ordinal)
+                                        .filter(ordinal ->
+                                                ordinal < seen.intent().replicas()))
                         .mapToInt(Integer::intValue),
                 membership == null
-                        ? before.keySet().stream().mapToInt(member -> Names.ordinalOfPod(name, member))
+                        ? before.values().stream()
+                                .filter(member -> member.role() != Role.None)
+                                .mapToInt(member -> Names.ordinalOfPod(name, member.name()))
                         : membership.members().stream().mapToInt(Membership.Member::ordinal));
         List<MemberStatus> members = new ArrayList<>();
         for (int ordinal :
                 new TreeSet<>(ordinals.filter(any -> any >= 0).boxed().toList())) {
             String pod = Names.pod(name, ordinal);
-            members.add(member(found, pod, ordinal, before.get(pod)));
+            boolean isNoMember = membership != null && membership.at(ordinal).isEmpty();
+            members.add(member(found, pod, ordinal, isNoMember ? null : before.get(pod)));
         }
         return members;
     }

@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 
 /** Planners with deliberate mistakes. */
@@ -81,6 +82,13 @@ enum Mistake {
                             && now.majorityAfterRemoving(member))
                     .min(Comparator.comparingInt(Member::ordinal))
                     .map(member -> new Remove(now.membership().epoch(), member.ordinal(), member.id(), "wrong")))),
+    /** A member is removed while it is in the Service. */
+    REMOVED_WHILE_SERVING(rules -> removing(rules, action -> action instanceof Action.StopMember)),
+
+    /** A member is removed while its stopping pod still has connections. */
+    REMOVED_WHILE_STOPPING(rules ->
+            removing(rules, action -> action instanceof Action.Wait wait && wait.why() == Action.Why.SCALING_DOWN)),
+
     /** A replacement deletes the claim before it removes the member. */
     CLAIM_DELETED_BEFORE_THE_MEMBER(rules -> before(
             rules,
@@ -223,6 +231,17 @@ enum Mistake {
         Place(int index) {
             this.index = index;
         }
+    }
+
+    /** Removes the last member instead of a step of scaling down. */
+    private static List<Rule> removing(List<Rule> rules, Predicate<Action> step) {
+        return before(
+                rules,
+                Place.LOST_DISK,
+                now -> Scaling.excessMembers(now)
+                        .filter(step)
+                        .flatMap(_ -> now.membership().voters().stream().max(Comparator.comparingInt(Member::ordinal)))
+                        .map(member -> new Remove(now.membership().epoch(), member.ordinal(), member.id(), "wrong")));
     }
 
     private static List<Rule> first(List<Rule> rules, Rule wrong) {

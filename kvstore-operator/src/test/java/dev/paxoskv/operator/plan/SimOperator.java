@@ -303,7 +303,11 @@ final class SimOperator {
             }
             case AddLearner(long epoch, int ordinal, String memberId) -> addLearner(epoch, ordinal, memberId);
             case Promote(long epoch, int _, String memberId) -> ask(decision, c -> c.promote(epoch, memberId));
-            case Remove(long epoch, int _, String memberId, String _) -> ask(decision, c -> c.remove(epoch, memberId));
+            case Action.StopMember(int ordinal, String uid, boolean _) -> restart(decision, ordinal, uid);
+            case Remove(long epoch, int ordinal, String memberId, String _) -> {
+                checkClients(decision, ordinal, memberId);
+                ask(decision, c -> c.remove(epoch, memberId));
+            }
             case TransferLeader(int _, String memberId) -> ask(decision, c -> c.transfer(memberId));
             case RestartPod(int ordinal, String uid, boolean _, String _) -> restart(decision, ordinal, uid);
             case DeleteClaim(int ordinal, String uid, String version, String _) -> deleteClaim(ordinal, uid, version);
@@ -478,6 +482,25 @@ final class SimOperator {
         }
         checkVolume(decision, pod);
         world.kube.deletePod(pod);
+    }
+
+    /** Checks that a removed member has no clients, unless its stop would have cost the quorum or its volume. */
+    private void checkClients(Decision decision, int ordinal, String memberId) {
+        Pod pod = world.kube.pods.get(ordinal);
+        SimPaxos cluster = live();
+        if (pod == null || cluster == null || !decision.undisturbed() || world.setbacks.stopsFailed()) {
+            return;
+        }
+        boolean serves = pod.claim.disk.memberId.equals(memberId)
+                && (pod.isDeleting() ? pod.ready && !world.kube.isSilent(pod) : world.takesPart(pod));
+        boolean lasts = world.kube.claims.get(ordinal) == pod.claim && !pod.claim.deleting;
+        long others = cluster.members.values().stream()
+                .filter(member -> member.voter && !member.id.equals(memberId))
+                .filter(member -> cluster.runs(member) && cluster.caughtUp(member))
+                .count();
+        if (serves && lasts && others > cluster.voters() / 2) {
+            throw new SimFailure("the operator removed a member that had clients: " + ordinal);
+        }
     }
 
     /** Checks that the stop of a pod does not delete the volume of a voter, which happens if its claim is deleted. */

@@ -61,6 +61,8 @@ final class SimWorld {
     /** The number of ticks during which operators reach no member. Clients still reach them. */
     int operatorIsolatedTicks;
 
+    Setbacks setbacks = Setbacks.NONE;
+
     int formed;
     /** Whether faults destroyed a majority of the disks. */
     boolean quorumLost;
@@ -159,7 +161,7 @@ final class SimWorld {
                 deleteClaims,
                 true,
                 storage,
-                null,
+                setbacks,
                 restores,
                 tls,
                 replace,

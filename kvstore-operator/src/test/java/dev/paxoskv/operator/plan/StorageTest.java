@@ -2,6 +2,7 @@ package dev.paxoskv.operator.plan;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.Map;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
 
@@ -79,5 +80,13 @@ class StorageTest {
             return empty;
         });
         assertThat(settle()).hasFieldOrPropertyWithValue("trouble", Action.Trouble.DISK_LOST);
+    }
+
+    @Test
+    void rejectedClaimDoesNotKeepOthersSmall() {
+        resize(10);
+        world.setbacks = new Setbacks(Map.of(0, "its class cannot grow"), false);
+        assertThat(resize(20)).isEqualTo(new Action.Wait(Action.Why.STORAGE_REJECTED, "its class cannot grow"));
+        assertThat(world.kube.claims.values()).map(claim -> claim.requested).containsExactly(10L, 20L, 20L);
     }
 }

@@ -8,6 +8,7 @@ import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicy;
 import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -130,6 +131,13 @@ class ClusterScenarioTest {
         world.until("one member", () -> world.isStable(1));
         assertThat(world.nodes.voters()).containsExactly(0);
         assertThat(set().getSpec().getReplicas()).isOne();
+        assertThat(world.events("StopMember"))
+                .anyMatch(event -> event.getMessage().contains("demo-2"));
+        world.until(
+                "no rows of former members",
+                () -> Objects.requireNonNull(world.resource().getStatus().members())
+                                .size()
+                        == 1);
         assertThat(world.client
                         .persistentVolumeClaims()
                         .inNamespace(world.namespace)

@@ -19,6 +19,7 @@ import dev.paxoskv.operator.plan.Membership;
 import dev.paxoskv.operator.plan.Memory;
 import dev.paxoskv.operator.plan.NodeReport;
 import dev.paxoskv.operator.plan.PodView;
+import dev.paxoskv.operator.plan.Setbacks;
 import dev.paxoskv.operator.plan.TlsStage;
 import dev.paxoskv.operator.tls.TlsState;
 import dev.paxoskv.operator.users.UserKeeper;
@@ -86,7 +87,7 @@ final class Sample {
 
     /** Returns the condition of a type after a reconciliation with an action. */
     Condition after(Action action, Outcome result, String type) {
-        SpecReading spec = SpecReading.of(cluster, null, null, TlsStage.OFF, now);
+        SpecReading spec = SpecReading.of(cluster, null, Setbacks.NONE, TlsStage.OFF, now);
         ClusterObservation seen = new ClusterObservation(
                 spec.intent(),
                 new BootstrapRecord(CLUSTER_ID, "m0"),
