@@ -1,7 +1,8 @@
 """Writes numbered keys through the Service of a cluster, and then looks for each acknowledged write on each member.
 
-It runs in a pod. The first line of its input has the host and the credentials. The second one has the addresses of the
-members, and ends the writes. It prints "writing" when each client has written, and at the end a report.
+It runs in a pod. The first line of its input has the host, the credentials and the seconds between the writes of a
+client. The second one has the addresses of the members, and ends the writes.
+It prints "writing" when each client has written, and at the end a report.
 """
 
 from __future__ import annotations
@@ -18,7 +19,6 @@ from collections import Counter
 from collections.abc import Iterable
 
 CLIENTS = 12  # so that each member is likely to get a connection from the Service
-INTERVAL = 0.1
 TIMEOUT = 2
 LONGEST_RUN = 3600
 
@@ -40,21 +40,21 @@ def value_of(key: str) -> str:
 class Client(threading.Thread):
     """Sends each write once, and opens a new connection after a failure."""
 
-    def __init__(self, host: str, context: ssl.SSLContext, prefix: str, stop: threading.Event) -> None:
+    def __init__(self, host: str, context: ssl.SSLContext, prefix: str, interval: float, stop: threading.Event) -> None:
         super().__init__(daemon=True)
         self.connection = http.client.HTTPSConnection(host, 4000, timeout=TIMEOUT, context=context)
-        self.prefix, self.stop = prefix, stop
+        self.prefix, self.interval, self.stop = prefix, interval, stop
         self.revisions: dict[str, str] = {}
         self.times: list[float] = []
         self.failures: Counter[str] = Counter()
 
     def run(self) -> None:
-        for number in range(int(LONGEST_RUN / INTERVAL)):
+        for number in range(int(LONGEST_RUN / self.interval)):
             failure = self.put(f"{self.prefix}{number}")
             if failure:
                 self.failures[failure] += 1
                 self.connection.close()
-            if self.stop.wait(INTERVAL) and not failure:
+            if self.stop.wait(self.interval) and not failure:
                 return
 
     def put(self, key: str) -> str | None:
@@ -95,7 +95,7 @@ def longest_pause(times: Iterable[float]) -> float:
 def main() -> None:
     order = json.loads(input())
     context, prefix, stop = login(order["secret"]), f"writer/{time.time_ns()}/", threading.Event()
-    clients = [Client(order["host"], context, f"{prefix}{n}/", stop) for n in range(CLIENTS)]
+    clients = [Client(order["host"], context, f"{prefix}{n}/", order["interval"], stop) for n in range(CLIENTS)]
     for client in clients:
         client.start()
     deadline = time.monotonic() + 60

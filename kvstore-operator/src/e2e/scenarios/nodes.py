@@ -25,6 +25,7 @@ def kill_leader(site: Site) -> Json:
     store = site.store()
     members, leader = store.member_ids(), store.leader()
     with store.under_load() as report, site.dead(store.node_of(leader)):
+        report["noticed_after"] = store.await_condition("Ready", "MembersNotReady")
         store.await_condition("Degraded", "NodeUnreachable", naming=leader)
         site.kube.until("another member leads", lambda: store.status().get("leader") not in (None, leader))
         store.paxoskv("put", "without", leader, pod=store.status()["leader"])

@@ -28,6 +28,7 @@ class Site:
         self.kube, self.driver, self.native, self.release = kube, driver, native, release
         self.namespaces: list[str] = []
         self.shared: Store | None = None
+        self.foreign_operator = False  # whether the blocks of the manual have installed one
         expect(len(kube("config", "get-contexts", "-o", "name").split()) == 1, "the kubeconfig has one context")
         workers = [node["metadata"] for node in kube.items("nodes", "-l", "!node-role.kubernetes.io/control-plane")]
         self.zones: dict[str, str] = {one["name"]: one["labels"].get("topology.kubernetes.io/zone") for one in workers}
@@ -67,7 +68,16 @@ class Site:
         if BUCKET["bucket"] not in tools(*shell, stdin="s3.bucket.list\n"):
             tools(*shell, stdin=f"s3.bucket.create -name {BUCKET['bucket']}\n")
 
+    def remove_operator(self) -> None:
+        """However it was installed, and with all clusters."""
+        self.clean_up()
+        self.kube.run("helm", "uninstall", "paxoskv-operator", "--namespace", OPERATOR, "--ignore-not-found")
+        self.kube.run("kubectl", "delete", "-f", ROOT / "deploy/install.yaml", "--ignore-not-found")
+        self.foreign_operator = False
+
     def install_operator(self, checkout: Path) -> None:
+        if self.foreign_operator:
+            self.remove_operator()
         options = ("--namespace", OPERATOR, "--create-namespace", "--reset-then-reuse-values")
         self.kube.run("helm", "upgrade", "--install", "paxoskv-operator", checkout / CHART, *options)
         self.kube.within(OPERATOR)("rollout", "status", "deployment/paxoskv-operator")
@@ -79,19 +89,24 @@ class Site:
         self.namespaces.append(name)
         return self.kube.within(name)
 
-    def new_store(self, checkout: Path, native: bool) -> Store:
-        self.install_operator(checkout)
+    def new_namespace_with_bucket(self) -> Kube:
         self.create_bucket()
         kube = self.new_namespace()
         keys = (f"--from-literal={key}=e2e" for key in ("AWS_ACCESS_KEY_ID", "AWS_SECRET_ACCESS_KEY"))
         kube("create", "secret", "generic", "s3", *keys)
-        spec: Json = {
-            "version": version_of(checkout),
-            "storage": {"size": "512Mi"},
-            "archive": {"destination": {"s3": BUCKET, "directory": kube.namespace}},
-            **({"image": {"variant": "Native"}} if native else {"jvmOptions": ["-XX:TieredStopAtLevel=1"]}),
-        }
-        kube.create(custom("PaxosKVCluster", "demo", spec))
+        return kube
+
+    def create_cluster(self, kube: Kube, checkout: Path = ROOT, **spec: object) -> None:
+        """A release always runs on the JVM."""
+        native = self.native and checkout == ROOT
+        runtime: Json = {"image": {"variant": "Native"}} if native else {"jvmOptions": ["-XX:TieredStopAtLevel=1"]}
+        base = {"version": version_of(checkout), "storage": {"size": "512Mi"}}
+        kube.create(custom("PaxosKVCluster", "demo", {**base, **runtime, **spec}))
+
+    def new_store(self, checkout: Path) -> Store:
+        self.install_operator(checkout)
+        kube = self.new_namespace_with_bucket()
+        self.create_cluster(kube, checkout, archive={"destination": {"s3": BUCKET, "directory": kube.namespace}})
         store = Store(kube)
         store.await_ready()
         store.await_condition("UsersApplied", "LoginRequired")
@@ -100,7 +115,7 @@ class Site:
 
     def store(self) -> Store:
         """Three members with TLS, a login and an archive. A scenario that passes leaves one on each worker."""
-        self.shared = self.shared or self.new_store(ROOT, self.native)
+        self.shared = self.shared or self.new_store(ROOT)
         return self.shared
 
     def dump(self, directory: Path) -> None:

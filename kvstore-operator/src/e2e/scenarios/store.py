@@ -23,6 +23,25 @@ def is_ready(pod: Json) -> bool:
     return condition_of(pod, "Ready").get("status") == "True" and "deletionTimestamp" not in pod["metadata"]
 
 
+@contextmanager
+def client(kube: Kube, program: str) -> Iterator[subprocess.Popen[str]]:
+    """Runs a Python program in the pod of the tools."""
+    source, pipe = (E2E / program).read_text(), subprocess.PIPE
+    command = ["kubectl", "-n", TOOLS, "exec", "-i", "tools", "-c", "client", "--", "python3", "-c", source]
+    with subprocess.Popen(command, stdin=pipe, stdout=pipe, text=True, env=kube.environment()) as process:
+        try:
+            yield process
+        finally:
+            process.kill()
+
+
+def next_line(kube: Kube, process: subprocess.Popen[str]) -> str:
+    assert process.stdout
+    line: str = process.stdout.readline() if select.select([process.stdout], [], [], kube.timeout)[0] else ""
+    expect(line, "the client answers")
+    return line
+
+
 class Store:
     """The cluster `demo` of a namespace."""
 
@@ -46,7 +65,7 @@ class Store:
         return {one["name"]: one.get("memberId") for one in self.status()["members"]}
 
     def pods(self) -> list[Json]:
-        return [pod for pod in self.kube.items("pods") if pod["metadata"]["name"] in MEMBERS]
+        return [pod for pod in self.kube.items("pods") if pod["metadata"]["name"].removeprefix("demo-").isdigit()]
 
     def node_of(self, pod: str) -> str:
         return str(self.kube.get("pod", pod)["spec"]["nodeName"])
@@ -73,14 +92,15 @@ class Store:
 
     def leader(self) -> str:
         """From a member, because the status of the resource may be older than the last election."""
-        return str(json.loads(self.paxoskv("status", "-o", "json"))[0]["cluster"]["leader"]["name"])
+        status = self.paxoskv("status", "--endpoints", "https://localhost:4000", "-o", "json")
+        return str(json.loads(status)[0]["cluster"]["leader"]["name"])
 
-    def await_condition(self, kind: str, reason: str, naming: str = "") -> None:
+    def await_condition(self, kind: str, reason: str, naming: str = "") -> int:
         def holds() -> bool:
             found = condition_of(self.resource(), kind)
             return found.get("reason") == reason and naming in found.get("message", "")
 
-        self.kube.until(f"{kind} says {reason} {naming}".strip(), holds)
+        return self.kube.until(f"{kind} says {reason} {naming}".strip(), holds)
 
     def await_ready(self) -> int:
         """Looks at the pods too, because the status is stale while the operator moves."""
@@ -89,34 +109,25 @@ class Store:
             resource = self.resource()
             ready = condition_of(resource, "Ready")
             current = ready.get("observedGeneration") == resource["metadata"]["generation"]
-            return current and ready["status"] == "True" and sum(map(is_ready, self.pods())) == len(MEMBERS)
+            all_ready = [True] * resource["spec"]["replicas"]
+            return current and ready["status"] == "True" and list(map(is_ready, self.pods())) == all_ready
 
         return self.kube.until("the cluster is Ready", holds)
 
     @contextmanager
-    def under_load(self) -> Iterator[Json]:
+    def under_load(self, interval: float = 0.1) -> Iterator[Json]:
         """Runs writer.py. After the block, the cluster must become Ready, and have each acknowledged write."""
         data = self.kube.get("secret/demo-app")["data"]
         secret = {name: base64.b64decode(data[name]).decode() for name in ("ca.crt", "tls.crt", "tls.key")}
-        source = (E2E / "writer.py").read_text()
-        command = ["kubectl", "-n", TOOLS, "exec", "-i", "tools", "-c", "client", "--", "python3", "-c", source]
-        pipe = subprocess.PIPE
-        with subprocess.Popen(command, stdin=pipe, stdout=pipe, text=True, env=self.kube.environment()) as writer:
+        with client(self.kube, "writer.py") as writer:
 
             def ask(order: object) -> str:
-                assert writer.stdout
                 print(json.dumps(order), file=writer.stdin, flush=True)
-                answered = select.select([writer.stdout], [], [], self.kube.timeout)[0]
-                answer: str = writer.stdout.readline() if answered else ""
-                expect(answer, "the writer answers")
-                return answer
+                return next_line(self.kube, writer)
 
-            try:
-                ask({"host": f"demo.{self.kube.namespace}.svc", "secret": secret})
-                report: Json = {}
-                yield report
-                self.await_ready()
-                report.update(json.loads(ask([pod["status"]["podIP"] for pod in self.pods()])))
-                expect(report["lost"] == 0, f"no acknowledged write is lost: {report}")
-            finally:
-                writer.kill()
+            ask({"host": f"demo.{self.kube.namespace}.svc", "secret": secret, "interval": interval})
+            report: Json = {}
+            yield report
+            self.await_ready()
+            report.update(json.loads(ask([pod["status"]["podIP"] for pod in self.pods()])))
+            expect(report["lost"] == 0, f"no acknowledged write is lost: {report}")

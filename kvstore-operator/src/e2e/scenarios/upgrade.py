@@ -11,7 +11,7 @@ def upgrade(site: Site) -> Json:
     if not site.release:
         raise Skipped("needs --release")
     site.clean_up()
-    store, version = site.new_store(site.release, native=False), version_of(ROOT)
+    store, version = site.new_store(site.release), version_of(ROOT)
     store.await_condition("Archived", "UpToDate")
     members, pods = store.member_ids(), [pod["metadata"]["uid"] for pod in store.pods()]
     expect(not any(one["version"].startswith(version) for one in store.status()["members"]), "the members are older")
