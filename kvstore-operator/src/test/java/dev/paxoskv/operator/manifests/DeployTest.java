@@ -59,6 +59,7 @@ class DeployTest {
         assertThat(kustomization.files()).allSatisfy(file -> assertThat(file).isNotEmptyFile());
         List<Path> listed = new ArrayList<>(kustomization.resources());
         listed.addAll(kustomization.files());
+        listed.add(DEPLOY.resolve("samples/native.yaml")); // left out, because the default build lacks its image
         try (Stream<Path> files = Files.walk(folder)) {
             assertThat(files.filter(Files::isRegularFile).filter(file -> !file.endsWith(Kustomization.FILE)))
                     .as("every file is listed")
