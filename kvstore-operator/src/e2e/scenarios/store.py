@@ -92,8 +92,8 @@ class Store:
 
     def leader(self) -> str:
         """From a member, because the status of the resource may be older than the last election."""
-        status = self.paxoskv("status", "--endpoints", "https://localhost:4000", "-o", "json")
-        return str(json.loads(status)[0]["cluster"]["leader"]["name"])
+        (status,) = json.loads(self.paxoskv("status", "-o", "json"))
+        return str(status["cluster"]["leader"]["name"])
 
     def await_condition(self, kind: str, reason: str, naming: str = "") -> int:
         def holds() -> bool:

@@ -108,10 +108,7 @@ final class MemberEnvironment {
                 variable("PAXOSKV_CACERT", MemberContainer.TLS_PATH + "/ca.crt"),
                 variable("PAXOSKV_CERT", MemberContainer.ROOT_TLS_PATH + "/tls.crt"),
                 variable("PAXOSKV_KEY", MemberContainer.ROOT_TLS_PATH + "/tls.key"),
-                // DNS can deny the name of a new pod, but not every certificate is valid for localhost.
-                variable(
-                        "PAXOSKV_ENDPOINTS",
-                        "https://" + address(Names.HTTP_PORT) + ",https://localhost:" + Names.HTTP_PORT));
+                variable("PAXOSKV_ENDPOINTS", "https://" + address(Names.HTTP_PORT)));
     }
 
     private List<EnvVar> clientChecks() {

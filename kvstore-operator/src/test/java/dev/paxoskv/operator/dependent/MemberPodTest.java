@@ -235,10 +235,13 @@ class MemberPodTest {
                 .containsExactly("topology.kubernetes.io/zone ScheduleAnyway", "kubernetes.io/hostname DoNotSchedule");
     }
 
+    /** Some commands ask each endpoint. They fall back to localhost if the only one is the address of the member. */
     @Test
-    void commandsFallBackToLocalhost() {
+    void commandsHaveTheOwnMemberAsOnlyEndpoint() {
         MemberOptions options = new MemberOptions(TlsStage.REQUIRED, ClientChecks.NONE, true, true);
-        assertThat(variable(template("", PLAIN, options).getSpec(), "PAXOSKV_ENDPOINTS"))
-                .contains("https://$(POD_NAME).demo-peers.$(POD_NAMESPACE).svc:4000,https://localhost:4000");
+        PodSpec pod = template("", PLAIN, options).getSpec();
+        String own = "$(POD_NAME).demo-peers.$(POD_NAMESPACE).svc:4000";
+        assertThat(variable(pod, "PAXOSKV_HTTP_ADDR")).containsExactly(own);
+        assertThat(variable(pod, "PAXOSKV_ENDPOINTS")).containsExactly("https://" + own);
     }
 }

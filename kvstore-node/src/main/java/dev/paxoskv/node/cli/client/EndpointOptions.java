@@ -189,7 +189,9 @@ public final class EndpointOptions {
     public List<URI> addresses() {
         List<URI> known = addresses;
         if (known == null) {
-            String list = endpoints.isEmpty() ? settings().endpointsOr(DEFAULT_ENDPOINT) : String.join(",", endpoints);
+            String list = endpoints.isEmpty()
+                    ? OwnMember.reachable(settings().endpointsOr(DEFAULT_ENDPOINT), System.getenv())
+                    : String.join(",", endpoints);
             boolean isExplicit = !endpoints.isEmpty() || settings().isExplicit("endpoints");
             known = DefaultScheme.apply(
                     list, isExplicit ? tls.isExplicit(settings()) : tls.isSet(settings()), tls, settings());
