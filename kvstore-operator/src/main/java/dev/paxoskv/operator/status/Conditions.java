@@ -143,7 +143,9 @@ public final class Conditions {
         if (action instanceof Action.Wait wait && wait.why() == Why.NO_QUORUM && !isFormed()) {
             return condition("Progressing", true, "Bootstrapping", "waiting until the first member is ready");
         }
-        String text = sentences.describe(action, found.outcome());
+        String text = action instanceof Action.Idle && !isSettled()
+                ? "the members need no change, but a part of the spec is not applied: see the other conditions"
+                : sentences.describe(action, found.outcome());
         return condition(
                 "Progressing",
                 action.mutates() || (action instanceof Action.Wait wait && isProgress(wait.why())),

@@ -2,6 +2,7 @@ package dev.paxoskv.operator.status;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.paxoskv.operator.users.UserKeeper;
 import dev.paxoskv.client.internal.wire.AdminWire;
 import dev.paxoskv.client.internal.wire.CommandWire;
 import dev.paxoskv.operator.act.Outcome;
@@ -149,5 +150,15 @@ class ConditionsTest {
                         .orElseThrow());
         assertThat(degraded(sample).getReason()).isEqualTo("VolumeFull");
         assertThat(degraded(sample).getMessage()).contains("data-demo-0", "spec.storage.size");
+    }
+
+    @Test
+    void stableMembersDoNotHideUsersThatAreNotApplied() {
+        Sample stable = new Sample(3);
+        assertThat(stable.after(new Action.Idle(), Outcome.NOTHING, "Progressing").getMessage())
+                .isEqualTo("everything is as the spec says");
+        stable.users = new UserKeeper.Result.Failed("a Secret is missing");
+        assertThat(stable.after(new Action.Idle(), Outcome.NOTHING, "Progressing").getMessage())
+                .contains("a part of the spec is not applied");
     }
 }

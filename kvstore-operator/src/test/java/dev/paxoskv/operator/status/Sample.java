@@ -52,6 +52,7 @@ final class Sample {
     Instant now = Instant.parse("2026-01-01T00:00:00Z");
     final Map<Integer, AdminWire.Status> statuses = new TreeMap<>();
     List<Integer> withoutSpace = List.of();
+    UserKeeper.Result users = new UserKeeper.Result.Unwanted();
     boolean quorum = true;
     boolean hasRun = true;
 
@@ -112,7 +113,7 @@ final class Sample {
                 Outcome.NOTHING,
                 Places.NONE,
                 new Monitor.Result.Unwanted(),
-                new UserKeeper.Result.Unwanted(),
+                users,
                 null,
                 null,
                 null);
