@@ -1,5 +1,7 @@
 package dev.paxoskv.node.service;
 
+import dev.paxoskv.node.admission.Rejections;
+
 import dev.paxoskv.node.replica.ClusterAdmin;
 import dev.paxoskv.node.replica.LogService;
 import dev.paxoskv.node.replica.NodeAdmin;
@@ -83,6 +85,10 @@ public final class Services implements AutoCloseable {
     /** The largest request that the ports must accept. It does not change. */
     public RequestSize largestRequest() {
         return access.turns().largestRequest();
+    }
+
+    public Rejections rejections() {
+        return access.turns().rejections();
     }
 
     public Watching watching() {

@@ -1,5 +1,7 @@
 package dev.paxoskv.node.service;
 
+import dev.paxoskv.node.admission.Rejections;
+
 import dev.paxoskv.node.fairness.Cost;
 import dev.paxoskv.node.fairness.FlowId;
 import dev.paxoskv.node.fairness.Lane;
@@ -50,6 +52,7 @@ public final class Turns {
     private final RequestSize largestRequest;
     private final Scheduler<Turn> scheduler;
     private final Shedding shedding;
+    private final Rejections rejections = new Rejections();
 
     /** The lanes whose turns a thread is starting. Work that ends at once would otherwise start the next in a recursion. */
     private final Set<Work> starting = EnumSet.noneOf(Work.class);
@@ -110,6 +113,10 @@ public final class Turns {
     public void reportTo(Listener metrics) {
         listener = metrics;
         reportCounts();
+    }
+
+    public Rejections rejections() {
+        return rejections;
     }
 
     RequestSize largestRequest() {

@@ -1,5 +1,7 @@
 package dev.paxoskv.node.replica.request;
 
+import org.jspecify.annotations.Nullable;
+
 /**
  * A request that the cluster could not serve. The message says what to do.
  *
@@ -7,6 +9,7 @@ package dev.paxoskv.node.replica.request;
  */
 public final class RequestException extends RuntimeException {
     private final Kind kind;
+    private final @Nullable Limit limit;
 
     /**
      * Creates the exception.
@@ -17,6 +20,19 @@ public final class RequestException extends RuntimeException {
     public RequestException(Kind kind, String message) {
         super(message, null, false, false);
         this.kind = kind;
+        limit = null;
+    }
+
+    /** A rejection at a limit. */
+    public RequestException(Limit limit, String message) {
+        super(message, null, false, false);
+        kind = Kind.OVERLOADED;
+        this.limit = limit;
+    }
+
+    /** The limit that has rejected the request; null for other failures. */
+    public @Nullable Limit limit() {
+        return limit;
     }
 
     /** The kind of failure. */

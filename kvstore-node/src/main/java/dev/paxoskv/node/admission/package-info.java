@@ -1,0 +1,5 @@
+/** Decides when a request of a client may use the memory of a node, and counts those that it rejects. */
+@NullMarked
+package dev.paxoskv.node.admission;
+
+import org.jspecify.annotations.NullMarked;
