@@ -3,6 +3,7 @@ package dev.paxoskv.node.cli;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.paxoskv.client.error.PaxosKvException;
+import dev.paxoskv.node.archive.LocationException;
 import dev.paxoskv.node.cli.common.CommandFailure;
 import dev.paxoskv.node.cli.common.Console;
 import dev.paxoskv.node.cli.common.ExitCode;
@@ -153,7 +154,11 @@ public final class PaxosKv {
 
     private static IExecutionExceptionHandler failures(Console console) {
         return (problem, command, parsed) -> {
-            Exception reason = problem instanceof PaxosKvException error ? CommandFailure.of(error) : problem;
+            Exception reason = switch (problem) {
+                case PaxosKvException error -> CommandFailure.of(error);
+                case LocationException unusable -> CommandFailure.of(unusable);
+                default -> problem;
+            };
             if (reason instanceof CommandFailure failure) {
                 console.err().println("paxoskv: " + failure.getMessage());
                 return failure.exitCode();

@@ -1,4 +1,4 @@
-/** Reads times and sizes as people type them. Input that could be misread is rejected. */
+/** Reads times and sizes as people type them, and describes failed input and output. What could be misread is rejected. */
 @NullMarked
 package dev.paxoskv.node.input;
 

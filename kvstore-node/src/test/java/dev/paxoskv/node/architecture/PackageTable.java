@@ -49,6 +49,9 @@ final class PackageTable {
                             "codec")),
             // a client of a cluster: writes the continuous archive, and replays it
             entry("archive", Set.of("apply", "input", "paxos.model", "statemachine", "storage", "snapshot", "codec")),
+            entry("archive.s3", Set.of("archive", "tls")),
+            entry("archive.encryption", Set.of("input")),
+            entry("archive.location", Set.of("archive", "archive.s3", "archive.encryption", "storage", "snapshot")),
             entry("apply", Set.of("paxos.model", "paxos.session", "statemachine")),
             entry("watch", Set.of("statemachine", "memory")),
             entry("codec", Set.of("paxos.standing", "paxos.model", "paxos.message", "paxos.formation", "statemachine")),
@@ -233,6 +236,9 @@ final class PackageTable {
                             "revert",
                             "recovery",
                             "archive",
+                            "archive.s3",
+                            "archive.encryption",
+                            "archive.location",
                             "codec",
                             "config",
                             "tls",
@@ -241,8 +247,8 @@ final class PackageTable {
 
     /** Libraries that only some packages may use, by package prefix. The longest prefix counts. */
     private static final Map<String, Set<String>> KNOWN_TO = Map.ofEntries(
-            entry("com.exceptionfactory.jagged.", Set.of("cli")),
-            entry("software.amazon.", Set.of("cli")),
+            entry("com.exceptionfactory.jagged.", Set.of("archive.encryption")),
+            entry("software.amazon.", Set.of("archive.s3")),
             // the server shares records and rules with the client, but only commands send requests
             entry("dev.paxoskv.client.", Set.of("cli")),
             entry("dev.paxoskv.client.model.", Set.of("api.rest", "insight", "cli")),
@@ -260,6 +266,7 @@ final class PackageTable {
                             "config",
                             "input",
                             "service.auth",
+                            "archive.encryption",
                             "cli")),
             entry("dev.paxoskv.client.internal.tls.", Set.of("service.auth", "config", "tls", "transport", "cli")),
             entry("dev.paxoskv.command.", Set.of("codec")),

@@ -3,7 +3,7 @@ package dev.paxoskv.node.archive;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.paxoskv.node.cli.location.ArchiveLocation;
+import dev.paxoskv.node.archive.location.ArchiveLocation;
 import dev.paxoskv.node.statemachine.command.RequestClass;
 import java.io.IOException;
 import java.nio.file.Path;

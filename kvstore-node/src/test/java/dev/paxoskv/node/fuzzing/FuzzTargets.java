@@ -3,7 +3,7 @@ package dev.paxoskv.node.fuzzing;
 import dev.paxoskv.node.api.etcd.http.GatewayTargets;
 import dev.paxoskv.node.api.rest.v1.RestTargets;
 import dev.paxoskv.node.archive.ArchiveTargets;
-import dev.paxoskv.node.cli.encryption.EncryptionTargets;
+import dev.paxoskv.node.archive.encryption.EncryptionTargets;
 import dev.paxoskv.node.cli.imports.ImportTargets;
 import dev.paxoskv.node.codec.CodecTargets;
 import dev.paxoskv.node.config.ConfigTargets;

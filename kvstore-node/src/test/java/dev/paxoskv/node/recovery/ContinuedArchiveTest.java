@@ -10,7 +10,7 @@ import dev.paxoskv.node.archive.ArchivedCluster;
 import dev.paxoskv.node.archive.Archiver;
 import dev.paxoskv.node.archive.Archiving;
 import dev.paxoskv.node.archive.Replay;
-import dev.paxoskv.node.cli.location.ArchiveLocation;
+import dev.paxoskv.node.archive.location.ArchiveLocation;
 import dev.paxoskv.node.codec.LogPage;
 import dev.paxoskv.node.released.Release;
 import dev.paxoskv.node.replica.LogService;

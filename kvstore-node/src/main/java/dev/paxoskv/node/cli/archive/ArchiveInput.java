@@ -3,14 +3,15 @@ package dev.paxoskv.node.cli.archive;
 import dev.paxoskv.node.archive.Archive;
 import dev.paxoskv.node.archive.ArchiveException;
 import dev.paxoskv.node.archive.ArchiveStore;
-import dev.paxoskv.node.cli.common.Causes;
+import dev.paxoskv.node.archive.encryption.KeyRing;
+import dev.paxoskv.node.archive.location.ArchiveLocation;
 import dev.paxoskv.node.cli.common.CommandFailure;
 import dev.paxoskv.node.cli.common.Console;
+import dev.paxoskv.node.cli.common.EncryptionOption;
 import dev.paxoskv.node.cli.common.ExitCode;
-import dev.paxoskv.node.cli.encryption.EncryptionOption;
-import dev.paxoskv.node.cli.encryption.KeyRing;
-import dev.paxoskv.node.cli.location.ArchiveLocation;
+import dev.paxoskv.node.cli.common.Locations;
 import dev.paxoskv.node.cli.offline.RestoreOptions;
+import dev.paxoskv.node.input.Causes;
 import dev.paxoskv.node.input.PointInTime;
 import dev.paxoskv.node.input.Times;
 import dev.paxoskv.node.paxos.model.ClusterId;
@@ -33,7 +34,7 @@ public final class ArchiveInput {
     static final String LOCATION = "A directory, or s3://BUCKET/PREFIX.";
     static final String POINT = "a revision, a time such as 10:42 or 2026-03-01T10:42:00Z, or a distance such as -5m";
 
-    @Parameters(paramLabel = "LOCATION", converter = ArchiveLocation.Converter.class, description = LOCATION)
+    @Parameters(paramLabel = "LOCATION", converter = Locations.OfArchive.class, description = LOCATION)
     private @Nullable ArchiveLocation location;
 
     @Option(

@@ -3,12 +3,14 @@ package dev.paxoskv.node.cli.archive;
 import dev.paxoskv.node.archive.ArchiveException;
 import dev.paxoskv.node.archive.ArchiveStore;
 import dev.paxoskv.node.archive.Archiver;
+import dev.paxoskv.node.archive.LocationException;
+import dev.paxoskv.node.archive.location.ArchiveLocation;
 import dev.paxoskv.node.cli.client.EndpointOptions;
 import dev.paxoskv.node.cli.common.CommandFailure;
 import dev.paxoskv.node.cli.common.Console;
+import dev.paxoskv.node.cli.common.EncryptionOption;
 import dev.paxoskv.node.cli.common.ExitCode;
-import dev.paxoskv.node.cli.encryption.EncryptionOption;
-import dev.paxoskv.node.cli.location.ArchiveLocation;
+import dev.paxoskv.node.cli.common.Locations;
 import dev.paxoskv.node.cli.usage.Quantities;
 import dev.paxoskv.node.config.Address;
 import dev.paxoskv.node.config.ConfigException;
@@ -51,7 +53,7 @@ final class ArchiveRunCommand implements Callable<Integer> {
 
     @Parameters(
             paramLabel = "LOCATION",
-            converter = ArchiveLocation.Converter.class,
+            converter = Locations.OfArchive.class,
             description = ArchiveInput.LOCATION)
     private @Nullable ArchiveLocation location;
 
@@ -112,7 +114,7 @@ final class ArchiveRunCommand implements Callable<Integer> {
             try (var _ = address.isPresent() ? new ArchiverEndpoint(address.get(), archiver, tasks) : null) {
                 start(tasks, archiver, source);
                 tasks.await();
-            } catch (ArchiveException | CommandFailure fatal) {
+            } catch (ArchiveException | LocationException | CommandFailure fatal) {
                 tasks.stop();
                 source.reportExit(String.valueOf(fatal.getMessage()));
                 throw fatal;

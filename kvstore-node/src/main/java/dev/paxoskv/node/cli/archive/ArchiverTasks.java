@@ -1,7 +1,7 @@
 package dev.paxoskv.node.cli.archive;
 
 import dev.paxoskv.node.archive.Archiver;
-import dev.paxoskv.node.cli.common.Causes;
+import dev.paxoskv.node.input.Causes;
 import dev.paxoskv.node.input.Times;
 import java.io.IOException;
 import java.io.PrintStream;

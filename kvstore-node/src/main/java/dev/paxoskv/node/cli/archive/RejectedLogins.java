@@ -1,7 +1,7 @@
 package dev.paxoskv.node.cli.archive;
 
 import dev.paxoskv.node.archive.ArchiveException;
-import dev.paxoskv.node.cli.common.Causes;
+import dev.paxoskv.node.input.Causes;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.function.LongSupplier;

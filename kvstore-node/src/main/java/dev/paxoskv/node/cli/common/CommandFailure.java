@@ -5,6 +5,7 @@ import dev.paxoskv.client.error.NotFoundException;
 import dev.paxoskv.client.error.PaxosKvException;
 import dev.paxoskv.client.error.UnavailableException;
 import dev.paxoskv.client.error.UnknownOutcomeException;
+import dev.paxoskv.node.archive.LocationException;
 
 /** Ends a command with an exit code and a message that says what failed and what to do. */
 public final class CommandFailure extends RuntimeException {
@@ -19,6 +20,12 @@ public final class CommandFailure extends RuntimeException {
     /** Returns the failure for an error of the client. */
     public static CommandFailure of(PaxosKvException error) {
         return new CommandFailure(exitCodeOf(error), error.getMessage());
+    }
+
+    /** Returns the failure for the place of a snapshot or an archive. */
+    public static CommandFailure of(LocationException unusable) {
+        return new CommandFailure(
+                unusable.isOfSetting() ? ExitCode.USAGE : ExitCode.ERROR, String.valueOf(unusable.getMessage()));
     }
 
     private static int exitCodeOf(PaxosKvException error) {

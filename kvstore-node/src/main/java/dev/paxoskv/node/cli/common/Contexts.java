@@ -2,6 +2,7 @@ package dev.paxoskv.node.cli.common;
 
 import dev.paxoskv.client.internal.input.InvalidTextException;
 import dev.paxoskv.client.internal.input.TextReader;
+import dev.paxoskv.node.input.Causes;
 import dev.paxoskv.node.storage.PrivateFiles;
 import java.io.IOException;
 import java.io.StringReader;

@@ -2,11 +2,11 @@ package dev.paxoskv.node.cli.leases;
 
 import dev.paxoskv.client.internal.wire.LockWire;
 import dev.paxoskv.node.cli.client.ClientCommand;
-import dev.paxoskv.node.cli.common.Causes;
 import dev.paxoskv.node.cli.common.CommandFailure;
 import dev.paxoskv.node.cli.common.Console;
 import dev.paxoskv.node.cli.common.ExitCode;
 import dev.paxoskv.node.cli.usage.Quantities;
+import dev.paxoskv.node.input.Causes;
 import java.io.IOException;
 import java.util.List;
 import picocli.CommandLine.Command;

@@ -1,9 +1,9 @@
 package dev.paxoskv.node.cli.offline;
 
-import dev.paxoskv.node.cli.common.Causes;
 import dev.paxoskv.node.cli.common.CommandFailure;
 import dev.paxoskv.node.cli.common.Console;
 import dev.paxoskv.node.cli.common.ExitCode;
+import dev.paxoskv.node.input.Causes;
 import dev.paxoskv.node.recovery.SavedStanding;
 import dev.paxoskv.node.storage.StorageEngines;
 import dev.paxoskv.node.storage.StorageException;

@@ -1,10 +1,10 @@
 package dev.paxoskv.node.cli.offline;
 
 import dev.paxoskv.node.cli.client.OutputJson;
-import dev.paxoskv.node.cli.common.Causes;
 import dev.paxoskv.node.cli.common.CommandFailure;
 import dev.paxoskv.node.cli.common.Console;
 import dev.paxoskv.node.cli.common.ExitCode;
+import dev.paxoskv.node.input.Causes;
 import dev.paxoskv.node.paxos.model.ClusterId;
 import dev.paxoskv.node.recovery.AlreadyCreated;
 import dev.paxoskv.node.recovery.FirstMember;

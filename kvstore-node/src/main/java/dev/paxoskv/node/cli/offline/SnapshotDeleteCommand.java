@@ -1,10 +1,11 @@
 package dev.paxoskv.node.cli.offline;
 
-import dev.paxoskv.node.cli.common.Causes;
+import dev.paxoskv.node.archive.location.SnapshotLocation;
 import dev.paxoskv.node.cli.common.CommandFailure;
 import dev.paxoskv.node.cli.common.Console;
 import dev.paxoskv.node.cli.common.ExitCode;
-import dev.paxoskv.node.cli.location.SnapshotLocation;
+import dev.paxoskv.node.cli.common.Locations;
+import dev.paxoskv.node.input.Causes;
 import java.io.IOException;
 import java.util.Objects;
 import java.util.concurrent.Callable;
@@ -29,7 +30,7 @@ public final class SnapshotDeleteCommand implements Callable<Integer> {
 
     @Parameters(
             paramLabel = "FILE",
-            converter = SnapshotLocation.Converter.class,
+            converter = Locations.OfSnapshot.class,
             description = "The snapshot: a file, or s3://BUCKET/KEY.")
     private @Nullable SnapshotLocation file;
 

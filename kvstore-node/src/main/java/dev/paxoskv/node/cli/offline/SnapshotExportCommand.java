@@ -2,16 +2,17 @@ package dev.paxoskv.node.cli.offline;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.paxoskv.node.cli.common.Causes;
+import dev.paxoskv.node.archive.SnapshotOutput;
+import dev.paxoskv.node.archive.location.SnapshotLocation;
 import dev.paxoskv.node.cli.common.CommandFailure;
 import dev.paxoskv.node.cli.common.Console;
+import dev.paxoskv.node.cli.common.EncryptionOption;
 import dev.paxoskv.node.cli.common.ExitCode;
+import dev.paxoskv.node.cli.common.Locations;
 import dev.paxoskv.node.cli.common.Output;
-import dev.paxoskv.node.cli.common.SnapshotOutput;
 import dev.paxoskv.node.cli.common.TextInput;
-import dev.paxoskv.node.cli.encryption.EncryptionOption;
-import dev.paxoskv.node.cli.location.SnapshotLocation;
 import dev.paxoskv.node.cli.login.PasswordFile;
+import dev.paxoskv.node.input.Causes;
 import dev.paxoskv.node.snapshot.SnapshotException;
 import dev.paxoskv.node.snapshot.etcd.EtcdExport;
 import dev.paxoskv.node.statemachine.AuthState;
@@ -56,7 +57,7 @@ public final class SnapshotExportCommand implements Callable<Integer> {
 
     @Parameters(
             paramLabel = "FILE",
-            converter = SnapshotLocation.Converter.class,
+            converter = Locations.OfSnapshot.class,
             description = "The snapshot: a file, or s3://BUCKET/KEY.")
     private @Nullable SnapshotLocation file;
 
@@ -67,7 +68,7 @@ public final class SnapshotExportCommand implements Callable<Integer> {
             names = "--to",
             paramLabel = "OUT",
             required = true,
-            converter = SnapshotLocation.Converter.class,
+            converter = Locations.OfSnapshot.class,
             description = "The new snapshot: a file, or s3://BUCKET/KEY.")
     private @Nullable SnapshotLocation to;
 

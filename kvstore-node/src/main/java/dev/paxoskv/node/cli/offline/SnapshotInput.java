@@ -1,16 +1,16 @@
 package dev.paxoskv.node.cli.offline;
 
-import dev.paxoskv.node.cli.common.Causes;
+import dev.paxoskv.node.archive.encryption.Age;
+import dev.paxoskv.node.archive.encryption.KeyMismatchException;
+import dev.paxoskv.node.archive.encryption.KeyRing;
+import dev.paxoskv.node.archive.location.SnapshotLocation;
+import dev.paxoskv.node.archive.location.Unpacked;
 import dev.paxoskv.node.cli.common.CommandFailure;
 import dev.paxoskv.node.cli.common.Console;
 import dev.paxoskv.node.cli.common.ExitCode;
 import dev.paxoskv.node.cli.common.WorkDirectory;
-import dev.paxoskv.node.cli.encryption.Age;
-import dev.paxoskv.node.cli.encryption.KeyMismatchException;
-import dev.paxoskv.node.cli.encryption.KeyRing;
-import dev.paxoskv.node.cli.location.SnapshotLocation;
-import dev.paxoskv.node.cli.location.Unpacked;
 import dev.paxoskv.node.cli.snapshot.SnapshotProgress;
+import dev.paxoskv.node.input.Causes;
 import dev.paxoskv.node.snapshot.SnapshotException;
 import dev.paxoskv.node.snapshot.SnapshotFile;
 import dev.paxoskv.node.snapshot.SnapshotHeader;

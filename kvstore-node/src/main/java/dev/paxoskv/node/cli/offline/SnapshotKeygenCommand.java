@@ -2,13 +2,13 @@ package dev.paxoskv.node.cli.offline;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.paxoskv.node.cli.common.Causes;
+import dev.paxoskv.node.archive.SnapshotOutput;
+import dev.paxoskv.node.archive.encryption.KeyRing;
+import dev.paxoskv.node.archive.location.SnapshotLocation;
 import dev.paxoskv.node.cli.common.CommandFailure;
 import dev.paxoskv.node.cli.common.Console;
 import dev.paxoskv.node.cli.common.ExitCode;
-import dev.paxoskv.node.cli.common.SnapshotOutput;
-import dev.paxoskv.node.cli.encryption.KeyRing;
-import dev.paxoskv.node.cli.location.SnapshotLocation;
+import dev.paxoskv.node.input.Causes;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,11 +1,12 @@
 package dev.paxoskv.node.cli.offline;
 
+import dev.paxoskv.node.archive.encryption.KeyRing;
+import dev.paxoskv.node.archive.location.SnapshotLocation;
 import dev.paxoskv.node.cli.common.Console;
+import dev.paxoskv.node.cli.common.EncryptionOption;
 import dev.paxoskv.node.cli.common.ExitCode;
+import dev.paxoskv.node.cli.common.Locations;
 import dev.paxoskv.node.cli.common.WorkDirectory;
-import dev.paxoskv.node.cli.encryption.EncryptionOption;
-import dev.paxoskv.node.cli.encryption.KeyRing;
-import dev.paxoskv.node.cli.location.SnapshotLocation;
 import dev.paxoskv.node.input.Times;
 import dev.paxoskv.node.snapshot.SnapshotHeader;
 import dev.paxoskv.node.snapshot.etcd.EtcdSnapshot;
@@ -37,7 +38,7 @@ public final class SnapshotRestoreCommand implements Callable<Integer> {
 
     @Parameters(
             paramLabel = "FILE",
-            converter = SnapshotLocation.Converter.class,
+            converter = Locations.OfSnapshot.class,
             description = "The snapshot: a file, or s3://BUCKET/KEY.")
     private @Nullable SnapshotLocation file;
 

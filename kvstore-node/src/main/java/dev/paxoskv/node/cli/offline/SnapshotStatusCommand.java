@@ -1,11 +1,12 @@
 package dev.paxoskv.node.cli.offline;
 
+import dev.paxoskv.node.archive.location.SnapshotLocation;
 import dev.paxoskv.node.cli.common.Console;
+import dev.paxoskv.node.cli.common.EncryptionOption;
 import dev.paxoskv.node.cli.common.ExitCode;
+import dev.paxoskv.node.cli.common.Locations;
 import dev.paxoskv.node.cli.common.Output;
 import dev.paxoskv.node.cli.common.WorkDirectory;
-import dev.paxoskv.node.cli.encryption.EncryptionOption;
-import dev.paxoskv.node.cli.location.SnapshotLocation;
 import dev.paxoskv.node.cli.snapshot.SnapshotReport;
 import dev.paxoskv.node.snapshot.SnapshotSink;
 import dev.paxoskv.node.snapshot.etcd.EtcdSnapshot;
@@ -28,7 +29,7 @@ public final class SnapshotStatusCommand implements Callable<Integer> {
 
     @Parameters(
             paramLabel = "FILE",
-            converter = SnapshotLocation.Converter.class,
+            converter = Locations.OfSnapshot.class,
             description = "The snapshot: a file, or s3://BUCKET/KEY.")
     private @Nullable SnapshotLocation file;
 

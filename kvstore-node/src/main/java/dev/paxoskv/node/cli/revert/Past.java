@@ -2,13 +2,14 @@ package dev.paxoskv.node.cli.revert;
 
 import dev.paxoskv.node.archive.Archive;
 import dev.paxoskv.node.archive.ArchiveException;
+import dev.paxoskv.node.archive.location.ArchiveLocation;
 import dev.paxoskv.node.cli.archive.ArchiveInput;
 import dev.paxoskv.node.cli.common.CommandFailure;
 import dev.paxoskv.node.cli.common.Console;
+import dev.paxoskv.node.cli.common.EncryptionOption;
 import dev.paxoskv.node.cli.common.ExitCode;
+import dev.paxoskv.node.cli.common.Locations;
 import dev.paxoskv.node.cli.common.WorkDirectory;
-import dev.paxoskv.node.cli.encryption.EncryptionOption;
-import dev.paxoskv.node.cli.location.ArchiveLocation;
 import dev.paxoskv.node.cli.offline.RestoreOptions;
 import dev.paxoskv.node.cli.revert.ClusterKeys.NoHistoryException;
 import dev.paxoskv.node.input.PointInTime;
@@ -26,7 +27,7 @@ final class Past {
     @Option(
             names = "--archive",
             paramLabel = "LOCATION",
-            converter = ArchiveLocation.Converter.class,
+            converter = Locations.OfArchive.class,
             description =
                     "Read POINT from this archive if the cluster has compacted it: a directory, or s3://BUCKET/PREFIX.")
     private @Nullable ArchiveLocation location;

@@ -1,6 +1,6 @@
 package dev.paxoskv.node.cli.snapshot;
 
-import dev.paxoskv.node.cli.common.Causes;
+import dev.paxoskv.node.input.Causes;
 import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;

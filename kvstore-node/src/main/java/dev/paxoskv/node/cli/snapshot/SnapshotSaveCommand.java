@@ -1,17 +1,19 @@
 package dev.paxoskv.node.cli.snapshot;
 
+import dev.paxoskv.node.archive.LocationException;
+import dev.paxoskv.node.archive.SnapshotOutput;
+import dev.paxoskv.node.archive.encryption.Age;
+import dev.paxoskv.node.archive.encryption.KeyMismatchException;
+import dev.paxoskv.node.archive.location.SnapshotLocation;
 import dev.paxoskv.node.cli.client.ClientCommand;
 import dev.paxoskv.node.cli.client.OutputJson;
-import dev.paxoskv.node.cli.common.Causes;
 import dev.paxoskv.node.cli.common.CommandFailure;
 import dev.paxoskv.node.cli.common.Console;
+import dev.paxoskv.node.cli.common.EncryptionOption;
 import dev.paxoskv.node.cli.common.ExitCode;
+import dev.paxoskv.node.cli.common.Locations;
 import dev.paxoskv.node.cli.common.Output;
-import dev.paxoskv.node.cli.common.SnapshotOutput;
-import dev.paxoskv.node.cli.encryption.Age;
-import dev.paxoskv.node.cli.encryption.EncryptionOption;
-import dev.paxoskv.node.cli.encryption.KeyMismatchException;
-import dev.paxoskv.node.cli.location.SnapshotLocation;
+import dev.paxoskv.node.input.Causes;
 import dev.paxoskv.node.snapshot.SnapshotException;
 import dev.paxoskv.node.snapshot.SnapshotFile;
 import dev.paxoskv.node.snapshot.SnapshotSink;
@@ -52,7 +54,7 @@ public final class SnapshotSaveCommand extends ClientCommand {
 
     @Parameters(
             paramLabel = "FILE",
-            converter = SnapshotLocation.Converter.class,
+            converter = Locations.OfSnapshot.class,
             description = "The file, or s3://BUCKET/KEY.")
     private @Nullable SnapshotLocation file;
 
@@ -120,8 +122,8 @@ public final class SnapshotSaveCommand extends ClientCommand {
         } catch (SnapshotException | KeyMismatchException _) {
             // reported below: the bytes read differ from the bytes written
         }
-        throw new CommandFailure(
-                ExitCode.ERROR, target + " differs from the data that was written, and was deleted; check the storage");
+        throw new LocationException(
+                target + " differs from the data that was written, and was deleted; check the storage");
     }
 
     /** The snapshot exists, even if its result cannot be reported. */

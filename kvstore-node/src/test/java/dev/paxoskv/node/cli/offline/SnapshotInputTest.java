@@ -3,10 +3,10 @@ package dev.paxoskv.node.cli.offline;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.paxoskv.node.archive.encryption.Age;
+import dev.paxoskv.node.archive.encryption.KeyRing;
 import dev.paxoskv.node.cli.CommandLineRun;
 import dev.paxoskv.node.cli.Pipes;
-import dev.paxoskv.node.cli.encryption.Age;
-import dev.paxoskv.node.cli.encryption.KeyRing;
 import dev.paxoskv.node.snapshot.etcd.EtcdSnapshots;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

@@ -1,0 +1,5 @@
+/** The locations where commands read and write snapshots: files and objects in S3 buckets. */
+@NullMarked
+package dev.paxoskv.node.archive.location;
+
+import org.jspecify.annotations.NullMarked;

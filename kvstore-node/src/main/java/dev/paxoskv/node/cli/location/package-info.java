@@ -1,5 +1,0 @@
-/** The locations where commands read and write snapshots: files and objects in S3 buckets. */
-@NullMarked
-package dev.paxoskv.node.cli.location;
-
-import org.jspecify.annotations.NullMarked;
