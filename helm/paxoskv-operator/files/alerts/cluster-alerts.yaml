@@ -176,13 +176,15 @@ spec:
             runbook_url: https://github.com/paxoskv/paxoskv/blob/main/src-docs/operations/monitoring.md#paxoskvdiskslow
         - alert: PaxosKVOverloaded
           expr: |-
+            sum by (namespace, paxoskv_dev_cluster, limit) (rate(paxoskv_rejections_total{paxoskv_dev_cluster!="",limit!="class"}[5m])) > 1
+            or on (namespace, paxoskv_dev_cluster)
             sum by (namespace, paxoskv_dev_cluster) (rate(paxoskv_requests_overloaded_total{paxoskv_dev_cluster!=""}[5m])) > 1
           for: 5m
           labels:
             severity: warning
           annotations:
             summary: PaxosKV cluster {{ $labels.paxoskv_dev_cluster }} is overloaded
-            description: "{{ $labels.namespace }}/{{ $labels.paxoskv_dev_cluster }} rejects {{ $value | printf \"%.0f\" }} requests per second, because too many requests are waiting."
+            description: "{{ $labels.namespace }}/{{ $labels.paxoskv_dev_cluster }} rejects {{ $value | printf \"%.0f\" }} requests per second{{ with $labels.limit }} at the limit {{ . }}{{ end }}."
             runbook_url: https://github.com/paxoskv/paxoskv/blob/main/src-docs/operations/monitoring.md#paxoskvoverloaded
         - alert: PaxosKVClassRejected
           expr: |-

@@ -222,6 +222,8 @@ public record NodeConfig(
         MemoryPlan memory = MemoryPlan.ofProcess();
         Tuning usual = Tuning.defaults();
         Tuning tuning = usual.withTimes(protocol.heartbeatTicks(), protocol.missedRounds(), protocol.resendTicks())
+                // for the calls of both ports, and as many whose clients have given up
+                .withPendingReads(Math.max(usual.pendingReads(), 4 * memory.calls()))
                 .withPendingBytes((int) Math.min(usual.pendingBytes(), memory.queueBytes()));
         return new ReplicaOptions(
                 tuning,

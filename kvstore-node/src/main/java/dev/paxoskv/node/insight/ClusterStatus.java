@@ -36,7 +36,12 @@ public record ClusterStatus(NodeStatus node, List<Reported> members, Map<MemberI
             Member member,
             boolean reachable,
             @Nullable MemberStatus status,
-            @Nullable String error) {}
+            @Nullable String error,
+            Pressure pressure) {
+        public Reported(Member member, boolean reachable, @Nullable MemberStatus status, @Nullable String error) {
+            this(member, reachable, status, error, Pressure.NONE);
+        }
+    }
 
     /** The member that claims to lead with the highest ballot. An older version claims nothing, so then the node's own view counts. */
     public Optional<Reported> leader() {

@@ -25,13 +25,18 @@ public final class Flows {
      * would show the names and the load of other tenants.
      */
     public static List<FlowLoad> seenBy(User user, RequestClasses classes, List<FlowLoad> flows) {
-        Set<String> own = classes.all().stream()
-                .filter(rule -> rule.users().contains(user.name()) || !Collections.disjoint(user.roles(), rule.roles()))
-                .map(RequestClass::name)
-                .collect(Collectors.toSet());
+        Set<String> own = classesOf(user, classes);
         return flows.stream()
                 .filter(flow -> flow.user().equals(user.name()) || own.contains(flow.trafficClass()))
                 .toList();
+    }
+
+    /** The names of the classes that name a user or one of its roles. */
+    public static Set<String> classesOf(User user, RequestClasses classes) {
+        return classes.all().stream()
+                .filter(rule -> rule.users().contains(user.name()) || !Collections.disjoint(user.roles(), rule.roles()))
+                .map(RequestClass::name)
+                .collect(Collectors.toSet());
     }
 
     /** Adds up the same work of the same class or client. */

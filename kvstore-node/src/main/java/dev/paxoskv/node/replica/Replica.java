@@ -214,7 +214,6 @@ public final class Replica implements ReplicatedStore, ClusterAdmin, SnapshotSer
         } else if (around.space().isStalled() && !(request instanceof CoreInput.Transfer)) {
             future.completeExceptionally(Failures.notServing(NO_SPACE));
         } else if (!threads.core().request(request)) {
-            around.listener().overloaded();
             future.completeExceptionally(Failures.overloaded());
         }
     }

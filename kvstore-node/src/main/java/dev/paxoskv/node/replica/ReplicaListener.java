@@ -66,7 +66,4 @@ public interface ReplicaListener {
 
     /** The replica has evidence for the decision whether the node may serve. It must be known when this returns. */
     default void evidence(Consumer<Standing> evidence) {}
-
-    /** A client's request was rejected because too many are pending. */
-    default void overloaded() {}
 }

@@ -7,7 +7,6 @@ import dev.paxoskv.node.paxos.message.Envelope;
 import dev.paxoskv.node.paxos.message.Message;
 import dev.paxoskv.node.paxos.model.Genesis;
 import dev.paxoskv.node.paxos.model.MemberId;
-import dev.paxoskv.node.paxos.session.SessionEffect;
 import dev.paxoskv.node.paxos.session.SessionNode;
 import dev.paxoskv.node.paxos.session.WallClock;
 import dev.paxoskv.node.paxos.standing.Advice;
@@ -390,13 +389,6 @@ final class ReplicaThreads {
         @Override
         public void ticksDropped(long ticks) {
             listener.ticksDropped(ticks);
-        }
-
-        @Override
-        public void rejected(SessionEffect.Failure failure) {
-            if (failure == SessionEffect.Failure.OVERLOADED) {
-                listener.overloaded();
-            }
         }
 
         @Override

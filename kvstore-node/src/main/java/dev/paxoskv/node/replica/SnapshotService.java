@@ -11,8 +11,8 @@ public interface SnapshotService {
      *
      * @param newest the newest format that the reader supports
      * @return the snapshot. The caller closes it, even if it is no longer needed when it arrives, unless the caller has
-     *     canceled the future before. Fails with a {@code RequestException}: {@code OVERLOADED} if this node has too many
-     *     open snapshots
+     *     canceled the future before. Fails with a {@code RequestException}: {@code OVERLOADED} if too many callers wait
+     *     for the open snapshots to be closed
      */
     CompletableFuture<SnapshotHandle> snapshot(SnapshotFormat newest);
 

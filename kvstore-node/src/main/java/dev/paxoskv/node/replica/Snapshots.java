@@ -4,7 +4,7 @@ import dev.paxoskv.node.paxos.model.Genesis;
 import dev.paxoskv.node.paxos.model.MemberId;
 import dev.paxoskv.node.replica.peers.SnapshotServer;
 import dev.paxoskv.node.replica.request.Failures;
-import dev.paxoskv.node.replica.request.RequestException;
+import dev.paxoskv.node.replica.request.Places;
 import dev.paxoskv.node.replica.space.CaptureSpace;
 import dev.paxoskv.node.replica.space.SpaceStatus;
 import dev.paxoskv.node.snapshot.CapturedFrames;
@@ -52,11 +52,11 @@ final class Snapshots implements SnapshotServer {
     private final Supplier<SpaceStatus> space;
     private final LongSupplier nanoTime;
     private final Duration idleLimit;
+    private final Places backups = new Places(MAX_FOR_BACKUP);
     private final List<Held> held = new ArrayList<>();
     private final Deque<Installing> installing = new ArrayDeque<>();
     private @Nullable Supplier<CompletableFuture<Capture>> applier;
     private @Nullable CompletableFuture<Held> forPeers;
-    private int backupsBegun;
     private boolean closed;
 
     /**
@@ -152,7 +152,7 @@ final class Snapshots implements SnapshotServer {
 
     /** Closes an older capture without readers, if there is one. */
     private boolean hasRoomForPeers() {
-        if (count(false) < MAX_FOR_PEERS) {
+        if (countForPeers() < MAX_FOR_PEERS) {
             return true;
         }
         for (Held each : held) {
@@ -168,7 +168,9 @@ final class Snapshots implements SnapshotServer {
 
     /** Completes the answer to a reader outside the cluster with a capture of the current state. */
     void forBackup(SnapshotFormat newest, CompletableFuture<SnapshotHandle> answer) {
-        var _ = beginBackup(newest).whenComplete((made, failure) -> {
+        CompletableFuture<Void> place = backups.take();
+        var _ = answer.whenComplete((_, _) -> place.cancel(false));
+        var _ = place.thenCompose(_ -> beginBackup(newest)).whenComplete((made, failure) -> {
             if (failure != null) {
                 answer.completeExceptionally(failure);
                 return;
@@ -180,24 +182,12 @@ final class Snapshots implements SnapshotServer {
         });
     }
 
-    private CompletableFuture<Held> beginBackup(SnapshotFormat newest) {
-        CompletableFuture<Held> made;
-        synchronized (this) {
-            if (count(true) + backupsBegun >= MAX_FOR_BACKUP) {
-                return CompletableFuture.failedFuture(new RequestException(
-                        RequestException.Kind.OVERLOADED,
-                        "nothing was done: " + MAX_FOR_BACKUP
-                                + " snapshots of this node are being read. Retry when one is complete, or use"
-                                + " another node"));
+    private synchronized CompletableFuture<Held> beginBackup(SnapshotFormat newest) {
+        return make(true, newest).whenComplete((_, failure) -> {
+            if (failure != null) {
+                backups.release();
             }
-            backupsBegun++;
-            made = make(true, newest);
-        }
-        return made.whenComplete((done, failure) -> backupMade());
-    }
-
-    private synchronized void backupMade() {
-        backupsBegun--;
+        });
     }
 
     // all
@@ -231,8 +221,8 @@ final class Snapshots implements SnapshotServer {
         return number == 0 ? 1 : number;
     }
 
-    private long count(boolean backup) {
-        return held.stream().filter(each -> each.backup == backup).count();
+    private long countForPeers() {
+        return held.stream().filter(each -> !each.backup).count();
     }
 
     private static SnapshotUnavailableException tooMany() {
@@ -277,7 +267,9 @@ final class Snapshots implements SnapshotServer {
     private void release(Held each) {
         if (held.remove(each)) {
             each.frames.close();
-            if (!each.backup && each.sentBytes > 0) {
+            if (each.backup) {
+                backups.release();
+            } else if (each.sentBytes > 0) {
                 long transferNanos = each.usedNanos - each.madeNanos;
                 installing.addLast(new Installing(each.wanted(), each.usedNanos + INSTALL_FACTOR * transferNanos));
             }

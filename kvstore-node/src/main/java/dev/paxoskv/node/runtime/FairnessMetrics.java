@@ -1,19 +1,30 @@
 package dev.paxoskv.node.runtime;
 
+import dev.paxoskv.node.admission.Rejections;
 import dev.paxoskv.node.fairness.Scheduler;
 import dev.paxoskv.node.fairness.Waits;
+import dev.paxoskv.node.replica.request.Limit;
 import dev.paxoskv.node.service.Turns;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tags;
 
-/** Shows which classes wait and are rejected. Users and connections are no labels, because clients choose their number. */
-record FairnessMetrics(MeterRegistry registry, NodeMetrics node) implements Turns.Listener {
+/** Shows which limits reject, and which classes wait. Users and connections are no labels, because clients choose their number. */
+record FairnessMetrics(MeterRegistry registry) implements Turns.Listener {
 
     void follow(Turns turns) {
         Gauge.builder("paxoskv.fairness.window.bytes", turns::writeWindow)
                 .description("The limit for the cost of this node's writes between admission and apply")
+                .register(registry);
+        for (Limit limit : Limit.values()) {
+            FunctionCounter.builder("paxoskv.rejections", turns.rejections(), all -> (double) all.total(limit))
+                    .description("Requests, streams and connections that a limit has rejected")
+                    .tag("limit", limit.label())
+                    .register(registry);
+        }
+        FunctionCounter.builder("paxoskv.requests.overloaded", turns.rejections(), Rejections::overloaded)
+                .description("The rejections of all limits but those of classes")
                 .register(registry);
         turns.reportTo(this);
     }
@@ -41,10 +52,5 @@ record FairnessMetrics(MeterRegistry registry, NodeMetrics node) implements Turn
                 .description("Requests that got no turn, and had no effect")
                 .tags(tags)
                 .register(registry);
-    }
-
-    @Override
-    public void overloaded() {
-        node.overloaded();
     }
 }

@@ -42,9 +42,6 @@ final class NodeMetrics implements StorageListener, TransportListener, ReplicaLi
     private static final Logger LOG = Logger.getLogger(NodeMetrics.class);
     private static final long SLOW_WRITE_NANOS = Duration.ofMillis(500).toNanos();
 
-    private static final long REJECTION_LOG_NANOS = Duration.ofSeconds(10).toNanos();
-
-    private final AtomicLong lastRejectionLogged = new AtomicLong(System.nanoTime() - REJECTION_LOG_NANOS);
     private final AtomicLong scrubCompleted = new AtomicLong();
     private final Map<String, AtomicLong> events = new ConcurrentHashMap<>();
     private final MeterRegistry registry;
@@ -56,7 +53,6 @@ final class NodeMetrics implements StorageListener, TransportListener, ReplicaLi
     private final Counter checkpointBytes;
     private final Counter leaderChanges;
     private final Counter droppedTicks;
-    private final Counter overloaded;
     private final Counter framesSent;
     private final Counter messagesSent;
     private final Counter bytesSent;
@@ -93,7 +89,6 @@ final class NodeMetrics implements StorageListener, TransportListener, ReplicaLi
         leaderChanges = counter("paxoskv.leader.changes", "Leader changes that this node has seen");
         droppedTicks =
                 counter("paxoskv.ticks.dropped", "Ticks of the protocol that were dropped because it did not run");
-        overloaded = counter("paxoskv.requests.overloaded", "Requests rejected because too many are pending");
         framesSent = counter("paxoskv.peer.sent.frames", "Frames sent to peers");
         messagesSent = counter("paxoskv.peer.sent.messages", "Messages sent to peers");
         bytesSent = counter("paxoskv.peer.sent.bytes", "Bytes sent to peers");
@@ -318,18 +313,6 @@ final class NodeMetrics implements StorageListener, TransportListener, ReplicaLi
     @Override
     public void ticksDropped(long ticks) {
         droppedTicks.increment((double) ticks);
-    }
-
-    @Override
-    public void overloaded() {
-        overloaded.increment();
-        long now = System.nanoTime();
-        long last = lastRejectionLogged.get();
-        if (now - last >= REJECTION_LOG_NANOS && lastRejectionLogged.compareAndSet(last, now)) {
-            LOG.warnf(
-                    "rejecting requests because too many are pending; %.0f rejected since the start",
-                    overloaded.count());
-        }
     }
 
     @Override

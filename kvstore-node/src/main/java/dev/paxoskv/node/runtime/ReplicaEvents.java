@@ -71,9 +71,4 @@ record ReplicaEvents(
     public void evidence(Consumer<Standing> evidence) {
         standing.report(evidence);
     }
-
-    @Override
-    public void overloaded() {
-        metrics.overloaded();
-    }
 }

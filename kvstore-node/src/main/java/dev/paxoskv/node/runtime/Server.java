@@ -104,7 +104,7 @@ public final class Server {
         this.audit = audit;
         knownHosts = new KnownHosts(config.hostNames(), tls::isCertifiedFor);
         Turns turns = new Turns(service, config.replica());
-        new FairnessMetrics(registry, metrics).follow(turns);
+        new FairnessMetrics(registry).follow(turns);
         services = new Services(
                 new Services.Backend(service, service, service, service, service, watches, leases),
                 turns,

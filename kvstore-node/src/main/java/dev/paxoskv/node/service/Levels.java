@@ -1,6 +1,7 @@
 package dev.paxoskv.node.service;
 
 import dev.paxoskv.node.paxos.model.Stamp;
+import dev.paxoskv.node.replica.request.Limit;
 import dev.paxoskv.node.statemachine.command.Limits;
 import dev.paxoskv.node.statemachine.command.Reply;
 import java.util.concurrent.CompletableFuture;
@@ -38,7 +39,7 @@ final class Levels {
                 case LARGE_REQUESTS_UNAVAILABLE ->
                     largeWrites.tryAcquire()
                             ? again(Limits.LARGE_REQUESTS_LEVEL, write).whenComplete((_, _) -> largeWrites.release())
-                            : first;
+                            : CompletableFuture.<Reply>failedFuture(Limit.QUEUE_BYTES.rejection());
                 default -> first;
             };
         });

@@ -4,6 +4,7 @@ import dev.paxoskv.node.replica.ReplicatedStore;
 import dev.paxoskv.node.replica.ReplicatedStore.Consistency;
 import dev.paxoskv.node.service.audit.AuditLog;
 import dev.paxoskv.node.service.audit.AuditedRequest;
+import dev.paxoskv.node.service.auth.Applicant;
 import dev.paxoskv.node.service.auth.Authenticator;
 import dev.paxoskv.node.service.auth.Certificates;
 import dev.paxoskv.node.statemachine.DeniedException;
@@ -91,7 +92,7 @@ public final class Logins {
             return CompletableFuture.completedFuture(null);
         }
         request.audit().from(credentials.substring(0, colon));
-        return authenticator.authenticate(credentials).thenAccept(request::identify);
+        return authenticator.authenticate(applicant(request), credentials).thenAccept(request::identify);
     }
 
     /** The client has sent credentials that cannot be read. It has no rights. */
@@ -128,6 +129,13 @@ public final class Logins {
     /** Issues a token. Fails with a {@code DeniedException} if the password is wrong, or if authentication is disabled. */
     public CompletableFuture<String> login(RequestContext request, String user, String password) {
         request.audit().logsIn(user);
-        return authenticator.login(user, password);
+        return authenticator.login(applicant(request), user, password);
+    }
+
+    /** Before a login, the flow of a request is its connection. */
+    static Applicant applicant(RequestContext request) {
+        return new Applicant(request.client("").address(), request.flow(null), waiting -> {
+            var _ = request.await(waiting);
+        });
     }
 }

@@ -2,24 +2,30 @@ package dev.paxoskv.node.service;
 
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.paxoskv.client.internal.wire.Alarm;
 import dev.paxoskv.client.internal.wire.MemberStatus;
 import dev.paxoskv.node.browse.Grouping;
 import dev.paxoskv.node.browse.PrefixSizes;
 import dev.paxoskv.node.insight.ClusterStatus;
 import dev.paxoskv.node.insight.FlowLoad;
 import dev.paxoskv.node.insight.Flows;
+import dev.paxoskv.node.insight.Pressure;
 import dev.paxoskv.node.insight.Timeline;
 import dev.paxoskv.node.insight.Usage;
 import dev.paxoskv.node.insight.Vitals;
+import dev.paxoskv.node.memory.MemoryPlan;
 import dev.paxoskv.node.paxos.model.Member;
 import dev.paxoskv.node.replica.ClusterAdmin;
 import dev.paxoskv.node.replica.ClusterView;
 import dev.paxoskv.node.replica.ReplicatedStore.Consistency;
 import dev.paxoskv.node.replica.peers.PeerReports;
+import dev.paxoskv.node.replica.request.Places;
 import dev.paxoskv.node.replica.request.RequestException;
 import dev.paxoskv.node.statemachine.AuthState;
 import dev.paxoskv.node.statemachine.Authorization;
 import dev.paxoskv.node.statemachine.ReadView;
+import dev.paxoskv.node.statemachine.RequestClasses;
 import dev.paxoskv.node.statemachine.User;
 import dev.paxoskv.node.statemachine.command.Principal;
 import dev.paxoskv.node.watch.Watches;
@@ -34,9 +40,11 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Semaphore;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Collects the status and the load of all members. Needs no quorum: it asks each member directly, and reports those that do not answer. */
@@ -50,10 +58,11 @@ public final class Overview {
     private final Chronicle chronicle;
     private final Placements placements;
 
-    /** Its own thread, because people need the status most when the others are overloaded. */
-    private final ReadPool thread = new ReadPool("report-", 1);
+    /** Its own thread, because people need the status most when the others are overloaded. It has room for all calls. */
+    private final ReadPool thread =
+            new ReadPool("report-", 1, 4 * MemoryPlan.ofProcess().calls());
 
-    private final Semaphore collections = new Semaphore(MAX_COLLECTIONS);
+    private final Places collections = new Places(MAX_COLLECTIONS);
     private volatile PeerReports peers = PeerReports.NONE;
     private volatile String version = "";
     private @Nullable CompletableFuture<ClusterStatus> collecting;
@@ -70,6 +79,9 @@ public final class Overview {
     /** An older version answers with its status instead, which has no such field. */
     record Remembered(Timeline.@Nullable Past past) {}
 
+    /** A field beside those of the status. Release 0.2.0 does not send it, and ignores it. */
+    record Pressed(@Nullable Pressure pressure) {}
+
     /**
      * A question for the load.
      *
@@ -78,8 +90,11 @@ public final class Overview {
      */
     record ForUsage(Grouping grouping, int limit, @Nullable Principal reader, long authRevision) {}
 
-    /** The status, and the oldest state that can still be read, if this node has one. */
-    public record Status(ClusterStatus cluster, @Nullable History history) {}
+    /** The status, the notices for one client, and the oldest state that can still be read, if this node has one. */
+    public record Status(
+            ClusterStatus cluster,
+            List<Alarm> notices,
+            @Nullable History history) {}
 
     /** The oldest revision, and a time that leads to it or a later one, in milliseconds since 1970 if that is known. */
     public record History(long revision, @Nullable Long millis) {}
@@ -108,12 +123,28 @@ public final class Overview {
 
     /** Collects the status of all members. Every user may. */
     public CompletableFuture<Status> status(RequestContext request) {
-        access.rights(request).requireLogin();
+        Authorization rights = access.rights(request);
+        rights.requireLogin();
+        User user = access.node().auth().user(request.principal().user());
+        Set<String> own = user == null ? Set.of() : Flows.classesOf(user, classes());
+        Predicate<String> knowsClass = name -> rights.isAdministrator() || own.contains(name);
         CompletableFuture<Optional<History>> history = access.node()
                 .read(Consistency.STALE)
                 .thenApply(view -> Optional.of(history(view)))
                 .exceptionally(_ -> Optional.empty());
-        return sharedStatus().thenCombine(history, (status, oldest) -> new Status(status, oldest.orElse(null)));
+        return sharedStatus()
+                .thenCombine(
+                        history,
+                        (status, oldest) -> new Status(
+                                status,
+                                Stream.concat(Pressure.notices(status.members(), knowsClass), status.notices().stream())
+                                        .toList(),
+                                oldest.orElse(null)));
+    }
+
+    private RequestClasses classes() {
+        ReadView state = access.node().applied();
+        return state == null ? RequestClasses.NONE : state.classes();
     }
 
     public Placements placements() {
@@ -193,7 +224,12 @@ public final class Overview {
     private static ClusterStatus.Reported reported(Member member, PeerReports.Answer answer) {
         return switch (answer) {
             case PeerReports.Report(byte[] bytes) ->
-                new ClusterStatus.Reported(member, true, decode(bytes, MemberStatus.class), null);
+                new ClusterStatus.Reported(
+                        member,
+                        true,
+                        decode(bytes, MemberStatus.class),
+                        null,
+                        Objects.requireNonNullElse(decode(bytes, Pressed.class).pressure(), Pressure.NONE));
             case PeerReports.Declined(String reason) -> new ClusterStatus.Reported(member, true, null, reason);
             case PeerReports.Unreachable(String reason) -> new ClusterStatus.Reported(member, false, null, reason);
         };
@@ -209,12 +245,8 @@ public final class Overview {
                 Math.min(Usage.MAX_ROWS, 2 * limit + 10),
                 auth.isEnabled() ? request.principal() : null,
                 auth.revision());
-        if (!collections.tryAcquire()) {
-            throw new RequestException(
-                    RequestException.Kind.OVERLOADED, "this node is collecting too many reports; try again later");
-        }
-        return askAll(new Asked(question, false))
-                .whenComplete((_, _) -> collections.release())
+        return request.await(collections.take())
+                .thenCompose(_ -> askAll(new Asked(question, false)).whenComplete((_, _) -> collections.release()))
                 .thenApplyAsync(answers -> merge(answers, limit), thread);
     }
 
@@ -271,11 +303,19 @@ public final class Overview {
                 return encode(new Remembered(chronicle.since(0)));
             }
             ForUsage usage = asked.usage();
-            return encode(
-                    usage == null
-                            ? access.meter().vitals().report(access.node().status(), version, watches.watchers())
-                            : ownUsage(usage));
+            return encode(usage == null ? ownStatus() : ownUsage(usage));
         });
+    }
+
+    private ObjectNode ownStatus() {
+        ObjectNode status = PeerJson.MAPPER.valueToTree(
+                access.meter().vitals().report(access.node().status(), version, watches.watchers()));
+        return status.putPOJO(
+                "pressure",
+                Pressure.of(
+                        access.turns().rejections().recent(),
+                        classes().all(),
+                        access.meter().flows()));
     }
 
     /** Decides with the users that this member knows, because those of the member that asks may be old. */
@@ -296,10 +336,9 @@ public final class Overview {
     }
 
     private List<FlowLoad> flowsOf(@Nullable User user) {
-        ReadView state = access.node().applied();
-        return user == null || state == null
+        return user == null
                 ? List.of()
-                : Flows.seenBy(user, state.classes(), access.meter().flows());
+                : Flows.seenBy(user, classes(), access.meter().flows());
     }
 
     private static byte[] encode(Object value) {

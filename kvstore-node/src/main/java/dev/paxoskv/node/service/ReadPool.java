@@ -1,9 +1,10 @@
 package dev.paxoskv.node.service;
 
-import dev.paxoskv.node.replica.request.RequestException;
-import java.util.concurrent.ArrayBlockingQueue;
+import dev.paxoskv.node.replica.request.Failures;
+import dev.paxoskv.node.replica.request.Limit;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.ThreadPoolExecutor;
@@ -15,15 +16,20 @@ final class ReadPool implements Executor {
     private static final int QUEUED_LONG = 256;
 
     private final ThreadPoolExecutor threads;
-    private final Semaphore longPlaces = new Semaphore(QUEUED_LONG);
+    private final Semaphore longPlaces;
 
     ReadPool(String name, int count) {
+        this(name, count, QUEUED_LONG);
+    }
+
+    ReadPool(String name, int count, int queued) {
+        longPlaces = new Semaphore(queued);
         threads = new ThreadPoolExecutor(
                 count,
                 count,
                 1,
                 TimeUnit.MINUTES,
-                new ArrayBlockingQueue<>(QUEUED_LONG + count),
+                new LinkedBlockingQueue<>(queued + count),
                 Thread.ofPlatform().daemon().name(name, 0).factory());
         threads.allowCoreThreadTimeOut(true);
     }
@@ -38,9 +44,8 @@ final class ReadPool implements Executor {
                     },
                     this);
         } catch (RejectedExecutionException _) {
-            return CompletableFuture.failedFuture(new RequestException(
-                    threads.isShutdown() ? RequestException.Kind.NOT_SERVING : RequestException.Kind.OVERLOADED,
-                    "this node has too many pending reads of many keys; try again later, or at another node"));
+            return CompletableFuture.failedFuture(
+                    threads.isShutdown() ? Failures.notServing("the node is stopping") : Limit.MAINTENANCE.rejection());
         }
     }
 

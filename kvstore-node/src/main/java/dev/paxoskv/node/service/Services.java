@@ -1,7 +1,6 @@
 package dev.paxoskv.node.service;
 
 import dev.paxoskv.node.admission.Rejections;
-
 import dev.paxoskv.node.replica.ClusterAdmin;
 import dev.paxoskv.node.replica.LogService;
 import dev.paxoskv.node.replica.NodeAdmin;

@@ -1,7 +1,6 @@
 package dev.paxoskv.node.service;
 
 import dev.paxoskv.node.admission.Rejections;
-
 import dev.paxoskv.node.fairness.Cost;
 import dev.paxoskv.node.fairness.FlowId;
 import dev.paxoskv.node.fairness.Lane;

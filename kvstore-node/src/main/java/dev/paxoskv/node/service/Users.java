@@ -92,7 +92,9 @@ public final class Users {
     public CompletableFuture<AuthReply> changeWithPassword(
             RequestContext request, String password, Function<byte[], AuthOperation> change) {
         access.requireClusterAdministrator(request);
-        return authenticator.hash(password).thenCompose(hash -> change(request, change.apply(hash)));
+        return authenticator
+                .hash(Logins.applicant(request), password)
+                .thenCompose(hash -> change(request, change.apply(hash)));
     }
 
     /**

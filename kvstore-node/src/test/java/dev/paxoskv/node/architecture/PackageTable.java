@@ -56,6 +56,7 @@ final class PackageTable {
             entry("watch", Set.of("statemachine", "memory")),
             entry("codec", Set.of("paxos.standing", "paxos.model", "paxos.message", "paxos.formation", "statemachine")),
             entry("insight", Set.of("input", "browse", "paxos.model", "replica", "statemachine")),
+            entry("admission", Set.of("replica")),
             entry("fairness", Set.of("statemachine")),
             entry("browse", Set.of("statemachine")),
             entry("revert", Set.of("statemachine")),
@@ -102,12 +103,14 @@ final class PackageTable {
             entry("service.lock", Set.of("statemachine", "watch", "replica")),
             // only to create files that other users cannot read
             entry("service.audit", Set.of("storage")),
-            entry("service.auth", Set.of("statemachine", "replica", "tls")),
+            entry("service.auth", Set.of("memory", "statemachine", "replica", "tls")),
             entry(
                     "service",
                     Set.of(
                             "paxos.standing",
+                            "admission",
                             "fairness",
+                            "memory",
                             "paxos.preference",
                             "scope",
                             "revert",
@@ -198,6 +201,7 @@ final class PackageTable {
                             "paxos.standing",
                             "executable",
                             "network",
+                            "admission",
                             "fairness",
                             "codec",
                             "insight",

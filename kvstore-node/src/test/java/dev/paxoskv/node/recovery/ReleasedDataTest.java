@@ -1,5 +1,6 @@
 package dev.paxoskv.node.recovery;
 
+import static dev.paxoskv.node.service.auth.Applicant.NODE;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -214,7 +215,7 @@ class ReleasedDataTest {
         }
         try (Authenticator authenticator = new Authenticator(new ViewOnly(view), List.of(), TokenOptions.DEFAULT)) {
             assertThat(authenticator
-                            .authenticate("app:password of app")
+                            .authenticate(NODE, "app:password of app")
                             .get(1, TimeUnit.MINUTES)
                             .credential())
                     .isEqualTo(Objects.requireNonNull(view.auth().user("app")).credential());

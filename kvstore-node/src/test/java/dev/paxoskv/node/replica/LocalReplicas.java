@@ -46,7 +46,6 @@ final class LocalReplicas implements AutoCloseable {
     private final Map<MemberId, Replica> running = new ConcurrentHashMap<>();
     private final Map<MemberId, SpaceQuota> guards = new ConcurrentHashMap<>();
     private final SplittableRandom random = new SplittableRandom(1);
-    final AtomicInteger rejections = new AtomicInteger();
     /** Members that receive no messages. */
     final Set<MemberId> deaf = ConcurrentHashMap.newKeySet();
 
@@ -121,11 +120,6 @@ final class LocalReplicas implements AutoCloseable {
                         space(storage),
                         failures::add,
                         new ReplicaListener() {
-                            @Override
-                            public void overloaded() {
-                                rejections.incrementAndGet();
-                            }
-
                             @Override
                             public void installed(long slot) {
                                 installed.incrementAndGet();

@@ -8,6 +8,7 @@ import dev.paxoskv.node.cluster.Await;
 import dev.paxoskv.node.paxos.Effect.Role;
 import dev.paxoskv.node.paxos.Tuning;
 import dev.paxoskv.node.replica.ReplicatedStore.Consistency;
+import dev.paxoskv.node.replica.request.Limit;
 import dev.paxoskv.node.replica.request.RequestException;
 import dev.paxoskv.node.replica.request.RequestException.Kind;
 import dev.paxoskv.node.statemachine.ReadView;
@@ -179,8 +180,10 @@ class ReplicaTest {
             }
             List<Kind> kinds = requests.stream().map(ReplicaTest::failure).toList();
             assertThat(kinds).containsOnly(Kind.OVERLOADED, Kind.NO_LEADER);
-            long rejected = kinds.stream().filter(Kind.OVERLOADED::equals).count();
-            assertThat(cluster.rejections).hasValue((int) rejected);
+            assertThat(requests)
+                    .map(each -> (RequestException) each.exceptionNow())
+                    .filteredOn(each -> each.kind() == Kind.OVERLOADED)
+                    .allMatch(each -> each.limit() == Limit.LOG_QUEUE);
         }
     }
 

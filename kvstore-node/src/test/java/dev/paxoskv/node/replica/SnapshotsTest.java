@@ -10,7 +10,6 @@ import dev.paxoskv.node.paxos.model.Genesis;
 import dev.paxoskv.node.paxos.model.Member;
 import dev.paxoskv.node.paxos.model.MemberId;
 import dev.paxoskv.node.replica.peers.SnapshotServer.SnapshotUnavailableException;
-import dev.paxoskv.node.replica.request.RequestException;
 import dev.paxoskv.node.replica.space.SpaceStatus;
 import dev.paxoskv.node.snapshot.FramePosition;
 import dev.paxoskv.node.snapshot.FrameSource;
@@ -23,6 +22,7 @@ import java.util.List;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class SnapshotsTest {
@@ -150,14 +150,20 @@ class SnapshotsTest {
         SnapshotHandle backup = backup().join();
         assertThatThrownBy(() -> open(backup.header().capture())).hasMessageContaining("capture is closed");
         backup().join().close();
-        backup().join();
-        assertThatExceptionOfType(CompletionException.class)
-                .isThrownBy(() -> backup().join())
-                .withCauseInstanceOf(RequestException.class);
+        SnapshotHandle second = backup().join();
+        backup().cancel(false);
+        CompletableFuture<SnapshotHandle> third = backup();
+        assertThat(third).isNotDone();
+        second.close();
+        third.join();
+        assertThat(captures).isEqualTo(4);
+        var waiting = Stream.generate(this::backup).limit(1025).toList();
+        assertThat(waiting.getLast().exceptionNow()).hasMessageContaining("limit maintenance");
+        waiting.forEach(each -> each.cancel(false));
         backup.close();
         backup.close();
         backup().join();
-        assertThatExceptionOfType(CompletionException.class).isThrownBy(() -> backup().join());
+        assertThat(backup()).isNotDone();
     }
 
     private void measure(SpaceStatus.State state, long usedBytes) {

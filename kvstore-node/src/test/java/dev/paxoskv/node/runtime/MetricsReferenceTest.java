@@ -68,7 +68,7 @@ class MetricsReferenceTest {
         }));
         metrics.leases(new LeaseKeeper(new LocalKeyValueService(), RenewalBackup.NONE, System::nanoTime));
         metrics.data(new LocalKeyValueService(), () -> new DataMemory(0, 0, 0));
-        new FairnessMetrics(registry, metrics).follow(new Turns(new LocalKeyValueService(), ReplicaOptions.defaults()));
+        new FairnessMetrics(registry).follow(new Turns(new LocalKeyValueService(), ReplicaOptions.defaults()));
         IssuerMetrics.register(registry, "issuer", _ -> 0);
         new RequestMetrics(registry).budget("grpc", "calls", () -> 0, () -> 1);
         CertificateMetrics.register(registry, TestCertificates.NODE.node());

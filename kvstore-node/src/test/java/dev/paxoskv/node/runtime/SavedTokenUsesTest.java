@@ -1,5 +1,6 @@
 package dev.paxoskv.node.runtime;
 
+import static dev.paxoskv.node.service.auth.Applicant.NODE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.paxoskv.node.api.LocalKeyValueService;
@@ -43,12 +44,12 @@ class SavedTokenUsesTest {
     void logInAndUseTheToken() {
         runAfter(0, node -> {
             Stream.of(
-                            new AddUser("root", node.hash("word").join()),
+                            new AddUser("root", node.hash(NODE, "word").join()),
                             new GrantRole("root", "root"),
                             new SwitchAuth(true))
                     .forEach(change ->
                             store.write(new OnBehalf(Principal.NODE, change)).join());
-            token = node.login("root", "word").join();
+            token = node.login(NODE, "root", "word").join();
             minutes.addAndGet(4);
             node.ofToken(token);
         });

@@ -45,7 +45,7 @@ class LevelsTest {
         List<CompletableFuture<Reply>> waiting = Stream.generate(() -> write(TOO_EARLY, TOO_EARLY))
                 .limit(Levels.MOST_LARGE_WRITES)
                 .toList();
-        assertThat(write(TOO_EARLY)).isCompletedWithValue(TOO_EARLY);
+        assertThat(write(TOO_EARLY).exceptionNow()).hasMessageContaining("limit queue_bytes");
 
         raised.completeExceptionally(new IllegalStateException());
 

@@ -3,6 +3,7 @@ package dev.paxoskv.node.service;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.paxoskv.client.internal.wire.Alarm;
 import dev.paxoskv.node.api.LocalClusterAdmin;
 import dev.paxoskv.node.api.LocalKeyValueService;
 import dev.paxoskv.node.api.rest.LocalServices;
@@ -13,17 +14,21 @@ import dev.paxoskv.node.paxos.model.Member;
 import dev.paxoskv.node.paxos.model.MemberId;
 import dev.paxoskv.node.replica.ReplicaOptions;
 import dev.paxoskv.node.replica.peers.PeerReports;
+import dev.paxoskv.node.replica.request.Limit;
 import dev.paxoskv.node.revert.Comparison;
 import dev.paxoskv.node.revert.PagedRevert;
 import dev.paxoskv.node.revert.Selection;
 import dev.paxoskv.node.service.metrics.RequestMetrics;
+import dev.paxoskv.node.statemachine.command.Limits;
 import dev.paxoskv.node.statemachine.command.Operation;
 import dev.paxoskv.node.statemachine.command.Principal;
 import dev.paxoskv.node.statemachine.command.Reply;
+import dev.paxoskv.node.statemachine.command.RequestClass;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -119,6 +124,65 @@ class OverviewTest {
             assertThat(row.of().bytes()).isEqualTo(mistake);
             assertThat(row.rates().writes()).isPositive();
         });
+    }
+
+    @Test
+    void aNoticeNamesTheLimitOfAPeerUnlessItIsTooOld() {
+        assertThat(notices(Principal.ANONYMOUS)).isEmpty();
+        peer.rejections().count(Limit.LOGINS);
+        assertThat(notices(Principal.ANONYMOUS))
+                .containsExactly(
+                        "In the last minute, peer rejected requests at the limit logins: too many logins are waiting.");
+
+        var _ = overview.connect((_, question) -> peer.overview()
+                .answer(question)
+                .thenApply(json -> new PeerReports.Report(
+                        new String(json, UTF_8).replace("pressure", "unknown").getBytes(UTF_8))));
+        assertThat(notices(Principal.ANONYMOUS)).isEmpty();
+    }
+
+    @Test
+    void aDelayedClassIsNamedToAdministratorsAndItsUsers() {
+        ownStore.featureLevel(Limits.CLASSES_LEVEL);
+        peerStore.featureLevel(Limits.CLASSES_LEVEL);
+        RequestClass rule = new RequestClass("batch", List.of("bob"), List.of(), List.of(), 1, 5, 2);
+        apply(new Operation.SetClass(rule), ownStore, peerStore);
+        apply(new Operation.AddUser("bob", new byte[0]), ownStore);
+        apply(new Operation.AddUser("eve", new byte[0]), ownStore);
+        apply(ENABLE, ownStore);
+        RequestContext bob = new RequestContext();
+        bob.identify(Principal.ofCertificate("bob"));
+        var _ = peer.keyValues()
+                .write(bob.next(), Operation.Put.of(KEY, new byte[10_000]))
+                .join();
+        var _ = peer.keyValues().write(bob, Operation.Put.of(KEY, KEY));
+
+        assertThat(notices(ALICE))
+                .singleElement()
+                .asString()
+                .contains("peer delayed", "class batch", "5 requests and 2 bytes per second");
+        assertThat(notices(bob.principal())).hasSize(1);
+        assertThat(notices(Principal.ofCertificate("eve"))).isEmpty();
+        bob.cancel();
+    }
+
+    @Test
+    void reportsWaitForEachOther() {
+        CompletableFuture<PeerReports.Answer> slow = new CompletableFuture<>();
+        var _ = overview.connect((_, _) -> slow);
+        var loads = Stream.generate(() -> overview.usage(new RequestContext(), ALL, 10))
+                .limit(50)
+                .toList();
+        slow.complete(new PeerReports.Declined("busy"));
+        assertThat(loads).allMatch(each -> each.join().missing().equals(List.of("peer")));
+    }
+
+    private List<String> notices(Principal client) {
+        RequestContext request = new RequestContext();
+        request.identify(client);
+        return overview.status(request).join().notices().stream()
+                .map(Alarm::problem)
+                .toList();
     }
 
     private Overview.Load load(Principal client) {

@@ -91,4 +91,20 @@ public record Tuning(
                 pendingWrites,
                 pageBytes);
     }
+
+    /** Returns the same settings with another limit for the reads that wait. */
+    public Tuning withPendingReads(int newPendingReads) {
+        return new Tuning(
+                heartbeatTicks,
+                missedRounds,
+                resendTicks,
+                maxEntryBytes,
+                windowSlots,
+                windowBytes,
+                peerWindowBytes,
+                pendingBytes,
+                newPendingReads,
+                pendingWrites,
+                pageBytes);
+    }
 }

@@ -21,6 +21,7 @@ import javax.net.ssl.TrustManager;
 import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509TrustManager;
 import javax.xml.stream.XMLStreamException;
+import org.jspecify.annotations.Nullable;
 import software.amazon.awssdk.auth.credentials.AwsCredentials;
 import software.amazon.awssdk.awscore.exception.AwsServiceException;
 import software.amazon.awssdk.core.checksums.RequestChecksumCalculation;
@@ -65,6 +66,15 @@ public final class Bucket implements AutoCloseable {
 
     public static Bucket open(String name) {
         return new Bucket(name, BucketOptions.current(), Attempts.USUAL);
+    }
+
+    /** Whether a failure is the answer of S3 to wrong or expired credentials. */
+    public static boolean rejectsCredentials(@Nullable Throwable failure) {
+        return failure instanceof AwsServiceException s3
+                && (s3.statusCode() == 401
+                        || s3.statusCode() == 403
+                        || (s3.awsErrorDetails() != null
+                                && "ExpiredToken".equals(s3.awsErrorDetails().errorCode())));
     }
 
     /** Opens another connection with the same settings. */

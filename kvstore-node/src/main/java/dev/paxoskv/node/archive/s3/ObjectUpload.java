@@ -143,9 +143,8 @@ final class ObjectUpload extends SnapshotOutput {
             throw discard(difference, tag, readTag);
         } catch (IOException unreadable) {
             String reason = unreadable instanceof NoSuchFileException ? "S3 does not find it" : unreadable.getMessage();
-            throw new LocationException(
-                    object + " was uploaded, but could not be read back: " + reason
-                            + ". It was not deleted; verify it with paxoskv snapshot status");
+            throw new LocationException(object + " was uploaded, but could not be read back: " + reason
+                    + ". It was not deleted; verify it with paxoskv snapshot status");
         }
     }
 
@@ -183,7 +182,8 @@ final class ObjectUpload extends SnapshotOutput {
     }
 
     /** Deletes an object that differs from the upload, unless it comes from another upload. Returns what to report. */
-    private LocationException discard(LocationException difference, @Nullable String sentTag, @Nullable String readTag) {
+    private LocationException discard(
+            LocationException difference, @Nullable String sentTag, @Nullable String readTag) {
         if (sentTag != null && readTag != null && !sentTag.replace("\"", "").equals(readTag.replace("\"", ""))) {
             return new LocationException(
                     object + " was uploaded, but S3 returned another version of it, which was not deleted;"

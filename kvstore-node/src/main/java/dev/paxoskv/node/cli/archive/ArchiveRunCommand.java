@@ -51,10 +51,7 @@ final class ArchiveRunCommand implements Callable<Integer> {
 
     private final Console console;
 
-    @Parameters(
-            paramLabel = "LOCATION",
-            converter = Locations.OfArchive.class,
-            description = ArchiveInput.LOCATION)
+    @Parameters(paramLabel = "LOCATION", converter = Locations.OfArchive.class, description = ArchiveInput.LOCATION)
     private @Nullable ArchiveLocation location;
 
     @Option(

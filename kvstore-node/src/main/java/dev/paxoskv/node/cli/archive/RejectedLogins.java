@@ -1,12 +1,12 @@
 package dev.paxoskv.node.cli.archive;
 
 import dev.paxoskv.node.archive.ArchiveException;
+import dev.paxoskv.node.archive.s3.Bucket;
 import dev.paxoskv.node.input.Causes;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
-import software.amazon.awssdk.awscore.exception.AwsServiceException;
 
 /**
  * Ends an archiver whose credentials the cluster or the bucket keeps rejecting. Only a new process gets new variables, such as
@@ -59,11 +59,8 @@ final class RejectedLogins implements ArchiverTasks.Task {
     }
 
     static boolean isRejection(@Nullable Throwable failure) {
-        if (failure instanceof AwsServiceException s3) {
-            return isRejection(s3.statusCode())
-                    || (s3.awsErrorDetails() != null
-                            && "ExpiredToken".equals(s3.awsErrorDetails().errorCode()));
-        }
-        return failure instanceof RejectedException || (failure != null && isRejection(failure.getCause()));
+        return failure instanceof RejectedException
+                || Bucket.rejectsCredentials(failure)
+                || (failure != null && isRejection(failure.getCause()));
     }
 }

@@ -1,5 +1,6 @@
 package dev.paxoskv.node.replica.core;
 
+import dev.paxoskv.node.memory.MemoryPlan;
 import dev.paxoskv.node.paxos.Effect;
 import dev.paxoskv.node.paxos.Input;
 import dev.paxoskv.node.paxos.message.Envelope;
@@ -35,7 +36,9 @@ import org.jspecify.annotations.Nullable;
  * completed write or an applied slot. The threads of clients never do: they hold locks, and their callbacks may read the disk.
  */
 public final class CoreLoop implements Worker.Task {
-    private static final int CAPACITY = 1 << 17;
+    /** The calls that both ports admit fill at most half of it. */
+    private static final int CAPACITY =
+            Math.max(1 << 17, 4 * MemoryPlan.ofProcess().calls());
 
     /** The maximum number of slots with a commit time. A node that catches up has more, but no clients wait for them. */
     private static final int TIMED_SLOTS = 4_096;
@@ -94,9 +97,6 @@ public final class CoreLoop implements Worker.Task {
 
         /** Another member has announced its digest. */
         void peerDigest(Effect.PeerDigest digest);
-
-        /** A client's request was rejected and had no effect. */
-        void rejected(SessionEffect.Failure failure);
 
         /** The core did not run in time, and has dropped ticks. */
         void ticksDropped(long ticks);
@@ -333,17 +333,11 @@ public final class CoreLoop implements Worker.Task {
     private void carryOut(SessionEffect<Reply> effect) {
         switch (effect) {
             case SessionEffect.Protocol<Reply>(Effect protocol) -> carryOut(protocol);
-            case SessionEffect.WriteSettled<Reply>(long request, WriteOutcome<Reply> outcome) -> {
-                if (outcome instanceof WriteOutcome.NotDone<Reply>(SessionEffect.Failure failure)) {
-                    outlets.rejected(failure);
-                }
+            case SessionEffect.WriteSettled<Reply>(long request, WriteOutcome<Reply> outcome) ->
                 requests.writeSettled(request, outcome);
-            }
             case SessionEffect.ReadReady<Reply>(long request) -> requests.readReady(request);
-            case SessionEffect.ReadFailed<Reply>(long request, SessionEffect.Failure failure) -> {
-                outlets.rejected(failure);
+            case SessionEffect.ReadFailed<Reply>(long request, SessionEffect.Failure failure) ->
                 requests.readFailed(request, failure);
-            }
             case SessionEffect.Changed<Reply>(long request, ChangeOutcome outcome) ->
                 requests.changed(request, outcome);
         }

@@ -1,10 +1,11 @@
 package dev.paxoskv.node.replica.lease;
 
 import dev.paxoskv.node.memory.MemoryPlan;
+import dev.paxoskv.node.replica.OwnWrites;
 import dev.paxoskv.node.replica.ReplicatedStore;
 import dev.paxoskv.node.replica.ReplicatedStore.Consistency;
 import dev.paxoskv.node.replica.peers.RenewalBackup;
-import dev.paxoskv.node.replica.request.RequestException;
+import dev.paxoskv.node.replica.request.Failures;
 import dev.paxoskv.node.statemachine.Lease;
 import dev.paxoskv.node.statemachine.LeaseTable;
 import dev.paxoskv.node.statemachine.command.ErrorCode;
@@ -84,8 +85,8 @@ final class Renewals {
     CompletableFuture<Long> renew(long id) {
         CompletableFuture<Long> ttl;
         synchronized (this) {
-            if (waiting.size() >= MAX_WAITING) {
-                return CompletableFuture.failedFuture(overloaded());
+            if (waiting.size() >= MAX_WAITING && !waiting.containsKey(id)) {
+                return CompletableFuture.failedFuture(Failures.overloaded());
             }
             ttl = waiting.computeIfAbsent(id, _ -> new CompletableFuture<>());
         }
@@ -112,7 +113,7 @@ final class Renewals {
     }
 
     private void log(Map<Long, CompletableFuture<Long>> batch) {
-        CompletableFuture<Reply> logged = service.write(new KeepLeases(List.copyOf(batch.keySet())));
+        CompletableFuture<Reply> logged = OwnWrites.write(service, new KeepLeases(List.copyOf(batch.keySet())));
         var _ = logged.whenComplete((reply, failure) -> end(batch, reply, failure));
         timer.after(PATIENCE_MILLIS, () -> bypassLog(batch, logged));
     }
@@ -210,13 +211,8 @@ final class Renewals {
         } else if (reply instanceof Failure(ErrorCode code, long _) && code == ErrorCode.LEASES_UNAVAILABLE) {
             batch.values().forEach(renewal -> renewal.complete(0L));
         } else {
-            Throwable cause = failure == null ? overloaded() : failure;
+            Throwable cause = failure == null ? Failures.overloaded() : failure;
             batch.values().forEach(renewal -> renewal.completeExceptionally(cause));
         }
-    }
-
-    private static RequestException overloaded() {
-        return new RequestException(
-                RequestException.Kind.OVERLOADED, "too many requests are waiting, so the lease was not renewed. Retry");
     }
 }

@@ -35,8 +35,7 @@ public final class Failures {
     }
 
     public static RequestException overloaded() {
-        return new RequestException(
-                Kind.OVERLOADED, "too many requests are pending, so nothing was done. Retry after a pause");
+        return Limit.LOG_QUEUE.rejection();
     }
 
     public static RequestException unknown() {

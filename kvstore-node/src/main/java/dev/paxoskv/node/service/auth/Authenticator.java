@@ -2,6 +2,7 @@ package dev.paxoskv.node.service.auth;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.paxoskv.node.replica.OwnWrites;
 import dev.paxoskv.node.replica.ReplicatedStore;
 import dev.paxoskv.node.replica.ReplicatedStore.Consistency;
 import dev.paxoskv.node.statemachine.AuthState;
@@ -37,7 +38,7 @@ public final class Authenticator implements AutoCloseable {
     /** A correct password is hashed again only if it was not used for this time. A change of the password ends that at once. */
     private static final Duration REMEMBERED = Duration.ofHours(1);
 
-    /** The number of colons in a user name up to which {@link #authenticate(String)} finds the user. */
+    /** The number of colons in a user name up to which {@link #authenticate} finds the user. */
     private static final int MAX_COLONS = 8;
 
     private static final int MAX_REMEMBERED = 10_000;
@@ -54,14 +55,15 @@ public final class Authenticator implements AutoCloseable {
     /** Passwords have another thread, so that wrong ones do not delay clients whose password is remembered. */
     private final LoginThread signer = new LoginThread("login-tokens");
 
+    private final LoginThread hasher = new LoginThread("passwords");
     private final IssuedTokens issued;
     private final SecretKeySpec macKey = newMacKey();
 
     /** Logins that succeeded, by a digest of user, credential and password, and when they are forgotten. */
     private final Map<String, Long> remembered = new ConcurrentHashMap<>();
 
-    /** Checks in progress, by the same digest: equal logins share one. The queue of {@link Passwords} limits their number. */
-    private final Map<String, CompletableFuture<Boolean>> checking = new ConcurrentHashMap<>();
+    /** The last attempt to add the key of this node to the log. */
+    private @Nullable CompletableFuture<Void> addingKey;
 
     /**
      * An authenticator for the users of a store.
@@ -117,8 +119,8 @@ public final class Authenticator implements AutoCloseable {
     }
 
     /** The hash of a new password, for the log. */
-    public CompletableFuture<byte[]> hash(String password) {
-        return passwords.hash(password);
+    public CompletableFuture<byte[]> hash(Applicant from, String password) {
+        return hasher.run(from, "", password, new Object(), () -> passwords.hash(password));
     }
 
     /** Returns the principal of a token, or {@link Principal#INVALID} if the token is not valid. */
@@ -190,38 +192,45 @@ public final class Authenticator implements AutoCloseable {
     /**
      * Issues a token for a user. Fails with a {@link DeniedException} if the password is wrong, or if authentication is disabled.
      */
-    public CompletableFuture<String> login(String user, String password) {
+    public CompletableFuture<String> login(Applicant from, String user, String password) {
         return node.read(Consistency.LINEARIZABLE).thenCompose(view -> {
             AuthState auth = view.auth();
             if (!auth.isEnabled()) {
                 throw new DeniedException(ErrorCode.AUTH_NOT_ENABLED);
             }
-            return check(auth, user, password).thenCompose(this::issue);
+            return check(from, auth, user, password).thenCompose(principal -> issue(from, principal));
         });
     }
 
     /** The first login creates the keys. This takes long, so the thread that signs does it. */
-    private CompletableFuture<String> issue(Principal principal) {
+    private CompletableFuture<String> issue(Applicant from, Principal principal) {
         SharedKeyTokens configured = shared;
         if (configured != null) {
-            return signer.run(() -> configured.issue(principal, node.auth()));
+            return signer.run(from, principal.user(), () -> configured.issue(principal, node.auth()));
         }
         if (tokens.isKnown(node.auth())) {
-            return sign(principal);
+            return sign(from, principal);
         }
-        return signer.run(tokens::publicKey)
-                .thenCompose(key -> node.write(new AddTokenKey(key)))
-                .thenCompose(reply -> {
-                    if (reply instanceof Reply.Failure failure) {
-                        throw new DeniedException(failure.code());
-                    }
-                    return sign(principal);
-                });
+        return addKey().thenCompose(_ -> sign(from, principal));
+    }
+
+    /** Logins that arrive together share one write. */
+    private synchronized CompletableFuture<Void> addKey() {
+        if (addingKey == null || addingKey.isDone()) {
+            addingKey = signer.run(Applicant.NODE, "", tokens::publicKey)
+                    .thenCompose(key -> OwnWrites.write(node, new AddTokenKey(key)))
+                    .thenAccept(reply -> {
+                        if (reply instanceof Reply.Failure failure) {
+                            throw new DeniedException(failure.code());
+                        }
+                    });
+        }
+        return addingKey;
     }
 
     /** Not on the thread of the caller, which may be the one that runs the protocol. */
-    private CompletableFuture<String> sign(Principal principal) {
-        return signer.run(() -> tokens.issue(principal));
+    private CompletableFuture<String> sign(Applicant from, Principal principal) {
+        return signer.run(from, principal.user(), () -> tokens.issue(principal));
     }
 
     /**
@@ -229,7 +238,7 @@ public final class Authenticator implements AutoCloseable {
      * user that the text starts with is tried, the shortest name first. Fails with a {@link DeniedException} if
      * the name or the password is wrong.
      */
-    public CompletableFuture<Principal> authenticate(String credentials) {
+    public CompletableFuture<Principal> authenticate(Applicant from, String credentials) {
         for (User user : usersIn(node.auth(), credentials)) {
             if (isRemembered(user, passwordIn(credentials, user.name()))) {
                 return CompletableFuture.completedFuture(new Principal(user.name(), user.credential()));
@@ -239,6 +248,7 @@ public final class Authenticator implements AutoCloseable {
             List<String> names =
                     usersIn(view.auth(), credentials).stream().map(User::name).toList();
             return checkEach(
+                    from,
                     view.auth(),
                     names.isEmpty() ? List.of(credentials.substring(0, credentials.indexOf(':'))) : names,
                     credentials);
@@ -262,14 +272,16 @@ public final class Authenticator implements AutoCloseable {
         return credentials.substring(user.length() + 1);
     }
 
-    private CompletableFuture<Principal> checkEach(AuthState auth, List<String> names, String credentials) {
-        CompletableFuture<Principal> first = check(auth, names.getFirst(), passwordIn(credentials, names.getFirst()));
+    private CompletableFuture<Principal> checkEach(
+            Applicant from, AuthState auth, List<String> names, String credentials) {
+        CompletableFuture<Principal> first =
+                check(from, auth, names.getFirst(), passwordIn(credentials, names.getFirst()));
         return first.exceptionallyCompose(failure -> names.size() > 1 && failure.getCause() instanceof DeniedException
-                ? checkEach(auth, names.subList(1, names.size()), credentials)
+                ? checkEach(from, auth, names.subList(1, names.size()), credentials)
                 : first);
     }
 
-    private CompletableFuture<Principal> check(AuthState auth, String name, String password) {
+    private CompletableFuture<Principal> check(Applicant from, AuthState auth, String name, String password) {
         User user = auth.user(name);
         if (user != null && isRemembered(user, password)) {
             return CompletableFuture.completedFuture(new Principal(name, user.credential()));
@@ -280,13 +292,12 @@ public final class Authenticator implements AutoCloseable {
         }
         // an unknown user takes as long as a wrong password, so the time does not tell who is there
         String digest = digest(name, user == null ? 0 : user.credential(), password);
-        CompletableFuture<Boolean> check = checking.computeIfAbsent(
-                digest, _ -> passwords.matches(password, user == null ? new byte[0] : user.password()));
-        return check.whenComplete((matches, failure) -> {
-                    if (failure == null && matches) {
-                        remember(digest);
+        return hasher.run(from, name, password, digest, () -> {
+                    boolean matches = passwords.matches(password, user == null ? new byte[0] : user.password());
+                    if (matches) {
+                        remember(digest); // also if the client has given up, for its next attempt
                     }
-                    checking.remove(digest, check);
+                    return matches;
                 })
                 .thenApply(matches -> {
                     if (user == null || !matches) {
@@ -326,7 +337,7 @@ public final class Authenticator implements AutoCloseable {
 
     @Override
     public void close() {
-        passwords.close();
+        hasher.close();
         signer.close();
         issued.close();
     }

@@ -4,15 +4,14 @@ import java.nio.ByteBuffer;
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
 import java.security.SecureRandom;
-import java.util.concurrent.CompletableFuture;
 import javax.crypto.SecretKeyFactory;
 import javax.crypto.spec.PBEKeySpec;
 
 /**
  * Hashes passwords with PBKDF2, which is slow on purpose. It also checks passwords that etcd has hashed with bcrypt, because a
- * restored snapshot of etcd has such users. Any thread may call.
+ * restored snapshot of etcd has such users. Calls block.
  */
-final class Passwords implements AutoCloseable {
+final class Passwords {
     /** The number of iterations that OWASP recommends for PBKDF2 with HMAC-SHA-512. */
     static final int ITERATIONS = 210_000;
 
@@ -22,7 +21,6 @@ final class Passwords implements AutoCloseable {
     private static final int HASH_BYTES = 32;
 
     private final SecureRandom random = new SecureRandom();
-    private final LoginThread thread = new LoginThread("passwords");
     private final int iterations;
 
     Passwords(int iterations) {
@@ -30,36 +28,32 @@ final class Passwords implements AutoCloseable {
     }
 
     /** The hash of a new password: a format number, the iterations, the salt, and the hash itself. */
-    CompletableFuture<byte[]> hash(String password) {
-        return thread.run(() -> {
-            byte[] salt = new byte[SALT_BYTES];
-            random.nextBytes(salt);
-            return ByteBuffer.allocate(1 + Integer.BYTES + SALT_BYTES + HASH_BYTES)
-                    .put(FORMAT)
-                    .putInt(iterations)
-                    .put(salt)
-                    .put(derive(password, salt, iterations))
-                    .array();
-        });
+    byte[] hash(String password) {
+        byte[] salt = new byte[SALT_BYTES];
+        random.nextBytes(salt);
+        return ByteBuffer.allocate(1 + Integer.BYTES + SALT_BYTES + HASH_BYTES)
+                .put(FORMAT)
+                .putInt(iterations)
+                .put(salt)
+                .put(derive(password, salt, iterations))
+                .array();
     }
 
     /** Whether a password has this hash. An empty hash has no password, and takes as long. */
-    CompletableFuture<Boolean> matches(String password, byte[] hash) {
+    boolean matches(String password, byte[] hash) {
         if (EtcdPassword.isHash(hash)) {
-            return thread.run(() -> EtcdPassword.matches(password, hash));
+            return EtcdPassword.matches(password, hash);
         }
-        return thread.run(() -> {
-            byte[] salt = new byte[SALT_BYTES];
-            byte[] expected = new byte[HASH_BYTES];
-            int rounds = iterations;
-            boolean known = hash.length == 1 + Integer.BYTES + SALT_BYTES + HASH_BYTES && hash[0] == FORMAT;
-            if (known) {
-                ByteBuffer stored = ByteBuffer.wrap(hash, 1, hash.length - 1);
-                rounds = stored.getInt();
-                stored.get(salt).get(expected);
-            }
-            return MessageDigest.isEqual(derive(password, salt, rounds), expected) && known;
-        });
+        byte[] salt = new byte[SALT_BYTES];
+        byte[] expected = new byte[HASH_BYTES];
+        int rounds = iterations;
+        boolean known = hash.length == 1 + Integer.BYTES + SALT_BYTES + HASH_BYTES && hash[0] == FORMAT;
+        if (known) {
+            ByteBuffer stored = ByteBuffer.wrap(hash, 1, hash.length - 1);
+            rounds = stored.getInt();
+            stored.get(salt).get(expected);
+        }
+        return MessageDigest.isEqual(derive(password, salt, rounds), expected) && known;
     }
 
     private static byte[] derive(String password, byte[] salt, int rounds) {
@@ -71,10 +65,5 @@ final class Passwords implements AutoCloseable {
         } finally {
             key.clearPassword();
         }
-    }
-
-    @Override
-    public void close() {
-        thread.close();
     }
 }

@@ -1,5 +1,6 @@
 package dev.paxoskv.node.api.decisions;
 
+import static dev.paxoskv.node.service.auth.Applicant.NODE;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -50,10 +51,10 @@ final class Scene {
     Scene(LocalKeyValueService store, LocalClusterAdmin cluster, Authenticator authenticator) {
         this.store = store;
         this.cluster = cluster;
-        password = authenticator.hash(Caller.PASSWORD).join();
+        password = authenticator.hash(NODE, Caller.PASSWORD).join();
         // The first login stores the key that signs tokens. Each later scene has it too, so that tokens stay valid.
         setUp(true);
-        authenticator.login("root", Caller.PASSWORD).join();
+        authenticator.login(NODE, "root", Caller.PASSWORD).join();
         tokenKeys = store.auth().tokenKeys();
     }
 

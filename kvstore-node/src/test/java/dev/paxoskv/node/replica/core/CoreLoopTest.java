@@ -19,7 +19,6 @@ import dev.paxoskv.node.paxos.model.Entry;
 import dev.paxoskv.node.paxos.model.Genesis;
 import dev.paxoskv.node.paxos.model.Member;
 import dev.paxoskv.node.paxos.model.MemberId;
-import dev.paxoskv.node.paxos.session.SessionEffect;
 import dev.paxoskv.node.paxos.session.SessionInput;
 import dev.paxoskv.node.paxos.session.SessionInput.ApplyOutcome;
 import dev.paxoskv.node.paxos.session.SessionInput.CommandResult;
@@ -265,9 +264,6 @@ class CoreLoopTest {
 
         @Override
         public void peerDigest(Effect.PeerDigest digest) {}
-
-        @Override
-        public void rejected(SessionEffect.Failure failure) {}
 
         @Override
         public void statusDue(SessionNode<Reply> node) {}

@@ -11,6 +11,7 @@ import dev.paxoskv.node.replica.request.RequestException.Kind;
 import dev.paxoskv.node.statemachine.AuthState;
 import dev.paxoskv.node.statemachine.Lease;
 import dev.paxoskv.node.statemachine.ReadView;
+import dev.paxoskv.node.statemachine.command.ErrorCode;
 import dev.paxoskv.node.statemachine.command.Operation;
 import dev.paxoskv.node.statemachine.command.Operation.GrantLease;
 import dev.paxoskv.node.statemachine.command.Operation.KeepLeases;
@@ -150,6 +151,16 @@ class RenewalsTest {
         assertThat(store.lastWrite()).isEqualTo(new KeepLeases(List.of(7L, 8L)));
         assertThat(first).isCompletedWithValue(60L);
         assertThat(second).isCompletedWithValue(5L);
+    }
+
+    @Test
+    void aRenewalIsProposedAgainIfTheStoredRepliesAreFull() {
+        CompletableFuture<Long> renewal = new Renewals(new LosingWrites(), otherMember, Lease::ttl, timer).renew(7);
+        lost.getFirst().complete(new Reply.Failure(ErrorCode.TOO_MANY_REQUESTS, 1));
+        assertThat(renewal).isNotDone();
+
+        lost.get(1).complete(new Reply.LeaseReply(1, List.of(60L)));
+        assertThat(renewal).isCompletedWithValue(60L);
     }
 
     /** The same store, but every write is lost. */

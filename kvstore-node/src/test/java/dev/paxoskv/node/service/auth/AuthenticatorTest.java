@@ -1,5 +1,6 @@
 package dev.paxoskv.node.service.auth;
 
+import static dev.paxoskv.node.service.auth.Applicant.NODE;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
@@ -23,6 +24,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.LongSupplier;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -36,9 +38,9 @@ class AuthenticatorTest {
 
     @BeforeEach
     void addUsers() {
-        write(new AddUser("root", node.hash("").join()));
+        write(new AddUser("root", node.hash(NODE, "").join()));
         write(new GrantRole("root", "root"));
-        write(new AddUser("alice", node.hash("päss:word").join()));
+        write(new AddUser("alice", node.hash(NODE, "päss:word").join()));
         write(new AddUser("machine", new byte[0]));
         write(new SwitchAuth(true));
     }
@@ -64,7 +66,7 @@ class AuthenticatorTest {
 
     @Test
     void tokensAreValidAtAllNodesUntilTheyExpire() {
-        String token = node.login("alice", "päss:word").join();
+        String token = node.login(NODE, "alice", "päss:word").join();
         Principal alice = otherNode.ofToken(token);
         assertThat(alice.user()).isEqualTo("alice");
         assertThat(node.ofToken(token)).isEqualTo(alice);
@@ -75,7 +77,7 @@ class AuthenticatorTest {
 
     @Test
     void aTokenInUseStaysValidUntilThePasswordChanges() {
-        String token = node.login("alice", "päss:word").join();
+        String token = node.login(NODE, "alice", "päss:word").join();
         Principal alice = node.ofToken(token);
         for (int i = 0; i < 100; i++) {
             millis.addAndGet(Tokens.LIFE.toMillis());
@@ -88,7 +90,7 @@ class AuthenticatorTest {
             assertThat(restarted.ofToken(token)).isEqualTo(alice);
         }
         Authorization.of(store.auth(), node.ofToken(token)).requireLogin();
-        write(new ChangePassword("alice", node.hash("new").join()));
+        write(new ChangePassword("alice", node.hash(NODE, "new").join()));
         assertThatExceptionOfType(DeniedException.class)
                 .isThrownBy(() ->
                         Authorization.of(store.auth(), node.ofToken(token)).requireLogin());
@@ -96,8 +98,8 @@ class AuthenticatorTest {
 
     @Test
     void aTokenInUseIsValidAtAnotherMember() {
-        String token = node.login("alice", "päss:word").join();
-        String idle = node.login("root", "").join();
+        String token = node.login(NODE, "alice", "päss:word").join();
+        String idle = node.login(NODE, "root", "").join();
         Principal alice = node.ofToken(token);
         assertThat(node.ofToken(idle).user()).isEqualTo("root");
         for (int minute = 0; minute < 10; minute++) {
@@ -111,7 +113,7 @@ class AuthenticatorTest {
 
     @Test
     void reportsDoNotKeepAnIdleTokenValid() {
-        String token = node.login("alice", "päss:word").join();
+        String token = node.login(NODE, "alice", "päss:word").join();
         node.ofToken(token);
         otherNode.ofToken(token);
         for (int minute = 0; minute < 7; minute++) {
@@ -125,7 +127,7 @@ class AuthenticatorTest {
 
     @Test
     void aTokenInUseOutlastsTheKeysOfManyRestarts() {
-        String token = node.login("alice", "päss:word").join();
+        String token = node.login(NODE, "alice", "päss:word").join();
         Principal alice = node.ofToken(token);
         for (int restart = 0; restart < 100; restart++) {
             write(new Operation.AddTokenKey(new byte[] {1, 2, 3, 4, 5, 6, 7, (byte) restart}));
@@ -155,8 +157,8 @@ class AuthenticatorTest {
     @Test
     void aBurstOfEqualLoginsIsNotRejected() {
         try (Authenticator slow = new Authenticator(store, 50_000, millis::get, List.of())) {
-            write(new AddUser("bob", slow.hash("secret").join()));
-            var logins = Stream.generate(() -> slow.authenticate("bob:secret"))
+            write(new AddUser("bob", slow.hash(NODE, "secret").join()));
+            var logins = Stream.generate(() -> slow.authenticate(NODE, "bob:secret"))
                     .limit(200)
                     .toList();
             assertThat(logins).allMatch(login -> login.join().user().equals("bob"));
@@ -164,27 +166,37 @@ class AuthenticatorTest {
     }
 
     @Test
+    void manyUsersLogInTogether() {
+        byte[] hash = node.hash(NODE, "secret").join();
+        List<String> users = IntStream.range(0, 300).mapToObj(i -> "user" + i).toList();
+        users.forEach(user -> write(new AddUser(user, hash)));
+        var logins =
+                users.stream().map(user -> node.login(NODE, user, "secret")).toList();
+        assertThat(logins).map(login -> node.ofToken(login.join()).user()).isEqualTo(users);
+    }
+
+    @Test
     void aPasswordInUseIsHashedOnce() {
-        node.authenticate("alice:päss:word").join();
+        node.authenticate(NODE, "alice:päss:word").join();
         node.close(); // no more passwords can be hashed
         for (int i = 0; i < 100; i++) {
             millis.addAndGet(Tokens.LIFE.toMillis());
-            assertThat(node.authenticate("alice:päss:word").join().user()).isEqualTo("alice");
+            assertThat(node.authenticate(NODE, "alice:päss:word").join().user()).isEqualTo("alice");
         }
     }
 
     @Test
     void userNamesAndPasswordsMayContainColons() {
-        write(new AddUser("alice:ci", node.hash("a:b").join()));
-        write(new AddUser("machine:1", node.hash("c").join()));
+        write(new AddUser("alice:ci", node.hash(NODE, "a:b").join()));
+        write(new AddUser("machine:1", node.hash(NODE, "c").join()));
         for (int i = 0; i < 2; i++) {
-            assertThat(node.authenticate("alice:ci:a:b").join().user()).isEqualTo("alice:ci");
-            assertThat(node.authenticate("alice:päss:word").join().user()).isEqualTo("alice");
-            assertThat(node.authenticate("machine:1:c").join().user()).isEqualTo("machine:1");
+            assertThat(node.authenticate(NODE, "alice:ci:a:b").join().user()).isEqualTo("alice:ci");
+            assertThat(node.authenticate(NODE, "alice:päss:word").join().user()).isEqualTo("alice");
+            assertThat(node.authenticate(NODE, "machine:1:c").join().user()).isEqualTo("machine:1");
         }
-        assertDenied(node.authenticate("alice:ci:päss:word"), ErrorCode.LOGIN_FAILED);
-        assertDenied(node.authenticate("alice:a:b"), ErrorCode.LOGIN_FAILED);
-        assertDenied(node.authenticate("unknown:a:b"), ErrorCode.LOGIN_FAILED);
+        assertDenied(node.authenticate(NODE, "alice:ci:päss:word"), ErrorCode.LOGIN_FAILED);
+        assertDenied(node.authenticate(NODE, "alice:a:b"), ErrorCode.LOGIN_FAILED);
+        assertDenied(node.authenticate(NODE, "unknown:a:b"), ErrorCode.LOGIN_FAILED);
     }
 
     @Test
@@ -195,8 +207,8 @@ class AuthenticatorTest {
             return millis.get();
         };
         try (Authenticator signing = new Authenticator(store, 10, clock, List.of())) {
-            signing.login("alice", "päss:word").join();
-            signing.login("alice", "päss:word").join(); // the password is remembered
+            signing.login(NODE, "alice", "päss:word").join();
+            signing.login(NODE, "alice", "päss:word").join(); // the password is remembered
             assertThat(signer.get()).isNotEqualTo(Thread.currentThread());
         }
     }
@@ -205,13 +217,13 @@ class AuthenticatorTest {
     void passwordsOfEtcdStayValid() {
         String hash = "$2a$05$1fir.VaVXSqGTdF9TR2BzuQ83bHRTK/5EzNfOjXe6iFIZwrnC8sSG";
         write(new AddUser("bob", hash.getBytes(UTF_8)));
-        assertThat(node.authenticate("bob:secret").join().user()).isEqualTo("bob");
-        assertDenied(node.login("bob", "Secret"), ErrorCode.LOGIN_FAILED);
+        assertThat(node.authenticate(NODE, "bob:secret").join().user()).isEqualTo("bob");
+        assertDenied(node.login(NODE, "bob", "Secret"), ErrorCode.LOGIN_FAILED);
     }
 
     @Test
     void forgedTokensAreInvalid() {
-        String token = node.login("alice", "päss:word").join();
+        String token = node.login(NODE, "alice", "päss:word").join();
         for (int i = 0; i < token.length(); i += 7) {
             char other = token.charAt(i) == 'A' ? 'B' : 'A';
             assertThat(node.ofToken(token.substring(0, i) + other + token.substring(i + 1)))
@@ -224,7 +236,7 @@ class AuthenticatorTest {
 
     @Test
     void restoredClusterRejectsOldTokens() {
-        String token = node.login("alice", "päss:word").join();
+        String token = node.login(NODE, "alice", "päss:word").join();
         store.reset();
         addUsers();
         assertThat(otherNode.ofToken(token)).isEqualTo(Principal.INVALID);
@@ -232,26 +244,26 @@ class AuthenticatorTest {
 
     @Test
     void wrongPasswordsAreRejected() {
-        assertDenied(node.login("alice", "password"), ErrorCode.LOGIN_FAILED);
-        assertDenied(node.login("bob", "password"), ErrorCode.LOGIN_FAILED);
-        assertDenied(node.authenticate("alice:"), ErrorCode.LOGIN_FAILED);
-        assertDenied(node.login("machine", ""), ErrorCode.USER_WITHOUT_PASSWORD);
-        assertThat(node.authenticate("root:").join().user()).isEqualTo("root");
+        assertDenied(node.login(NODE, "alice", "password"), ErrorCode.LOGIN_FAILED);
+        assertDenied(node.login(NODE, "bob", "password"), ErrorCode.LOGIN_FAILED);
+        assertDenied(node.authenticate(NODE, "alice:"), ErrorCode.LOGIN_FAILED);
+        assertDenied(node.login(NODE, "machine", ""), ErrorCode.USER_WITHOUT_PASSWORD);
+        assertThat(node.authenticate(NODE, "root:").join().user()).isEqualTo("root");
     }
 
     @Test
     void changedPasswordInvalidatesTheCachedOne() {
-        Principal first = node.authenticate("alice:päss:word").join();
-        assertThat(node.authenticate("alice:päss:word").join()).isEqualTo(first);
-        write(new ChangePassword("alice", node.hash("new").join()));
-        assertDenied(node.authenticate("alice:päss:word"), ErrorCode.LOGIN_FAILED);
-        assertThat(node.authenticate("alice:new").join()).isNotEqualTo(first);
+        Principal first = node.authenticate(NODE, "alice:päss:word").join();
+        assertThat(node.authenticate(NODE, "alice:päss:word").join()).isEqualTo(first);
+        write(new ChangePassword("alice", node.hash(NODE, "new").join()));
+        assertDenied(node.authenticate(NODE, "alice:päss:word"), ErrorCode.LOGIN_FAILED);
+        assertThat(node.authenticate(NODE, "alice:new").join()).isNotEqualTo(first);
     }
 
     @Test
     void loginsFailWhileAuthenticationIsDisabled() {
         write(new SwitchAuth(false));
-        assertDenied(node.login("alice", "päss:word"), ErrorCode.AUTH_NOT_ENABLED);
+        assertDenied(node.login(NODE, "alice", "päss:word"), ErrorCode.AUTH_NOT_ENABLED);
     }
 
     @Test

@@ -1,5 +1,6 @@
 package dev.paxoskv.node.service.auth;
 
+import static dev.paxoskv.node.service.auth.Applicant.NODE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -42,7 +43,7 @@ class SharedKeyTokensTest {
     private Authenticator node(String flags) {
         Authenticator node = new Authenticator(
                 store, 10, millis::get, List.of(), Translated.of(flags).config().tokens());
-        write(new Operation.AddUser("root", node.hash("secret").join()));
+        write(new Operation.AddUser("root", node.hash(NODE, "secret").join()));
         write(new Operation.GrantRole("root", "root"));
         write(new Operation.SwitchAuth(true));
         return node;
@@ -58,7 +59,7 @@ class SharedKeyTokensTest {
     void aUseDoesNotExtendAToken() {
         try (Authenticator node = node("--auth-token=jwt,sign-method=ES256,ttl=3s,pub-key=" + pair.certificate()
                 + ",priv-key=" + pair.key())) {
-            String token = node.login("root", "secret").join();
+            String token = node.login(NODE, "root", "secret").join();
             millis.addAndGet(2999);
             assertThat(node.ofToken(token).user()).isEqualTo("root");
             assertThat(node.expiryOf(token)).isNull();
@@ -70,7 +71,7 @@ class SharedKeyTokensTest {
     @Test
     void theTtlAlsoHoldsWithoutASharedKey() {
         try (Authenticator node = node("--auth-token-ttl=3")) {
-            String token = node.login("root", "secret").join();
+            String token = node.login(NODE, "root", "secret").join();
             assertThat(node.ofToken(token).user()).isEqualTo("root");
             millis.addAndGet(3001);
             assertThat(node.ofToken(token)).isEqualTo(Principal.INVALID);
@@ -97,8 +98,8 @@ class SharedKeyTokensTest {
                             "a.b"))
                     .extracting(node::ofToken)
                     .containsOnly(Principal.INVALID);
-            assertThatThrownBy(node.login("root", "secret")::join).hasCauseInstanceOf(DeniedException.class);
-            write(new Operation.ChangePassword("root", node.hash("new").join()));
+            assertThatThrownBy(node.login(NODE, "root", "secret")::join).hasCauseInstanceOf(DeniedException.class);
+            write(new Operation.ChangePassword("root", node.hash(NODE, "new").join()));
             assertThat(node.ofToken(token)).isEqualTo(Principal.INVALID);
         }
     }

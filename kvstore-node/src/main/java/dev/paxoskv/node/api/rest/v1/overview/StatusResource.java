@@ -19,7 +19,6 @@ import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.MediaType;
 import java.time.Instant;
 import java.util.concurrent.CompletionStage;
-import org.jspecify.annotations.Nullable;
 
 /** The status of all members, collected by this node. */
 @Singleton
@@ -37,12 +36,12 @@ public class StatusResource {
     @GET
     public CompletionStage<StatusReport> status(RoutingContext http) {
         Queries.of(http);
-        return services.overview()
-                .status(context(http))
-                .thenApply(status -> encode(status.cluster(), status.history()));
+        return services.overview().status(context(http)).thenApply(StatusResource::encode);
     }
 
-    private static StatusReport encode(ClusterStatus all, Overview.@Nullable History history) {
+    private static StatusReport encode(Overview.Status status) {
+        ClusterStatus all = status.cluster();
+        Overview.History history = status.history();
         return new StatusReport(
                 ClusterJson.clusterId(all.node()).orElse(null),
                 all.node().member().toString(),
@@ -55,7 +54,7 @@ public class StatusResource {
                 all.revision(),
                 history == null ? null : history(history),
                 all.alarms(),
-                all.notices(),
+                status.notices(),
                 all.members().stream().map(each -> member(each, all)).toList());
     }
 
