@@ -36,7 +36,7 @@ final class Allowance<T> {
     /** Lets a flow compete for its next turn as soon as the limits allow it. */
     void admit(Flow<T> flow, boolean continues, long now) {
         release(now);
-        if (!tryAdmit(flow, continues, now)) {
+        if (!tryAdmit(flow, continues)) {
             blocked.add(flow);
         }
     }
@@ -45,12 +45,12 @@ final class Allowance<T> {
     void release(long now) {
         fill(now);
         if (!blocked.isEmpty()) {
-            blocked.removeIf(flow -> tryAdmit(flow, false, now));
+            blocked.removeIf(flow -> tryAdmit(flow, false));
         }
     }
 
-    private boolean tryAdmit(Flow<T> flow, boolean continues, long now) {
-        Ticket<T> head = flow.head(now);
+    private boolean tryAdmit(Flow<T> flow, boolean continues) {
+        Ticket<T> head = flow.head();
         boolean counts = head.isRequest && requestRate > 0;
         if (bytes < 0 || (counts && requests < 1)) {
             return false;
@@ -58,6 +58,10 @@ final class Allowance<T> {
         requests -= counts ? 1 : 0;
         flow.lane.rotation().add(flow, weight, head.cost, continues);
         return true;
+    }
+
+    boolean hasLimits() {
+        return requestRate > 0 || byteRate > 0;
     }
 
     void remove(Flow<T> flow) {

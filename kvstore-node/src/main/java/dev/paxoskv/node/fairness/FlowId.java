@@ -5,12 +5,6 @@ import org.jspecify.annotations.Nullable;
 
 /** The owner of a share: a class, else a user, else a connection. The other parts are empty. */
 public record FlowId(String requestClass, String user, Object connection) {
-    /** Shared by connections that come and go faster than they can be served. */
-    static final FlowId NEW_CONNECTIONS = new FlowId("", "", "new connections");
-
-    boolean isConnection() {
-        return requestClass.isEmpty() && user.isEmpty();
-    }
 
     /** Returns the flow of a request. The user is empty if the client has named none. */
     public static FlowId of(@Nullable RequestClass rule, String user, @Nullable Object connection) {

@@ -33,13 +33,10 @@ public final class Lane<T> {
     /** Flows without tickets, the oldest first. They keep their debts and their counts. */
     private final LinkedHashMap<FlowId, Flow<T>> idle = new LinkedHashMap<>();
 
-    /** Over HTTP/1.1, a flood without a user has a connection for each request, so that none of its flows has a long queue. */
-    private final Overrun crowd;
-
-    private long costInCrowd;
     private @Nullable Flow<T> lastSmall;
     private long memory;
     private long flows;
+    private long lastProgress;
 
     Lane(Scheduler<T> scheduler, Work work, Window window, long mostMemory, long patience, long now) {
         this.scheduler = scheduler;
@@ -47,7 +44,7 @@ public final class Lane<T> {
         this.window = window;
         this.mostMemory = mostMemory;
         this.patience = patience;
-        crowd = new Overrun(now);
+        lastProgress = now;
     }
 
     /** Starts work without a ticket if it need not wait. Not for a class with limits. */
@@ -59,26 +56,24 @@ public final class Lane<T> {
         return starts;
     }
 
-    /** Queues work, unless its flow has an {@link Overrun}. If the lane is full, it rejects the newest requests of a flow that holds more than its part. */
+    /** Queues work. If the lane is full, it rejects the newest requests of a flow that holds more than its part. */
     public void add(Ticket<T> ticket, FlowId id, long now, Consumer<T> rejected) {
-        Flow<T> flow = busyFlow(joinsCrowd(ticket, id, now) ? FlowId.NEW_CONNECTIONS : id, now);
-        if (ticket.isRequest && flow.overrun.isFull(flow.memory, now)) {
-            rejected(flow.id, now);
-            rejected.accept(ticket.task());
-            return;
-        }
-        flow.overrun.queued(ticket);
+        Flow<T> flow = busyFlow(id);
         ticket.flow = flow;
         ticket.since = now;
-        flow.hasQueuedSeveral |= !flow.tickets.isEmpty();
-        flow.tickets.add(ticket);
-        flow.memory += ticket.memory();
+        flow.add(ticket);
         memory += ticket.memory();
         flow.waits.entered();
         flow.ofClass.entered();
         if (flow.tickets.size() == 1) {
             scheduler.allowance(id).admit(flow, false, now);
             lastSmall = flow.isSmall() ? flow : lastSmall;
+        }
+        // a port does not hold back the requests of a class with limits, so they must leave space for the others
+        boolean isLimited = ticket.isRequest && scheduler.allowance(id).hasLimits();
+        if (isLimited && memory > mostMemory / 2 && flow.memory - ticket.memory() > mostMemory / 16) {
+            remove(flow, ticket, true, now);
+            rejected.accept(ticket.task());
         }
         while (memory > mostMemory) {
             Flow<T> greedy = greediest(flow);
@@ -91,52 +86,13 @@ public final class Lane<T> {
         }
     }
 
-    /** A request that is much cheaper than those of the crowd overtakes them, and so keeps its own flow. */
-    private boolean joinsCrowd(Ticket<T> ticket, FlowId id, long now) {
-        return ticket.isRequest && ticket.cost > costInCrowd / 2 && isNewInCrowd(id, now);
-    }
-
-    private boolean isNewInCrowd(FlowId id, long now) {
-        return crowd.lasts(now) && id.isConnection() && !busy.containsKey(id) && !idle.containsKey(id);
-    }
-
-    /** Whether the queue of a flow takes no request now. The cost is unknown, so a new connection counts with its crowd. */
-    public boolean rejects(FlowId id, long now) {
-        Flow<T> flow = queueOf(id, now);
-        return flow != null && flow.overrun.isFull(flow.memory, now);
-    }
-
-    /** Counts a request that got no ticket because of {@link #rejects}. */
-    public void rejected(FlowId id, long now) {
-        Flow<T> flow = queueOf(id, now);
-        if (flow != null) {
-            flow.overrun.rejected(now);
-            shed(flow.id, 1, now);
-        }
-    }
-
-    /** Counts requests that were rejected without a ticket. */
-    public void shed(FlowId id, int requests, long now) {
-        Flow<T> flow = busyFlow(id, now);
-        recentWaits(flow, now).shed(requests);
-        flow.lastCounted = now;
-        flow.ofClass.shed(requests);
-        if (flow.tickets.isEmpty()) {
-            rest(flow, now);
-        }
-    }
-
-    private @Nullable Flow<T> queueOf(FlowId id, long now) {
-        return busy.get(isNewInCrowd(id, now) ? FlowId.NEW_CONNECTIONS : id);
-    }
-
-    private Flow<T> busyFlow(FlowId id, long now) {
+    private Flow<T> busyFlow(FlowId id) {
         Flow<T> flow = busy.get(id);
         if (flow == null) {
             flow = idle.remove(id);
             if (flow == null) {
-                Overrun overrun = id.equals(FlowId.NEW_CONNECTIONS) ? crowd : new Overrun(now);
-                flow = new Flow<>(id, this, flows++, scheduler.waits(work, id.requestClass()), overrun);
+
+                flow = new Flow<>(id, this, flows++, scheduler.waits(work, id.requestClass()));
                 flow.finish = rotation.time();
             }
             busy.put(id, flow);
@@ -179,8 +135,8 @@ public final class Lane<T> {
         if (flow == null) {
             return null;
         }
-        rotation.take(flow, now);
-        Ticket<T> ticket = flow.head(now);
+        rotation.take(flow);
+        Ticket<T> ticket = flow.head();
         remove(flow, ticket, false, now);
         window.started(ticket.cost, now);
         Allowance<T> allowance = scheduler.allowance(flow.id);
@@ -211,27 +167,9 @@ public final class Lane<T> {
     public void cancel(Ticket<T> ticket, long now) {
         Flow<T> flow = ticket.flow;
         if (flow != null && flow.tickets.contains(ticket)) {
-            waitedInVain(ticket, now);
+
             remove(flow, ticket, false, now);
         }
-    }
-
-    /** Counts a started ticket whose client has waited until its end. */
-    public void answered(Ticket<T> ticket) {
-        overrunOf(Objects.requireNonNull(ticket.flow)).succeeded(ticket);
-    }
-
-    /** Counts a ticket without a result for its client. The driver calls it for those that were given up after their start. */
-    public void waitedInVain(Ticket<T> ticket, long now) {
-        if (ticket.isRequest) {
-            Overrun overrun = overrunOf(Objects.requireNonNull(ticket.flow));
-            overrun.givenUp(now);
-            costInCrowd = overrun.equals(crowd) ? ticket.cost : costInCrowd;
-        }
-    }
-
-    private Overrun overrunOf(Flow<T> flow) {
-        return flow.id.isConnection() && !flow.hasQueuedSeveral ? crowd : flow.overrun;
     }
 
     /** The number of tickets that a flow has waiting. */
@@ -240,10 +178,23 @@ public final class Lane<T> {
         return flow == null ? 0 : flow.tickets.size();
     }
 
-    /** Rejects the requests that have waited for too long. */
+    /** Work has got a result, which can be an error of the store. */
+    public void advanced(long now) {
+        lastProgress = now;
+    }
+
+    /** Whether no work has got a result for too long, counted from a time at the earliest. */
+    public boolean standsStill(long since, long now) {
+        return Math.min(now - since, now - lastProgress) >= patience;
+    }
+
+    /** Rejects the requests that have waited for too long, if the lane stands still or their class has limits. */
     void expire(long now, Consumer<T> rejected) {
         List<Ticket<T>> late = new ArrayList<>();
         for (Flow<T> flow : busy.values()) {
+            if (now - lastProgress < patience && !scheduler.allowance(flow.id).hasLimits()) {
+                continue;
+            }
             for (Ticket<T> ticket : flow.tickets) {
                 if (now - ticket.since < patience) {
                     break;
@@ -255,15 +206,14 @@ public final class Lane<T> {
         }
         for (Ticket<T> ticket : late) {
             Flow<T> flow = Objects.requireNonNull(ticket.flow);
-            waitedInVain(ticket, now);
+
             remove(flow, ticket, true, now);
             rejected.accept(ticket.task());
         }
     }
 
     private void remove(Flow<T> flow, Ticket<T> ticket, boolean isRejected, long now) {
-        flow.tickets.remove(ticket);
-        flow.memory -= ticket.memory();
+        flow.remove(ticket);
         memory -= ticket.memory();
         countWait(flow, now - ticket.since, isRejected, now);
         if (flow.tickets.isEmpty()) {

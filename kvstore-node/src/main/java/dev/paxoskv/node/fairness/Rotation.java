@@ -70,9 +70,9 @@ final class Rotation<T> {
     }
 
     /** Removes a flow that is due, and charges it for the ticket that it starts now. */
-    void take(Flow<T> flow, long now) {
+    void take(Flow<T> flow) {
         due.remove(flow);
-        long cost = flow.head(now).cost * SCALE;
+        long cost = flow.head().cost * SCALE;
         flow.finish = flow.start + cost / flow.weight;
         time += Math.clamp(flow.finish - time, 0, Math.ceilDiv(cost, weights));
         weights -= flow.weight;

@@ -44,7 +44,7 @@ public final class Scheduler<T> {
      *
      * @param queueBytes the core's limit for the commands that wait for a slot
      * @param listThreads the number of threads for long reads
-     * @param patience how long a request may wait for its turn
+     * @param patience how long a request waits for a lane that stands still, or for the limit of its class
      */
     public Scheduler(long queueBytes, int listThreads, long patience, long now) {
         writes = new DelayWindow(Math.min(MOST_WRITE_WINDOW, queueBytes / 2), now);
@@ -53,17 +53,18 @@ public final class Scheduler<T> {
             counts.put(new Series(work, ""), new Waits());
             lanes.add(
                     switch (work) {
-                        case WRITES -> new Lane<>(this, work, writes, 2 * queueBytes, patience, now);
+                        case WRITES -> new Lane<>(this, work, writes, 4 * queueBytes, patience, now);
                         case RESERVED ->
                             new Lane<>(this, work, new TaskWindow(RESERVED_TASKS, 0), queueBytes, patience, now);
                         case READS, EVENTS ->
-                            new Lane<>(this, work, new TaskWindow(LOOP_TASKS, LOOP_BUDGET), queueBytes, patience, now);
+                            new Lane<>(
+                                    this, work, new TaskWindow(LOOP_TASKS, LOOP_BUDGET), 2 * queueBytes, patience, now);
                         case LISTS ->
                             new Lane<>(
                                     this,
                                     work,
                                     new TaskWindow(listThreads, 0),
-                                    queueBytes,
+                                    2 * queueBytes,
                                     PATIENCE_OF_LISTS * patience,
                                     now);
                     });

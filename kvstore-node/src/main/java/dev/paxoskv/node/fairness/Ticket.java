@@ -9,6 +9,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Ticket<T> {
     private final T task;
+    final Object connection;
     final long cost;
     final long bytes;
     final boolean isRequest;
@@ -24,8 +25,9 @@ public final class Ticket<T> {
      * @param bytes the size of the keys and values of the request
      * @param isRequest false for the next part of a stream, which is never rejected. The number of streams limits these
      */
-    public Ticket(T task, long cost, long bytes, boolean isRequest) {
+    public Ticket(T task, Object connection, long cost, long bytes, boolean isRequest) {
         this.task = task;
+        this.connection = connection;
         this.cost = cost;
         this.bytes = bytes;
         this.isRequest = isRequest;

@@ -32,10 +32,6 @@ public final class Waits {
         rejected = 0;
     }
 
-    void shed(int requests) {
-        rejected += requests;
-    }
-
     void entered() {
         waiting++;
     }

@@ -3,7 +3,6 @@ package dev.paxoskv.node.network;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFactory;
-import io.netty.channel.ChannelHandler;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.EventLoopGroup;
@@ -61,14 +60,6 @@ public final class HttpChannels implements Transport {
     /** The channel of a connection. */
     public static Channel of(HttpConnection connection) {
         return ((ConnectionBase) connection).channel();
-    }
-
-    /** Adds a handler that gets the decoded parts of requests before Vert.x does. */
-    public static void intercept(HttpConnection connection, ChannelHandler handler) {
-        ChannelHandlerContext vertx = ((ConnectionBase) connection).channelHandlerContext();
-        if (!vertx.isRemoved()) {
-            vertx.pipeline().addBefore(vertx.name(), null, handler);
-        }
     }
 
     /** The TLS session of the client, also if its request came through a {@link LocalPort}; null for plain text. */

@@ -13,6 +13,7 @@ import io.netty.channel.local.LocalServerChannel;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.util.AttributeKey;
 import java.net.SocketAddress;
+import java.util.function.Consumer;
 import javax.net.ssl.SSLSession;
 import org.jspecify.annotations.Nullable;
 
@@ -32,9 +33,10 @@ public final class LocalPort extends NioServerSocketChannel {
      * The client for which a connection is made.
      *
      * @param session of the client's own connection; null for plain text
+     * @param accepted prepares the channel of the server
      */
     public record Origin(
-            @Nullable SocketAddress address, @Nullable SSLSession session) {}
+            @Nullable SocketAddress address, @Nullable SSLSession session, Consumer<Channel> accepted) {}
 
     /**
      * The event that follows each batch of bytes from the server. Netty's local channels have no flow control, so the server
@@ -91,6 +93,7 @@ public final class LocalPort extends NioServerSocketChannel {
         @Override
         protected LocalChannel newLocalChannel(LocalChannel client) {
             LocalChannel accepted = super.newLocalChannel(client);
+            client.attr(ORIGIN).get().accepted().accept(accepted);
             HttpChannels.setOrigin(accepted, client.attr(ORIGIN).get());
             accepted.pipeline().addFirst(new Pacer(client));
             return accepted;

@@ -1,7 +1,7 @@
 package dev.paxoskv.node.runtime;
 
-import dev.paxoskv.node.api.etcd.http.HttpPort;
 import dev.paxoskv.node.network.LocalPort;
+import dev.paxoskv.node.port.gateway.HttpPort;
 import dev.paxoskv.node.tls.NodeTls;
 import dev.paxoskv.node.tls.TlsIdentity;
 import io.netty.channel.socket.SocketChannel;

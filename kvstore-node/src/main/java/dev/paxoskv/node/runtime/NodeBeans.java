@@ -1,8 +1,8 @@
 package dev.paxoskv.node.runtime;
 
-import dev.paxoskv.node.api.etcd.EtcdServer;
-import dev.paxoskv.node.api.sites.KnownHosts;
 import dev.paxoskv.node.config.NodeConfig;
+import dev.paxoskv.node.port.EtcdServer;
+import dev.paxoskv.node.port.sites.KnownHosts;
 import dev.paxoskv.node.service.Services;
 import dev.paxoskv.node.service.audit.AuditLog;
 import dev.paxoskv.node.tls.NodeTls;

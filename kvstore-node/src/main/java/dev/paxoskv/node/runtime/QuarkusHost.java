@@ -1,7 +1,7 @@
 package dev.paxoskv.node.runtime;
 
-import dev.paxoskv.node.api.rest.HttpDrain;
-import dev.paxoskv.node.api.rest.KubeletProbes;
+import dev.paxoskv.node.port.http.HttpDrain;
+import dev.paxoskv.node.port.http.KubeletProbes;
 import io.quarkus.arc.Arc;
 import io.quarkus.runtime.Application;
 import io.quarkus.runtime.ApplicationLifecycleManager;

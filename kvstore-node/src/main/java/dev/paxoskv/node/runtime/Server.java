@@ -1,13 +1,13 @@
 package dev.paxoskv.node.runtime;
 
 import dev.paxoskv.client.internal.wire.MemberStatus;
-import dev.paxoskv.node.api.etcd.EtcdServer;
-import dev.paxoskv.node.api.sites.KnownHosts;
 import dev.paxoskv.node.config.Binds;
 import dev.paxoskv.node.config.NodeConfig;
 import dev.paxoskv.node.memory.MemoryPlan;
 import dev.paxoskv.node.network.Listener;
 import dev.paxoskv.node.network.ServiceManager;
+import dev.paxoskv.node.port.EtcdServer;
+import dev.paxoskv.node.port.sites.KnownHosts;
 import dev.paxoskv.node.replica.ReplicatedStore.Consistency;
 import dev.paxoskv.node.replica.lease.LeaseKeeper;
 import dev.paxoskv.node.replica.peers.TokenUses;

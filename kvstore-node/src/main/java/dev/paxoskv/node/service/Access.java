@@ -1,5 +1,6 @@
 package dev.paxoskv.node.service;
 
+import dev.paxoskv.node.fairness.Cost;
 import dev.paxoskv.node.paxos.standing.Exclusion;
 import dev.paxoskv.node.replica.ReplicatedStore;
 import dev.paxoskv.node.replica.ReplicatedStore.Consistency;
@@ -170,12 +171,17 @@ final class Access {
             request.audit().administers(OperationText.of(operation));
         }
         if (!protectsAdministration || !isProtected(operation)) {
-            return levels.write(() -> writeAsClient(request, operation));
+            return writeAtLevel(request, operation);
         }
         return request.await(node.read(Consistency.LINEARIZABLE)).thenCompose(view -> {
             requireRootWithoutUsers(request, view.auth());
-            return levels.write(() -> writeAsClient(request, operation));
+            return writeAtLevel(request, operation);
         });
+    }
+
+    private CompletableFuture<Reply> writeAtLevel(RequestContext request, Operation operation) {
+        return levels.write(
+                () -> writeAsClient(request, operation), second -> request.hold(Cost.bytes(operation), second));
     }
 
     /** Compaction is not protected, because clients such as the API server of Kubernetes do it themselves. */
@@ -241,18 +247,49 @@ final class Access {
         CompletableFuture<ReadView> state = state(request, consistency);
         return request.operation() == null
                 ? state.thenApplyAsync(reader, request.thread())
-                : state.thenCompose(view -> ReadTurn.ofKey(turns, request, () -> reader.apply(view)));
+                : state.thenCompose(view -> new ReadTurn<>(
+                                turns,
+                                request,
+                                ReadTurn.Kind.KEY,
+                                OptionalLong.of(0),
+                                request.queue(),
+                                () -> readFrom(view, request, reader))
+                        .take());
     }
 
     /** Runs a read of many keys on the threads for long reads. */
     <T> CompletableFuture<T> readLong(RequestContext request, Consistency consistency, Function<ReadView, T> reader) {
-        return state(request, consistency)
-                .thenCompose(view -> list(request, OptionalLong.empty(), false, () -> reader.apply(view)));
+        return state(request, consistency).thenCompose(view -> list(request, OptionalLong.empty(), view, reader));
     }
 
-    /** See {@link ReadTurn#ofKeys}. */
-    <T> CompletableFuture<T> list(RequestContext request, OptionalLong keys, boolean continues, Supplier<T> read) {
-        return ReadTurn.ofKeys(turns, request, keys, continues, reads.forTurns(), read);
+    /** The same with a state. The reader can run twice: see {@link ReadTurn}. */
+    <T> CompletableFuture<T> list(
+            RequestContext request, OptionalLong keys, ReadView view, Function<ReadView, T> reader) {
+        return new ReadTurn<>(
+                        turns,
+                        request,
+                        ReadTurn.Kind.KEYS,
+                        keys,
+                        reads.forTurns(),
+                        () -> readFrom(view, request, reader))
+                .take();
+    }
+
+    <T> CompletableFuture<T> part(RequestContext request, ReadTurn.Kind kind, Supplier<T> read) {
+        return new ReadTurn<>(turns, request, kind, OptionalLong.empty(), reads.forTurns(), read).take();
+    }
+
+    /** A state expires while its read waits for long. Any later one of this node is as linearizable, and is ready at once. */
+    private <T> T readFrom(ReadView view, RequestContext request, Function<ReadView, T> reader) {
+        try {
+            return reader.apply(view);
+        } catch (ReadView.ExpiredException expired) {
+            ReadView later = state(request, Consistency.STALE).getNow(view);
+            if (later.appliedSlot() < view.appliedSlot()) {
+                throw expired;
+            }
+            return reader.apply(later);
+        }
     }
 
     void close() {

@@ -131,20 +131,6 @@ public final class KeyValues {
         return access.write(request, operation, Reply.class).thenApply(Written::of);
     }
 
-    public Shedding shedding() {
-        return access.turns().shedding();
-    }
-
-    /** Whether a put of this client would be rejected as overload, whatever its key. Then it need not be decoded. */
-    public boolean rejectsPuts(RequestContext request) {
-        return access.turns().rejectsPuts(request);
-    }
-
-    /** Counts and fails such a request. */
-    public <T> CompletableFuture<T> rejectPut(RequestContext request) {
-        return CompletableFuture.failedFuture(new Turn.Rejection(access.turns().rejectPut(request)));
-    }
-
     /** Returns the newest version of a key. */
     public CompletableFuture<Optional<KeyValue>> find(RequestContext request, byte[] key) {
         access.counts(request, Range.of(key));
@@ -292,7 +278,7 @@ public final class KeyValues {
 
     private <T> CompletableFuture<T> readMany(
             RequestContext request, Operation operation, ReadView view, Function<ReadView, T> reader) {
-        return access.list(request, view.examinedKeys(operation), false, () -> reader.apply(view));
+        return access.list(request, view.examinedKeys(operation), view, reader);
     }
 
     /** The replica admits each write of the default size, because locks and preconditions need transactions of their own. */

@@ -1,12 +1,11 @@
 package dev.paxoskv.node.service;
 
 import dev.paxoskv.node.paxos.model.Stamp;
-import dev.paxoskv.node.replica.request.Limit;
 import dev.paxoskv.node.statemachine.command.Limits;
 import dev.paxoskv.node.statemachine.command.Reply;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.IntFunction;
 import java.util.function.Supplier;
 
@@ -15,10 +14,6 @@ final class Levels {
     /** Enough for another change of the configuration, and short enough to tell a client that a member is down or too old. */
     static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(2);
 
-    /** No budget counts the memory of a write between its two turns. */
-    static final int MOST_LARGE_WRITES = 8;
-
-    private final Semaphore largeWrites = new Semaphore(MOST_LARGE_WRITES);
     private final IntFunction<CompletableFuture<?>> require;
 
     /** @param require ends when the cluster has a level, or cannot reach it */
@@ -26,8 +21,12 @@ final class Levels {
         this.require = require;
     }
 
-    /** Executes a write, and once more if only the level was too low. */
-    CompletableFuture<Reply> write(Supplier<CompletableFuture<Reply>> write) {
+    /**
+     * Executes a write, and once more if only the level was too low.
+     *
+     * @param waits counts the memory of a large write between its two turns
+     */
+    CompletableFuture<Reply> write(Supplier<CompletableFuture<Reply>> write, Consumer<CompletableFuture<?>> waits) {
         CompletableFuture<Reply> first = write.get();
         return first.thenCompose(reply -> {
             if (!(reply instanceof Reply.Failure failure)) {
@@ -36,10 +35,11 @@ final class Levels {
             return switch (failure.code()) {
                 // a new cluster is ready a moment before it reaches this level by itself
                 case LEASES_UNAVAILABLE, AUTH_UNAVAILABLE, QUOTAS_UNAVAILABLE -> again(Stamp.LEVEL, write);
-                case LARGE_REQUESTS_UNAVAILABLE ->
-                    largeWrites.tryAcquire()
-                            ? again(Limits.LARGE_REQUESTS_LEVEL, write).whenComplete((_, _) -> largeWrites.release())
-                            : CompletableFuture.<Reply>failedFuture(Limit.QUEUE_BYTES.rejection());
+                case LARGE_REQUESTS_UNAVAILABLE -> {
+                    CompletableFuture<Reply> second = again(Limits.LARGE_REQUESTS_LEVEL, write);
+                    waits.accept(second);
+                    yield second;
+                }
                 default -> first;
             };
         });

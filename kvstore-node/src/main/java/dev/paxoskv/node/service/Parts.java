@@ -1,7 +1,6 @@
 package dev.paxoskv.node.service;
 
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
@@ -39,7 +38,8 @@ public final class Parts<T> implements AutoCloseable {
     public CompletableFuture<Optional<T>> next() {
         boolean admitted = begun;
         begun = true;
-        return access.list(request, OptionalLong.empty(), admitted, this::read);
+        request.releaseAnswer();
+        return access.part(request, admitted ? ReadTurn.Kind.NEXT_PART : ReadTurn.Kind.FIRST_PART, this::read);
     }
 
     private Optional<T> read() {

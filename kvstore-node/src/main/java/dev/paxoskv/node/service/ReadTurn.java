@@ -1,5 +1,6 @@
 package dev.paxoskv.node.service;
 
+import dev.paxoskv.node.admission.Room;
 import dev.paxoskv.node.fairness.Cost;
 import dev.paxoskv.node.fairness.Lane;
 import dev.paxoskv.node.fairness.Work;
@@ -14,68 +15,73 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** A read of a state that is ready. It is skipped if its client has given up by then. */
+/**
+ * A read of a state that is ready. It is skipped if its client has given up by then.
+ *
+ * <p>Only the read tells the size of its answer. If that has no room, it is dropped, and read again in a second turn when it has.
+ * So small answers never wait for large ones. The parts of a stream cannot be read again, and reserve their room first.
+ */
 final class ReadTurn<T> extends Turn implements Runnable {
+    private static final long PART_BYTES = 1 << 20;
+
+    private final Kind kind;
     private final Executor thread;
     private final Supplier<T> read;
     private final boolean isTimed;
-    private final boolean continues;
+    private final boolean hasRoom;
     private final CompletableFuture<T> answer;
 
-    private ReadTurn(
-            Turns turns,
-            Work work,
-            RequestContext request,
-            OptionalLong keys,
-            boolean continues,
-            Executor thread,
-            Supplier<T> read) {
-        super(turns, work, request, turns.classOf(request, request.classKey()), Cost.of(0, keys.orElse(0)));
+    enum Kind {
+        KEY,
+        KEYS,
+        FIRST_PART,
+        /** Is never rejected, because its answer has begun. */
+        NEXT_PART
+    }
+
+    /** @param keys how many it examines; if that is unknown, the client is charged for the time */
+    ReadTurn(Turns turns, RequestContext request, Kind kind, OptionalLong keys, Executor thread, Supplier<T> read) {
+        super(
+                turns,
+                kind == Kind.KEY ? Work.READS : Work.LISTS,
+                request,
+                turns.classOf(request, request.classKey()),
+                Cost.of(0, keys.orElse(0)));
+        this.kind = kind;
         this.thread = thread;
         this.read = read;
-        this.continues = continues;
-        isTimed = work == Work.LISTS && keys.isEmpty();
+        isTimed = keys.isEmpty();
+        hasRoom = false;
         answer = new CompletableFuture<>();
     }
 
-    /** Another turn for a read that has paid for one, and could not use it. */
-    private ReadTurn(ReadTurn<T> unused) {
-        super(unused.turns, unused.work, unused.request, unused.rule, Cost.KEY);
-        thread = unused.thread;
-        read = unused.read;
-        isTimed = unused.isTimed;
-        answer = unused.answer;
-        continues = true;
+    /** The second turn. A class with limits has paid for a dropped answer, and must not hold room while it waits for them. */
+    private ReadTurn(ReadTurn<T> first) {
+        super(
+                first.turns,
+                first.work,
+                first.request,
+                first.isLimited() && !first.isPart() ? null : first.rule,
+                Cost.KEY);
+        kind = first.kind;
+        thread = first.thread;
+        read = first.read;
+        isTimed = first.isTimed;
+        answer = first.answer;
+        hasRoom = true;
     }
 
-    /** Reads a key on the thread of the request. */
-    static <T> CompletableFuture<T> ofKey(Turns turns, RequestContext request, Supplier<T> read) {
-        return new ReadTurn<>(turns, Work.READS, request, OptionalLong.empty(), false, request.queue(), read).take();
-    }
-
-    /**
-     * Reads several keys on other threads.
-     *
-     * @param keys how many it examines; if that is unknown, the client is charged for the time
-     * @param continues whether an answer has begun, which is not rejected because others wait
-     */
-    static <T> CompletableFuture<T> ofKeys(
-            Turns turns,
-            RequestContext request,
-            OptionalLong keys,
-            boolean continues,
-            Executor threads,
-            Supplier<T> read) {
-        return new ReadTurn<>(turns, Work.LISTS, request, keys, continues, threads, read).take();
-    }
-
-    private CompletableFuture<T> take() {
+    CompletableFuture<T> take() {
         turns.take(this);
-        if (continues && ticket != null) {
+        if (!isRequest() && ticket != null) {
             Scope waiting = request.scope().onEnd(() -> turns.cancel(this));
             var _ = answer.whenComplete((_, _) -> waiting.end());
         }
         return answer;
+    }
+
+    private boolean isPart() {
+        return kind == Kind.FIRST_PART || kind == Kind.NEXT_PART;
     }
 
     @Override
@@ -91,18 +97,18 @@ final class ReadTurn<T> extends Turn implements Runnable {
 
     @Override
     public void run() {
-        if (work == Work.LISTS && request.isDeferred(() -> turns.take(new ReadTurn<>(this)))) {
-            turns.end(this, Lane.FAILED, 0);
-            return;
-        }
         long before = request.sentBytes();
         long begun = isTimed ? System.nanoTime() : 0;
         long bytes = 0;
         try {
             request.requireClient();
-            T result = read.get();
-            bytes = request.sentBytes() - before;
-            answer.complete(result);
+            if (!isPart() || findsRoomForPart()) {
+                T result = read.get();
+                bytes = request.sentBytes() - before;
+                if (isPart() || findsRoomFor(result)) {
+                    answer.complete(result);
+                }
+            }
         } catch (RuntimeException | Error failure) {
             answer.completeExceptionally(
                     failure instanceof CompletionException ? failure : new CompletionException(failure));
@@ -111,14 +117,40 @@ final class ReadTurn<T> extends Turn implements Runnable {
         }
     }
 
+    /** Most streams have only one small part. */
+    private boolean findsRoomForPart() {
+        return hasRoom
+                || (kind == Kind.FIRST_PART && request.reserveAnswer(Room.LITTLE, () -> {}))
+                || reserve(PART_BYTES);
+    }
+
+    private boolean findsRoomFor(T result) {
+        return hasRoom || reserve(result instanceof byte[] encoded ? encoded.length : request.answerBytes());
+    }
+
+    private boolean reserve(long bytes) {
+        if (request.reserveAnswer(bytes, this::repeat)) {
+            return true;
+        }
+        holdRequest(request.await(answer));
+        return false;
+    }
+
+    private void repeat() {
+        if (!isPart()) {
+            request.unsent();
+        }
+        var _ = new ReadTurn<>(this).take();
+    }
+
     @Override
     @Nullable CompletableFuture<?> answer() {
-        return continues ? null : answer;
+        return hasRoom || kind == Kind.NEXT_PART ? null : answer;
     }
 
     @Override
     long bytes() {
         Operation operation = request.operation();
-        return operation == null || continues ? 0 : Cost.bytes(operation);
+        return operation == null || !isRequest() ? 0 : Cost.bytes(operation);
     }
 }

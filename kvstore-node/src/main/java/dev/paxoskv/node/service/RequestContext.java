@@ -1,5 +1,6 @@
 package dev.paxoskv.node.service;
 
+import dev.paxoskv.node.admission.Rooms;
 import dev.paxoskv.node.fairness.Cost;
 import dev.paxoskv.node.fairness.FlowId;
 import dev.paxoskv.node.insight.Client;
@@ -18,7 +19,6 @@ import java.util.Objects;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
-import java.util.function.BiPredicate;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -43,15 +43,18 @@ public final class RequestContext {
     private volatile @Nullable CompletableFuture<?> cancelable;
     private volatile @Nullable Scope scope;
     private volatile @Nullable BooleanSupplier tokenExpired;
+    private volatile Runnable lastMessages = () -> {};
 
     // For statistics and turns. They are set before the work starts whose end reads them.
     private @Nullable Object address;
-    private @Nullable BiPredicate<Long, Runnable> pace;
+    private @Nullable Rooms rooms;
+    private @Nullable String host;
     private @Nullable Meter meter;
     private @Nullable Operation operation;
     private byte @Nullable [] subject = Cost.firstKey(null);
     private boolean write;
     private long sentBytes;
+    private long sentEntries;
     private long waitedNanos;
 
     /** A request without an entry in the audit log. See {@link Logins#begin}. */
@@ -125,9 +128,27 @@ public final class RequestContext {
         return this;
     }
 
-    /** Makes a list wait until the connection can take its answer. See {@link #isDeferred}. */
-    public void pacedBy(BiPredicate<Long, Runnable> connection) {
-        pace = connection;
+    /** Without a user, the request takes its turn with others of this host, and not as a connection of its own. */
+    public void sharesTurnsOf(String ofClient) {
+        host = ofClient;
+    }
+
+    /** Makes the request wait for the memory of its port. */
+    public RequestContext in(Rooms ofCall) {
+        rooms = ofCall;
+        return this;
+    }
+
+    /**
+     * Lets a stream send small last messages, if the node ends it for the client to resume. They must contain no data, because the
+     * credentials may have lapsed. Only for a stream that sends on its event loop.
+     */
+    public void beforeInterruption(Runnable send) {
+        lastMessages = send;
+    }
+
+    public void sendLastMessages() {
+        lastMessages.run();
     }
 
     /** Starts the timer of the request. */
@@ -212,6 +233,7 @@ public final class RequestContext {
     /** Counts keys and values of the answer. */
     void sent(long bytes) {
         sentBytes += bytes;
+        sentEntries++;
     }
 
     long sentBytes() {
@@ -228,9 +250,37 @@ public final class RequestContext {
         return millis == 0 ? stages : "waited for its turn " + millis + " ms" + (stages.isEmpty() ? "" : ", " + stages);
     }
 
-    /** Whether the connection has too many unread answers. If so, it runs the task later. */
-    boolean isDeferred(Runnable retry) {
-        return pace != null && !canceled && pace.test(started, retry);
+    /** The approximate size of the answer so far. */
+    long answerBytes() {
+        return sentBytes + Cost.KEY * sentEntries;
+    }
+
+    /** The answer is dropped, and will be read again. */
+    void unsent() {
+        sentBytes = 0;
+        sentEntries = 0;
+    }
+
+    /** See {@link Rooms#holdRequest}. */
+    void hold(long bytes, CompletableFuture<?> result) {
+        if (rooms != null) {
+            rooms.holdRequest(bytes, result);
+        }
+    }
+
+    /** See {@link Rooms#reserveAnswer}. */
+    boolean reserveAnswer(long bytes, Runnable granted) {
+        return rooms == null || rooms.reserveAnswer(bytes, granted);
+    }
+
+    void releaseAnswer() {
+        if (rooms != null) {
+            rooms.releaseAnswer();
+        }
+    }
+
+    Object connection() {
+        return Objects.requireNonNullElse(address, "");
     }
 
     void waited(long nanos) {
@@ -265,7 +315,7 @@ public final class RequestContext {
     }
 
     FlowId flow(@Nullable RequestClass rule) {
-        return FlowId.of(rule, principal.user(), address);
+        return FlowId.of(rule, principal.user(), host == null ? address : host);
     }
 
     /** The thread of the request, after what it has to do already. */

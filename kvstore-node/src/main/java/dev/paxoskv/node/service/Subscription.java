@@ -4,6 +4,7 @@ import dev.paxoskv.node.fairness.Cost;
 import dev.paxoskv.node.fairness.Lane;
 import dev.paxoskv.node.fairness.Work;
 import dev.paxoskv.node.insight.Usage;
+import dev.paxoskv.node.replica.request.Limit;
 import dev.paxoskv.node.statemachine.command.ErrorCode;
 import dev.paxoskv.node.watch.Item;
 import dev.paxoskv.node.watch.KeyChange;
@@ -36,6 +37,8 @@ public final class Subscription<M> implements AutoCloseable {
     /** A stream yields its thread after this cost. */
     private static final long TURN_COST = 64 << 10;
 
+    private static final long PART_BYTES = 1 << 20;
+
     private final Watches watches;
     private final Turns turns;
     private final Access access;
@@ -59,6 +62,8 @@ public final class Subscription<M> implements AutoCloseable {
 
     private long chargedBytes;
     private boolean reading;
+    private boolean awaitsRoom;
+    private boolean hasRoom;
     private volatile boolean closed;
 
     /** Encodes and sends what a stream has for its client. */
@@ -97,6 +102,9 @@ public final class Subscription<M> implements AutoCloseable {
         this.thread = thread;
         this.client = client;
         outbox = watches.open(this::send);
+        if (watches.clients() > Watches.MOST_CLIENTS) {
+            turns.rejections().count(Limit.WATCH_STREAMS);
+        }
     }
 
     /** The newest revision that watchers can know. */
@@ -208,6 +216,10 @@ public final class Subscription<M> implements AutoCloseable {
                 long extra = Math.max(0, used() - cost);
                 long bytes = context.sentBytes() - chargedBytes;
                 chargedBytes += bytes;
+                if (!awaitsRoom && !reading && !(hasRoom && yields)) {
+                    hasRoom = false;
+                    context.releaseAnswer();
+                }
                 turns.end(this, extra, bytes);
             }
             if (yields) {
@@ -242,7 +254,7 @@ public final class Subscription<M> implements AutoCloseable {
 
     private void deliver(Delivery turn) {
         // takesNext comes first, because it also selects the class of the turn after a pause of the client
-        while (!closed && !reading && turn.takesNext() && client.isReady()) {
+        while (!closed && !reading && turn.takesNext() && client.isReady() && findsRoom()) {
             if (large != null) {
                 readPart(large);
                 return;
@@ -261,6 +273,9 @@ public final class Subscription<M> implements AutoCloseable {
                 case Item.Progress<M>(ProgressRequest request, long revision) ->
                     client.progress(request.id(), revision);
                 case Item.Canceled<M>(Watcher watcher, long compacted, String reason) -> {
+                    if (reason.equals(Watches.TOO_MANY)) {
+                        turns.rejections().count(Limit.WATCHERS);
+                    }
                     cancel(watcher);
                     client.canceled(watcher, compacted, reason);
                 }
@@ -271,6 +286,24 @@ public final class Subscription<M> implements AutoCloseable {
             }
             sending = null;
         }
+    }
+
+    /** Large events wait in the outbox, where the watchers of all streams share them, until their copy has room. */
+    private boolean findsRoom() {
+        if (hasRoom) {
+            hasRoom = false;
+            return true;
+        }
+        awaitsRoom = awaitsRoom
+                || !context.reserveAnswer(
+                        large == null ? outbox.nextBytes() : PART_BYTES, () -> thread.execute(this::granted));
+        return !awaitsRoom;
+    }
+
+    private void granted() {
+        awaitsRoom = false;
+        hasRoom = true;
+        send();
     }
 
     private void readPart(LargeRevision of) {
@@ -291,6 +324,9 @@ public final class Subscription<M> implements AutoCloseable {
 
     private void stop() {
         if (!closed) {
+            if (outbox.hasOverflowed()) {
+                turns.rejections().count(Limit.UNREAD_BYTES);
+            }
             close();
             client.stopped();
         }

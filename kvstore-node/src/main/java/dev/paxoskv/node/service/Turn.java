@@ -22,6 +22,7 @@ abstract class Turn {
 
     long since;
     long started;
+    boolean isHeld;
 
     Turn(Turns turns, Work work, RequestContext request, @Nullable RequestClass rule, long cost) {
         this.turns = turns;
@@ -42,6 +43,19 @@ abstract class Turn {
         return 0;
     }
 
+    /** Whether its end shows that the node works. */
+    boolean showsProgress() {
+        return true;
+    }
+
+    /** Makes the port count the memory of a request that waits. */
+    final void holdRequest(CompletableFuture<?> answer) {
+        if (!isHeld) {
+            isHeld = true;
+            request.hold(bytes(), answer);
+        }
+    }
+
     final boolean isRequest() {
         return answer() != null;
     }
@@ -56,10 +70,13 @@ abstract class Turn {
 
     /** Creates the ticket, which leaves its queue when the client gives up. */
     final Ticket<Turn> queued() {
-        Ticket<Turn> created = new Ticket<>(this, cost, bytes(), isRequest());
+        Ticket<Turn> created = new Ticket<>(this, request.connection(), cost, bytes(), isRequest());
         ticket = created;
         CompletableFuture<?> answer = answer();
         if (answer != null) {
+            if (!isLimited()) {
+                holdRequest(answer);
+            }
             var _ = request.await(answer).whenComplete((_, _) -> {
                 if (answer.isCancelled()) {
                     turns.cancel(this);

@@ -1,7 +1,6 @@
 package dev.paxoskv.node.service;
 
 import dev.paxoskv.node.admission.Rejections;
-import dev.paxoskv.node.fairness.Cost;
 import dev.paxoskv.node.fairness.FlowId;
 import dev.paxoskv.node.fairness.Lane;
 import dev.paxoskv.node.fairness.Scheduler;
@@ -13,6 +12,7 @@ import dev.paxoskv.node.paxos.model.Ballot;
 import dev.paxoskv.node.replica.ReplicaOptions;
 import dev.paxoskv.node.replica.ReplicatedStore;
 import dev.paxoskv.node.replica.request.Failures;
+import dev.paxoskv.node.replica.request.Limit;
 import dev.paxoskv.node.replica.request.RequestException;
 import dev.paxoskv.node.statemachine.ReadView;
 import dev.paxoskv.node.statemachine.RequestClasses;
@@ -50,7 +50,7 @@ public final class Turns {
     private final Executor nextTick;
     private final RequestSize largestRequest;
     private final Scheduler<Turn> scheduler;
-    private final Shedding shedding;
+
     private final Rejections rejections = new Rejections();
 
     /** The lanes whose turns a thread is starting. Work that ends at once would otherwise start the next in a recursion. */
@@ -58,7 +58,7 @@ public final class Turns {
 
     private volatile Listener listener = new Listener() {};
     private RequestClasses classes = RequestClasses.NONE;
-    private boolean hasPrefixes;
+
     private volatile boolean ticking;
     private int reportedCounts;
 
@@ -66,9 +66,6 @@ public final class Turns {
     public interface Listener {
         /** There are counts for another class or kind of work. */
         default void counts(Scheduler.Series series, Waits waits) {}
-
-        /** A request was rejected whose class has no limits. */
-        default void overloaded() {}
     }
 
     /** Creates the scheduler for a replica with these options. */
@@ -96,7 +93,7 @@ public final class Turns {
         this.node = node;
         this.clock = clock;
         this.nextTick = nextTick;
-        shedding = new Shedding(this, clock);
+
         largestRequest = options.largestRequest();
         scheduler = new Scheduler<>(
                 options.pendingBytes(), LIST_THREADS, options.requestTimeout().toNanos(), clock.getAsLong());
@@ -143,54 +140,6 @@ public final class Turns {
         return state.classes().match(name, user == null ? List.of() : user.roles(), key);
     }
 
-    /** See {@link KeyValues#rejectsPuts}. If classes depend on keys, only the decoded request has a flow. */
-    boolean rejectsPuts(RequestContext request) {
-        if (!ticking) {
-            return false;
-        }
-        FlowId flow = request.flow(classOf(request, Cost.firstKey(null)));
-        synchronized (this) {
-            return !hasPrefixes && scheduler.lane(Work.WRITES).rejects(flow, clock.getAsLong());
-        }
-    }
-
-    RequestException rejectPut(RequestContext request) {
-        RequestClass rule = classOf(request, Cost.firstKey(null));
-        synchronized (this) {
-            scheduler.lane(Work.WRITES).rejected(request.flow(rule), clock.getAsLong());
-        }
-        return isCutOff() ? Failures.noLeader() : overload(rule);
-    }
-
-    Shedding shedding() {
-        return shedding;
-    }
-
-    /** Whether overload is the right error for a request, and its class is known without its key. */
-    boolean maySkipDecoding(boolean sourceHasSeveralClasses) {
-        if (isCutOff()) {
-            return false;
-        }
-        synchronized (this) {
-            followClasses(clock.getAsLong());
-            return !hasPrefixes || !sourceHasSeveralClasses;
-        }
-    }
-
-    /** Counts requests that a port has rejected, for the flow and the lane of an earlier one. */
-    void shed(RequestContext earlier, int requests) {
-        RequestClass rule = classOf(earlier, earlier.classKey());
-        Work work = earlier.operation() instanceof Operation.Range range
-                ? (Cost.hasRange(range) ? Work.LISTS : Work.READS)
-                : Work.WRITES;
-        synchronized (this) {
-            scheduler.lane(work).shed(earlier.flow(rule), requests, clock.getAsLong());
-        }
-        for (int i = 0; i < requests && !Turn.isLimited(rule); i++) {
-            listener.overloaded();
-        }
-    }
-
     synchronized int waiting(Work work, FlowId flow) {
         return scheduler.lane(work).waiting(flow);
     }
@@ -218,7 +167,7 @@ public final class Turns {
         if (turn.request.isCanceled() && turn.isRequest()) {
             cancel(turn); // it may have been canceled before it had a place
         }
-        reject(rejected);
+        reject(rejected, Limit.QUEUE_BYTES);
         startNext(turn.work);
     }
 
@@ -227,6 +176,17 @@ public final class Turns {
         turn.since = turn.started;
         // a turn that another thread is about to start may be an earlier request of the same client
         return !starting.contains(turn.work) && scheduler.lane(turn.work).tryStart(turn.cost, turn.started);
+    }
+
+    /** Repeats the work of a started turn after a pause. Returns false instead if its lane has stood still for too long. */
+    boolean repeats(Turn turn, Runnable work) {
+        synchronized (this) {
+            if (scheduler.lane(turn.work).standsStill(turn.started, clock.getAsLong())) {
+                return false;
+            }
+        }
+        nextTick.execute(work);
+        return true;
     }
 
     /** Drops a turn if it still waits. */
@@ -251,11 +211,9 @@ public final class Turns {
             Ticket<Turn> ticket = turn.ticket;
             if (ticket != null) {
                 lane.correct(ticket, extra, bytes);
-                if (turn.request.isCanceled()) {
-                    lane.waitedInVain(ticket, now);
-                } else {
-                    lane.answered(ticket);
-                }
+            }
+            if (turn.showsProgress()) {
+                lane.advanced(now);
             }
             if (!lane.hasNext(now)) {
                 return;
@@ -305,7 +263,7 @@ public final class Turns {
         if (ticks) {
             nextTick.execute(this::tick);
         }
-        reject(late);
+        reject(late, Limit.NO_PROGRESS);
         for (Work work : Work.values()) {
             startNext(work);
         }
@@ -317,31 +275,28 @@ public final class Turns {
         return node.status().leader().equals(Ballot.ZERO);
     }
 
-    private void reject(List<Turn> rejected) {
+    private void reject(List<Turn> rejected, Limit limit) {
         boolean isCutOff = !rejected.isEmpty() && isCutOff();
         for (Turn turn : rejected) {
-            turn.reject(isCutOff && turn instanceof WriteTurn ? Failures.noLeader() : overload(turn.rule));
+            turn.reject(isCutOff && turn instanceof WriteTurn ? Failures.noLeader() : overload(turn.rule, limit));
         }
     }
 
-    private RequestException overload(@Nullable RequestClass rule) {
+    private static RequestException overload(@Nullable RequestClass rule, Limit limit) {
         if (rule != null && Turn.isLimited(rule)) {
             return new RequestException(
-                    RequestException.Kind.OVERLOADED,
+                    Limit.CLASS,
                     "the class " + rule.name()
                             + " is over its limit or its share, so nothing was done. Retry after a pause");
         }
-        listener.overloaded();
-        return Failures.overloaded();
+        return limit.rejection();
     }
 
     private void followClasses(long now) {
         ReadView state = node.applied();
         if (state != null && !state.classes().equals(classes)) {
             classes = state.classes();
-            hasPrefixes = classes.all().stream()
-                    .flatMap(rule -> rule.prefixes().stream())
-                    .anyMatch(prefix -> prefix.length > 0);
+
             scheduler.follow(classes.all(), now);
         }
     }

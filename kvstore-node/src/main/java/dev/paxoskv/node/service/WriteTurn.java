@@ -4,8 +4,11 @@ import dev.paxoskv.node.fairness.Cost;
 import dev.paxoskv.node.fairness.Lane;
 import dev.paxoskv.node.fairness.Work;
 import dev.paxoskv.node.replica.ReplicatedStore;
+import dev.paxoskv.node.replica.request.Limit;
+import dev.paxoskv.node.replica.request.RequestException;
 import dev.paxoskv.node.statemachine.ReadView;
 import dev.paxoskv.node.statemachine.command.Compare;
+import dev.paxoskv.node.statemachine.command.ErrorCode;
 import dev.paxoskv.node.statemachine.command.Operation;
 import dev.paxoskv.node.statemachine.command.Operation.DeleteRange;
 import dev.paxoskv.node.statemachine.command.Operation.GrantLease;
@@ -22,6 +25,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
@@ -37,7 +41,12 @@ final class WriteTurn extends Turn implements BiConsumer<@Nullable Reply, @Nulla
 
     private final ReplicatedStore node;
     private final Operation command;
-    private final CompletableFuture<Reply> answer = new CompletableFuture<>();
+    private final CompletableFuture<Reply> answer;
+
+    /** The expected size of the answer, while that has no room. */
+    private final long returned;
+
+    private boolean hasReply;
 
     private WriteTurn(
             Turns turns,
@@ -50,6 +59,18 @@ final class WriteTurn extends Turn implements BiConsumer<@Nullable Reply, @Nulla
         super(turns, work, request, rule, cost);
         this.node = node;
         this.command = command;
+        answer = new CompletableFuture<>();
+        returned = ReturnedValues.bytes(node.applied(), unwrapped(command));
+    }
+
+    /** The turn after the wait for room. A class with limits has paid for it already. */
+    private WriteTurn(WriteTurn first) {
+        super(first.turns, first.work, first.request, first.isLimited() ? null : first.rule, first.cost);
+        returned = 0;
+        node = first.node;
+        command = first.command;
+        answer = first.answer;
+        isHeld = true;
     }
 
     static CompletableFuture<Reply> take(Turns turns, ReplicatedStore node, RequestContext request, Operation command) {
@@ -127,10 +148,24 @@ final class WriteTurn extends Turn implements BiConsumer<@Nullable Reply, @Nulla
 
     @Override
     void start() {
+        request.waited(started - since);
+        if (returned > 0 && !request.reserveAnswer(returned, this::continueWithRoom)) {
+            holdRequest(request.await(answer));
+            turns.end(this, Lane.FAILED, 0);
+            return;
+        }
+        propose();
+    }
+
+    private void continueWithRoom() {
+        turns.take(new WriteTurn(this));
+    }
+
+    private void propose() {
         CompletableFuture<Reply> reply;
         try {
             request.requireClient();
-            request.waited(started - since);
+
             // A write on its way to the log costs as much if its client gives up, so it keeps its place in a full
             // window.
             reply = request.await(node.write(command), ticket == null || turns.isCutOff());
@@ -143,6 +178,12 @@ final class WriteTurn extends Turn implements BiConsumer<@Nullable Reply, @Nulla
     /** A failure of the store is no measurement, because the replica answers invalid commands without the log. */
     @Override
     public void accept(@Nullable Reply reply, @Nullable Throwable failure) {
+        if (isCrowdedOut(reply, failure)) {
+            repeat();
+            return;
+        }
+        hasReply = reply != null;
+        request.releaseAnswer(); // a call for a lock can last for hours
         // If a step follows a grant, the lease only serves that step, and expires unused if the step fails.
         if (!(unwrapped(command) instanceof GrantLease)) {
             request.outcome().written(reply, failure);
@@ -154,6 +195,28 @@ final class WriteTurn extends Turn implements BiConsumer<@Nullable Reply, @Nulla
         } else {
             answer.completeExceptionally(failure);
         }
+    }
+
+    /**
+     * Whether the stored replies of the node's session or the queue for the log were full. The write then had no effect, and no copy
+     * of it can have one. It keeps its place in the window, so new writes cannot crowd it out again and again.
+     */
+    private static boolean isCrowdedOut(@Nullable Reply reply, @Nullable Throwable failure) {
+        Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
+        return (reply instanceof Reply.Failure rejected && rejected.code() == ErrorCode.TOO_MANY_REQUESTS)
+                || (cause instanceof RequestException full && full.limit() == Limit.LOG_QUEUE);
+    }
+
+    private void repeat() {
+        if (!turns.repeats(this, this::propose)) {
+            turns.end(this, Lane.FAILED, 0);
+            reject(Limit.LOG_QUEUE.rejection());
+        }
+    }
+
+    @Override
+    boolean showsProgress() {
+        return hasReply;
     }
 
     @Override

@@ -28,6 +28,7 @@ public final class WatchOutbox<M> {
     private long lastRead = System.nanoTime();
     private boolean drained = true;
     private boolean closed;
+    private volatile boolean overflowed;
 
     private record Entry<M>(Item<M> item, long bytes) {}
 
@@ -132,6 +133,12 @@ public final class WatchOutbox<M> {
         };
     }
 
+    /** The approximate size of the next item. */
+    public synchronized long nextBytes() {
+        Entry<M> next = entries.peek();
+        return next == null ? 0 : next.bytes;
+    }
+
     /** Returns the next item. After null, {@code wake} is called when there is one. */
     public @Nullable Item<M> take() {
         Entry<M> next;
@@ -208,6 +215,11 @@ public final class WatchOutbox<M> {
         return lastRead;
     }
 
+    /** Whether it has ended because the memory for events was full. */
+    public boolean hasOverflowed() {
+        return overflowed;
+    }
+
     /** Removes everything: the client must start again. */
     void overflow() {
         boolean first;
@@ -215,6 +227,7 @@ public final class WatchOutbox<M> {
             if (closed) {
                 return;
             }
+            overflowed = true;
             close();
             entries.add(new Entry<>(new Item.End<>(), 0));
             first = wakes();

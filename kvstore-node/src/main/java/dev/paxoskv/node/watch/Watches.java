@@ -28,7 +28,10 @@ import org.jspecify.annotations.Nullable;
 public final class Watches implements AutoCloseable {
     private static final Logger LOG = Logger.getLogger(Watches.class);
 
-    private static final int MOST_CLIENTS = 20_000;
+    public static final int MOST_CLIENTS = 20_000;
+
+    /** The reason for a watcher above the limit. */
+    public static final String TOO_MANY = "this node has too many watchers";
 
     private final Supplier<ReadView> newest;
     private final Feed feed;
@@ -135,7 +138,7 @@ public final class Watches implements AutoCloseable {
         boolean tooMany = !watchers.add(request, MemoryPlan.ofProcess().watcherBytes());
         Watcher watcher = new Watcher(request, reader, outbox, id, watchers);
         if (tooMany) {
-            watcher.end("this node has too many watchers");
+            watcher.end(TOO_MANY);
         } else {
             feed.join(watcher);
         }

@@ -1,6 +1,6 @@
 package dev.paxoskv.node.aging;
 
-import dev.paxoskv.node.api.limits.UnreadAnswers;
+import dev.paxoskv.node.admission.UnreadAnswers;
 import dev.paxoskv.node.cluster.Member;
 import dev.paxoskv.node.cluster.NativeExecutable;
 import dev.paxoskv.node.cluster.TestCluster;

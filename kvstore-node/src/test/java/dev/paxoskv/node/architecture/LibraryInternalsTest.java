@@ -6,7 +6,9 @@ import com.tngtech.archunit.core.domain.JavaAccess;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
+import io.netty.channel.Channel;
 import io.vertx.core.Context;
+import java.lang.reflect.Field;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -59,6 +61,23 @@ class LibraryInternalsTest {
     }
 
     @Test
+    void noClassOpensPrivateMembersOrUsesTheUnsafeOfAChannel() {
+        assertThat(NODE.stream().flatMap(LibraryInternalsTest::intrusions)).isEmpty();
+    }
+
+    @Test
+    void intrusionsAreFound() {
+        assertThat(intrusions(new ClassFileImporter().importClass(Intruder.class)))
+                .hasSize(2);
+    }
+
+    private static Stream<String> intrusions(JavaClass user) {
+        return user.getAccessesFromSelf().stream()
+                .filter(access -> access.getName().matches("setAccessible|trySetAccessible|privateLookupIn|unsafe"))
+                .map(JavaAccess::getDescription);
+    }
+
+    @Test
     void aUseOfLocalsIsFound() {
         assertThat(usesOfLocals(new ClassFileImporter().importClass(UserOfLocals.class)))
                 .hasSize(1);
@@ -83,6 +102,13 @@ class LibraryInternalsTest {
                 .distinct()
                 .sorted()
                 .toList();
+    }
+
+    interface Intruder {
+        default void intrude(Channel channel, Field field) {
+            channel.unsafe().closeForcibly();
+            field.setAccessible(true);
+        }
     }
 
     interface UserOfLocals {

@@ -88,7 +88,8 @@ final class PackageRules {
      */
     ArchRule adaptersUseOnlyServices() {
         return noClasses()
-                .that(resideInAnyPackage(table.root() + ".api.rest..", table.root() + ".api.etcd.."))
+                .that(resideInAnyPackage(
+                        table.root() + ".api.rest..", table.root() + ".api.etcd..", table.root() + ".port.."))
                 .should()
                 .dependOnClassesThat(describe("work below the services", this::worksBelowServices))
                 .allowEmptyShould(true);

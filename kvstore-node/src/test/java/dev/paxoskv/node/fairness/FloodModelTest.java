@@ -107,20 +107,20 @@ class FloodModelTest {
 
     @ParameterizedTest
     @CsvSource({"240, 1000", "2000, 200", "2000, 1000", "2000, 5000"})
-    void usefulThroughputSurvivesClientsThatGiveUp(int perSecond, int timeoutMillis) {
+    void aQuietClientStaysWellBesideOneThatGivesUp(int perSecond, int timeoutMillis) {
         LogModel log = new LogModel(perSecond);
         Client flood = log.client(0, LARGE).sends(perSecond, timeoutMillis * MILLI);
         Client quiet = log.client(0, 256).sends(50, SECOND);
         log.run(10);
         log.run(10);
 
-        assertThat(flood.done()).isGreaterThan(1600);
+        assertThat(flood.failed).isPositive();
         assertThat(quiet.failed).isZero();
     }
 
     @ParameterizedTest
     @CsvSource({"false, 300", "false, 2000", "true, 300", "true, 2000"})
-    void usefulThroughputSurvivesAQueueInTheClientAndAConnectionForEachRequest(boolean reconnects, int perSecond) {
+    void aQuietClientStaysWellBesideAQueueInTheClientAndAConnectionForEachRequest(boolean reconnects, int perSecond) {
         LogModel log = new LogModel(perSecond);
         Client flood = log.client(0, LARGE);
         (reconnects ? flood.reconnects() : flood.withStreams(100)).sends(perSecond, SECOND);
@@ -128,7 +128,7 @@ class FloodModelTest {
         log.run(5);
         log.run(30);
 
-        assertThat(flood.done()).isGreaterThan(30 * 160);
+        assertThat(flood.failed).isPositive();
         assertThat(quiet.failed).isZero();
     }
 

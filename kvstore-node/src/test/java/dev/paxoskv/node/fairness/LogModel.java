@@ -136,11 +136,7 @@ final class LogModel {
         void applied(Write write) {
             if (schedules) {
                 lane.ended(write.ticket.cost, 0, write.started, now + offset);
-                if (write.ticket.flow != null && write.ended) {
-                    lane.waitedInVain(write.ticket, now + offset);
-                } else if (write.ticket.flow != null) {
-                    lane.answered(write.ticket);
-                }
+                lane.advanced(now + offset);
                 startNext();
             }
             write.end(true);
@@ -157,7 +153,7 @@ final class LogModel {
 
         Write(Client client) {
             this.client = client;
-            ticket = new Ticket<>(this, Cost.of(client.bytes, 0), client.bytes, true);
+            ticket = new Ticket<>(this, client, Cost.of(client.bytes, 0), client.bytes, true);
         }
 
         void end(boolean succeeded) {

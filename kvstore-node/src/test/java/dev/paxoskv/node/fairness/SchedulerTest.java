@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 class SchedulerTest {
     private static final long SECOND = 1_000_000_000L;
 
-    private final Scheduler<String> scheduler = new Scheduler<>(4 << 20, 1, SECOND, 0);
+    private final Scheduler<String> scheduler = new Scheduler<>(2 << 20, 1, SECOND, 0);
     private final Lane<String> lane = scheduler.lane(Work.LISTS);
     private final List<String> rejected = new ArrayList<>();
     private long now;
@@ -76,46 +76,29 @@ class SchedulerTest {
     }
 
     @Test
-    void aFlowThatWaitsInVainGetsAShortQueueUntilItCalmsDown() {
-        giveUp("flood", SECOND / 100);
-        add("flood", 1000, 1000);
-        add("burst", 1000, 1000);
-        assertThat(rejected)
-                .hasSize(1000 - 256 + 12) // so many of those given up had used its room
-                .containsOnly("flood");
-        serve(2000);
-        rejected.clear();
-
-        pass(SECOND);
-        add("flood", 1000, 1000);
-
-        assertThat(rejected).isEmpty();
-    }
-
-    @Test
-    void aClientThatDisconnectsDoesNotShortenTheQueueOfItsFlow() {
-        giveUp("shared", 0);
+    void requestsWaitWhileTheLaneAdvancesWhateverHappensToOthers() {
+        giveUp("shared", SECOND / 100);
         add("shared", 1000, 1000);
-
+        for (int i = 0; i < 100; i++) {
+            serve(1);
+            pass(SECOND);
+        }
         assertThat(rejected).isEmpty();
+        pass(SECOND);
+        assertThat(rejected).hasSize(900);
     }
 
     @Test
-    void aShortQueueGrowsUntilItHoldsAllRequestsOfPatientClients() {
-        giveUp("flood", SECOND / 100);
-        FlowId flow = new FlowId("flood", "", "");
-        for (int i = 0; i < 50; i++) {
-            rejected.clear();
-            add("flood", 500 - lane.waiting(flow), 1000);
-            serve(100);
-        }
-
-        assertThat(rejected).isEmpty();
+    void aClassWithLimitsLeavesHalfOfTheLane() {
+        scheduler.follow(List.of(rule("limited", 10, 10, 0)), now);
+        add("limited", 5000, 1000);
+        add("free", 2048, 1000);
+        assertThat(rejected).hasSize(5000 - 2048).containsOnly("limited");
     }
 
     private void giveUp(String flow, long interval) {
         for (int i = 0; i < 20; i++) {
-            Ticket<String> ticket = new Ticket<>(flow, 1000, 0, true);
+            Ticket<String> ticket = new Ticket<>(flow, "", 1000, 0, true);
             lane.add(ticket, new FlowId(flow, "", ""), now, rejected::add);
             pass(interval);
             lane.cancel(ticket, now);
@@ -143,8 +126,8 @@ class SchedulerTest {
     void aStreamWaitsForTheBytesThatItsClassOwesUntilTheClassIsRemoved() {
         scheduler.follow(List.of(rule("limited", 10, 0, 1000)), now);
         FlowId flow = new FlowId("limited", "", "");
-        lane.add(new Ticket<>("large", 1000, 100_000, true), flow, now, rejected::add);
-        lane.add(new Ticket<>("part", 1000, 0, false), flow, now, rejected::add);
+        lane.add(new Ticket<>("large", "", 1000, 100_000, true), flow, now, rejected::add);
+        lane.add(new Ticket<>("part", "", 1000, 0, false), flow, now, rejected::add);
         assertThat(serve(2)).containsExactly("large");
         pass(60 * SECOND);
         assertThat(serve(1)).isEmpty();
@@ -160,7 +143,7 @@ class SchedulerTest {
         add("limited", 100, 1000);
         serve(100);
         Lane<String> writes = scheduler.lane(Work.WRITES);
-        writes.add(new Ticket<>("write", 1000, 0, true), new FlowId("limited", "", ""), now, rejected::add);
+        writes.add(new Ticket<>("write", "", 1000, 0, true), new FlowId("limited", "", ""), now, rejected::add);
         assertThat(writes.next(now)).isNull();
         for (int i = 0; i < 21; i++) {
             pass(SECOND / 100);
@@ -185,7 +168,7 @@ class SchedulerTest {
 
     private void add(String flow, int tickets, long cost) {
         for (int i = 0; i < tickets; i++) {
-            lane.add(new Ticket<>(flow, cost, 0, true), new FlowId(flow, "", ""), now, rejected::add);
+            lane.add(new Ticket<>(flow, "", cost, 0, true), new FlowId(flow, "", ""), now, rejected::add);
         }
     }
 
@@ -200,7 +183,7 @@ class SchedulerTest {
             Ticket<String> ticket = Objects.requireNonNull(lane.next(now));
             served.add(ticket.task());
             lane.ended(ticket.cost, 0, now, now);
-            lane.answered(ticket);
+            lane.advanced(now);
         }
         return served;
     }

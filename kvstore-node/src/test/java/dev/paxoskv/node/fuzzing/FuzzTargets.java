@@ -1,12 +1,12 @@
 package dev.paxoskv.node.fuzzing;
 
-import dev.paxoskv.node.api.etcd.http.GatewayTargets;
 import dev.paxoskv.node.api.rest.v1.RestTargets;
 import dev.paxoskv.node.archive.ArchiveTargets;
 import dev.paxoskv.node.archive.encryption.EncryptionTargets;
 import dev.paxoskv.node.cli.imports.ImportTargets;
 import dev.paxoskv.node.codec.CodecTargets;
 import dev.paxoskv.node.config.ConfigTargets;
+import dev.paxoskv.node.port.gateway.GatewayTargets;
 import dev.paxoskv.node.revert.PlanTargets;
 import dev.paxoskv.node.service.auth.AuthTargets;
 import dev.paxoskv.node.snapshot.SnapshotTargets;

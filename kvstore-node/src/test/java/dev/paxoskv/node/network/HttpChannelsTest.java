@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.paxoskv.node.api.limits.HeadLimit;
+import dev.paxoskv.node.admission.HeadLimit;
 import dev.paxoskv.node.api.rest.LocalStoreProfile;
 import dev.paxoskv.node.cluster.Await;
 import io.netty.channel.Channel;

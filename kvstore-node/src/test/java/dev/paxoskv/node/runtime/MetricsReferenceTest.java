@@ -126,7 +126,9 @@ class MetricsReferenceTest {
 
     private static Map<String, Set<String>> recordedOperations() throws IOException {
         Map<String, Set<String>> operations = new TreeMap<>();
-        try (Stream<Path> files = Files.walk(Path.of("src/main/java/dev/paxoskv/node/api"))) {
+        try (Stream<Path> files = Stream.concat(
+                Files.walk(Path.of("src/main/java/dev/paxoskv/node/api")),
+                Files.walk(Path.of("src/main/java/dev/paxoskv/node/port")))) {
             for (Path file : files.filter(Files::isRegularFile).toList()) {
                 String source = Files.readString(file);
                 RECORDERS.forEach((api, recorder) -> recorder.matcher(source)

@@ -19,6 +19,7 @@ class LevelsTest {
     private static final Reply DONE = new Reply.PutReply(2, null);
     private static final Reply TOO_EARLY = new Reply.Failure(ErrorCode.LARGE_REQUESTS_UNAVAILABLE, 1);
 
+    private final List<CompletableFuture<?>> counted = new ArrayList<>();
     private final List<Integer> required = new ArrayList<>();
     private final CompletableFuture<Boolean> raised = new CompletableFuture<>();
     private final Levels levels = new Levels(level -> {
@@ -41,11 +42,10 @@ class LevelsTest {
     }
 
     @Test
-    void fewLargeWritesWaitAndTheyKeepTheirErrorIfAMemberIsDown() {
-        List<CompletableFuture<Reply>> waiting = Stream.generate(() -> write(TOO_EARLY, TOO_EARLY))
-                .limit(Levels.MOST_LARGE_WRITES)
-                .toList();
-        assertThat(write(TOO_EARLY).exceptionNow()).hasMessageContaining("limit queue_bytes");
+    void largeWritesWaitWithTheirMemoryAndKeepTheirErrorIfAMemberIsDown() {
+        List<CompletableFuture<Reply>> waiting =
+                Stream.generate(() -> write(TOO_EARLY, TOO_EARLY)).limit(100).toList();
+        assertThat(counted).hasSize(100).noneMatch(CompletableFuture::isDone);
 
         raised.completeExceptionally(new IllegalStateException());
 
@@ -56,6 +56,6 @@ class LevelsTest {
 
     private CompletableFuture<Reply> write(Reply... replies) {
         Iterator<Reply> next = List.of(replies).iterator();
-        return levels.write(() -> CompletableFuture.completedFuture(next.next()));
+        return levels.write(() -> CompletableFuture.completedFuture(next.next()), counted::add);
     }
 }

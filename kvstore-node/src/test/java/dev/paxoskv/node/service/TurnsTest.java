@@ -3,7 +3,6 @@ package dev.paxoskv.node.service;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.paxoskv.node.api.LocalKeyValueService;
-import dev.paxoskv.node.api.limits.Congestion;
 import dev.paxoskv.node.cluster.Await;
 import dev.paxoskv.node.insight.FlowLoad;
 import dev.paxoskv.node.replica.ReplicaOptions;
@@ -11,7 +10,6 @@ import dev.paxoskv.node.replica.ReplicatedStore;
 import dev.paxoskv.node.replica.lease.LeaseKeeper;
 import dev.paxoskv.node.replica.peers.RenewalBackup;
 import dev.paxoskv.node.replica.request.RequestException;
-import dev.paxoskv.node.scope.Scope;
 import dev.paxoskv.node.statemachine.command.Compare;
 import dev.paxoskv.node.statemachine.command.Limits;
 import dev.paxoskv.node.statemachine.command.Operation;
@@ -22,7 +20,6 @@ import dev.paxoskv.node.statemachine.command.RequestClass;
 import dev.paxoskv.node.watch.KeyChange;
 import dev.paxoskv.node.watch.WatchRequest;
 import dev.paxoskv.node.watch.Watcher;
-import io.netty.channel.embedded.EmbeddedChannel;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -70,62 +67,6 @@ class TurnsTest {
     }
 
     @Test
-    void aWastefulSourceIsShedForAWhileUnlessTheLeaderIsMissing() {
-        Shedding shedding = turns.shedding();
-        long before = shedding.mark();
-        var open =
-                IntStream.range(0, 200).mapToObj(_ -> shedding.open("source")).toList();
-        for (int i = 0; i < 164; i++) {
-            store.lead(i >= 100);
-            assertThat(shedding.rejects("source", false)).isFalse();
-            clock.addAndGet(1_000_000);
-            open.get(i).wasted(request("flood", i));
-        }
-
-        assertThat(shedding.rejects("source", false)).isTrue();
-        assertThat(shedding.rejects("other", true)).isFalse();
-        assertThat(shedding.isBusySince("source", before)).isFalse();
-        assertThat(shedding.isBusySince("source", shedding.mark())).isTrue();
-        assertThat(turns.flows()).containsExactly(new FlowLoad("", "flood", "", "writes", 0, 0, 0, 1));
-        shedding.rejectedAgain("source", 500);
-        assertThat(turns.flows()).containsExactly(new FlowLoad("", "flood", "", "writes", 0, 0, 0, 501));
-        store.lead(false);
-        assertThat(shedding.rejects("source", false)).isFalse();
-        store.lead(true);
-        assertThat(shedding.rejects("source", false)).isTrue();
-        clock.addAndGet(TimeUnit.SECONDS.toNanos(2));
-        assertThat(shedding.rejects("source", false)).isFalse();
-    }
-
-    @ParameterizedTest
-    @CsvSource({"events/1, 10, true", "leases/1, 10, false", "leases/1, 30, true"})
-    void aSourceIsShedOnlyIfItsRecentWritesHaveOneClass(String earlierKey, int secondsAgo, boolean isShed) {
-        limitBytes("events/");
-        Shedding shedding = turns.shedding();
-        shedding.open("source").answered(decodedPut(earlierKey));
-        clock.addAndGet(TimeUnit.SECONDS.toNanos(secondsAgo));
-        var open =
-                IntStream.range(0, 200).mapToObj(_ -> shedding.open("source")).toList();
-        for (int i = 0; i < 100; i++) {
-            clock.addAndGet(1_000_000);
-            open.get(i).wasted(i % 2 == 0 ? decodedPut("events/2") : request("flood", 0));
-        }
-
-        assertThat(shedding.rejects("source", false)).isEqualTo(isShed);
-        assertThat(turns.flows())
-                .hasSize(isShed ? 1 : 0)
-                .allMatch(flow -> flow.trafficClass().equals("limited"));
-        open.getLast().answered(decodedPut("leases/1"));
-        assertThat(shedding.rejects("source", false)).isFalse();
-    }
-
-    private RequestContext decodedPut(String key) {
-        RequestContext request = request("flood", 0);
-        request.counts(access.meter(), put(key, 1), true);
-        return request;
-    }
-
-    @Test
     void releasesAndAdministrationPassTheQueueOfTheirOwnClient() {
         store.write(new Operation.GrantLease(0xab12, 60)).join();
         flood(20);
@@ -153,7 +94,7 @@ class TurnsTest {
     }
 
     @Test
-    void writesThatAreGivenUpKeepTheirPlaceInTheWindowAndShortenTheQueueOfTheirFlow() {
+    void writesThatAreGivenUpKeepTheirPlaceInTheWindowAndFailNoOther() {
         store.holdAnswers();
         long before = store.status().revision();
         var requests = IntStream.range(0, 30).mapToObj(i -> request("flood", i)).toList();
@@ -164,30 +105,36 @@ class TurnsTest {
             clock.addAndGet(10_000_000);
             request.cancel();
         }
-        flood(10);
         assertThat(store.status().revision())
                 .as("three without a ticket, and one window")
                 .isEqualTo(before + 6);
-        assertThat(turns.rejectsPuts(request("flood", 0))).isTrue();
-        assertThat(turns.rejectsPuts(request("quiet", 0))).isFalse();
+        var patient = turns.write(request("flood", 0), put("f", 100_000));
+        store.answer();
+        assertThat(patient.join()).isInstanceOf(Reply.PutReply.class);
+    }
 
-        var excess = turns.write(request("flood", 0), put("f", 100_000));
-        var _ = turns.write(request("flood", 0), new Operation.Compact(1));
+    @Test
+    void theConnectionsOfOneUserTakeTurns() {
+        store.holdAnswers();
+        for (int i = 0; i < 100; i++) {
+            var _ = turns.write(request("user", 1), put("f", 100_000));
+        }
+        var other = turns.write(request("user", 2), put("q", 100_000));
+        long before = store.status().revision();
+        store.answer();
+        assertThat(other.join().revision() - before).isEqualTo(2);
+    }
 
-        assertThat(((RequestException) excess.exceptionNow()).kind()).isEqualTo(RequestException.Kind.OVERLOADED);
-        assertThat(excess.thenApply(Reply::revision)
-                        .handle((_, failure) -> failure.getStackTrace())
-                        .join())
-                .isEmpty();
-        assertThat(store.lastWrite()).isEqualTo(new Operation.Compact(1));
-
-        RequestClass rule = new RequestClass("other", List.of(), List.of(), List.of(bytes("a")), 10, 0, 0);
-        store.featureLevel(Limits.CLASSES_LEVEL);
-        var _ = store.write(new Operation.SetClass(rule));
-        pass(0);
-        assertThat(turns.rejectsPuts(request("flood", 0)))
-                .as("the key may have another class")
-                .isFalse();
+    @Test
+    void readsWaitBeyondTheRequestTimeoutWhileTheirLaneAdvances() {
+        var reads = IntStream.range(0, 1000).mapToObj(_ -> get("a", 1)).toList();
+        for (int second = 0; second < 60; second++) {
+            loop.remove().run();
+            clock.addAndGet(TimeUnit.SECONDS.toNanos(1));
+            ticks.remove().run();
+        }
+        runLoop();
+        assertThat(reads).allSatisfy(read -> assertThat(read).isCompletedWithValue(0L));
     }
 
     @Test
@@ -304,27 +251,6 @@ class TurnsTest {
         }
 
         assertThat(turns.flows()).containsExactly(new FlowLoad("limited", "", "", "events", 0, 1, 20_000, 0));
-    }
-
-    @Test
-    void aListWaitsUntilItsConnectionHasReadEarlierAnswers() throws InterruptedException {
-        Congestion congestion = new Congestion();
-        Scope unread = new Scope();
-        congestion.add(unread, 3 << 20, new EmbeddedChannel().eventLoop());
-        BlockingQueue<Boolean> deferred = new LinkedBlockingQueue<>();
-        RequestContext slow = request("", 1);
-        slow.pacedBy((since, retry) -> {
-            boolean waits = congestion.test(since, retry);
-            deferred.add(waits);
-            return waits;
-        });
-        var list = access.readLong(slow, ReplicatedStore.Consistency.STALE, _ -> "keys");
-        assertThat(deferred.take()).isTrue();
-        assertThat(list).isNotDone();
-
-        unread.end();
-
-        assertThat(list.join()).isEqualTo("keys");
     }
 
     @Test

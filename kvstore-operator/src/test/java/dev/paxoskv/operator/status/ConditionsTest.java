@@ -2,13 +2,13 @@ package dev.paxoskv.operator.status;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.paxoskv.operator.users.UserKeeper;
 import dev.paxoskv.client.internal.wire.AdminWire;
 import dev.paxoskv.client.internal.wire.CommandWire;
 import dev.paxoskv.operator.act.Outcome;
 import dev.paxoskv.operator.plan.Action;
 import dev.paxoskv.operator.plan.Action.Why;
 import dev.paxoskv.operator.status.Sample.State;
+import dev.paxoskv.operator.users.UserKeeper;
 import io.fabric8.kubernetes.api.model.Condition;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -155,10 +155,12 @@ class ConditionsTest {
     @Test
     void stableMembersDoNotHideUsersThatAreNotApplied() {
         Sample stable = new Sample(3);
-        assertThat(stable.after(new Action.Idle(), Outcome.NOTHING, "Progressing").getMessage())
+        assertThat(stable.after(new Action.Idle(), Outcome.NOTHING, "Progressing")
+                        .getMessage())
                 .isEqualTo("everything is as the spec says");
         stable.users = new UserKeeper.Result.Failed("a Secret is missing");
-        assertThat(stable.after(new Action.Idle(), Outcome.NOTHING, "Progressing").getMessage())
+        assertThat(stable.after(new Action.Idle(), Outcome.NOTHING, "Progressing")
+                        .getMessage())
                 .contains("a part of the spec is not applied");
     }
 }

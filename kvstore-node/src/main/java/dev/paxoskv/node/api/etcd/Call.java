@@ -1,7 +1,7 @@
 package dev.paxoskv.node.api.etcd;
 
+import dev.paxoskv.node.admission.Rejections;
 import dev.paxoskv.node.api.etcd.EventLoops.EventLoop;
-import dev.paxoskv.node.api.etcd.http.ExecutedWrite;
 import dev.paxoskv.node.service.RequestContext;
 import dev.paxoskv.node.service.metrics.RequestMetrics.Outcome;
 import dev.paxoskv.node.service.metrics.RequestMetrics.Recorder;
@@ -24,12 +24,14 @@ final class Call<T> {
     private final ServerCallStreamObserver<T> observer;
     private final RequestContext request;
     private final EventLoop loop;
+    private final Rejections rejections;
 
     /** Create it while the call starts, because callbacks for client events can only be registered then. */
-    Call(StreamObserver<T> observer, Recorder recorder, EventLoop loop) {
+    Call(StreamObserver<T> observer, Recorder recorder, EventLoop loop, Rejections rejections) {
+        this.rejections = rejections;
         this.observer = (ServerCallStreamObserver<T>) observer;
         this.loop = loop;
-        request = Callers.request().on(loop, loop.timer()).measuredBy(recorder);
+        request = EtcdApi.request().on(loop, loop.timer()).measuredBy(recorder);
         this.observer.setOnCancelHandler(this::canceled);
     }
 
@@ -115,6 +117,7 @@ final class Call<T> {
 
     void fail(Throwable failure) {
         if (!request.isCanceled()) {
+            rejections.count(failure);
             Throwable reported = request.mayHaveTakenEffect() ? EtcdErrors.afterEffect(failure) : failure;
             request.ended(EtcdErrors.outcomeOf(reported));
             observer.onError(new Failure(EtcdErrors.logged(reported)));

@@ -1,5 +1,6 @@
 package dev.paxoskv.node.api.etcd;
 
+import dev.paxoskv.node.admission.Rejections;
 import dev.paxoskv.node.service.Services;
 import dev.paxoskv.node.service.metrics.RequestMetrics;
 import dev.paxoskv.node.service.metrics.RequestMetrics.Recorder;
@@ -13,12 +14,12 @@ record Calls(Services services, EventLoops loops, RequestMetrics metrics, Header
 
     /** The calls of an operation, as the metrics name it. */
     Kind of(String operation) {
-        return new Kind(metrics.recorder("etcd", operation), loops);
+        return new Kind(metrics.recorder("etcd", operation), loops, services.rejections());
     }
 
-    record Kind(Recorder recorder, EventLoops loops) {
+    record Kind(Recorder recorder, EventLoops loops, Rejections rejections) {
         <T> Call<T> begin(StreamObserver<T> observer) {
-            return new Call<>(observer, recorder, loops.current());
+            return new Call<>(observer, recorder, loops.current(), rejections);
         }
     }
 }

@@ -20,7 +20,7 @@ import java.util.function.BiFunction;
  * values, but never the latest one. Runs on the event loop of the client's connection.
  */
 final class ElectionObserver implements Subscription.Client<Void> {
-    private final RequestContext request = Callers.request();
+    private final RequestContext request = EtcdApi.request();
     private final Services services;
     private final byte[] name;
     private final ServerCallStreamObserver<LeaderResponse> client;

@@ -20,7 +20,7 @@ import java.util.concurrent.CompletionException;
 import org.jboss.logging.Logger;
 
 /** Failures as etcd's clients know them: they tell them apart by the status code and the text, so both are etcd's own. */
-final class EtcdErrors {
+public final class EtcdErrors {
 
     private static final Logger LOG = Logger.getLogger(EtcdErrors.class);
 
@@ -102,7 +102,7 @@ final class EtcdErrors {
     }
 
     /** Returns the status of the failure, and logs internal errors. */
-    static Status logged(Throwable failure) {
+    public static Status logged(Throwable failure) {
         Status status = statusOf(failure);
         if (status.getCode() == Status.Code.INTERNAL) {
             LOG.error("A gRPC request failed with an internal error", failure);

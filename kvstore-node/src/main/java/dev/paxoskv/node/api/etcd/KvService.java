@@ -12,12 +12,12 @@ import dev.paxoskv.etcd.RangeResponse;
 import dev.paxoskv.etcd.RangeStreamResponse;
 import dev.paxoskv.etcd.TxnRequest;
 import dev.paxoskv.etcd.TxnResponse;
-import dev.paxoskv.node.api.etcd.limits.CallLimits;
 import dev.paxoskv.node.replica.ReplicatedStore.Consistency;
 import dev.paxoskv.node.service.KeyValues;
 import dev.paxoskv.node.service.Maintenance;
 import dev.paxoskv.node.service.RequestContext;
 import io.grpc.ServerServiceDefinition;
+import io.grpc.protobuf.ProtoUtils;
 import io.grpc.stub.ServerCalls;
 import io.grpc.stub.StreamObserver;
 import java.util.concurrent.CompletableFuture;
@@ -25,6 +25,9 @@ import java.util.function.Function;
 
 /** etcd's service {@code KV}. */
 final class KvService extends KVGrpc.KVImplBase {
+
+    /** Accepts as many levels of nested transactions as the limit of operations allows, in order to reject them with etcd's error. */
+    private static final int LEVELS_OF_MESSAGES = 300;
 
     private final KeyValues keyValues;
     private final Maintenance maintenance;
@@ -57,15 +60,11 @@ final class KvService extends KVGrpc.KVImplBase {
         return definition
                 .addMethod(
                         KVGrpc.getTxnMethod().toBuilder()
-                                .setRequestMarshaller(new TxnParser(this::rejectsPuts))
+                                .setRequestMarshaller(ProtoUtils.marshallerWithRecursionLimit(
+                                        TxnRequest.getDefaultInstance(), LEVELS_OF_MESSAGES))
                                 .build(),
                         ServerCalls.asyncUnaryCall(this::txn))
                 .build();
-    }
-
-    private boolean rejectsPuts() {
-        RequestContext request = CallLimits.arriving();
-        return request != null && keyValues.rejectsPuts(request);
     }
 
     @Override
@@ -104,10 +103,7 @@ final class KvService extends KVGrpc.KVImplBase {
 
     @Override
     public void txn(TxnRequest request, StreamObserver<TxnResponse> observer) {
-        if (TxnParser.isSkipped(request)) {
-            txns.begin(observer).answer(keyValues::rejectPut);
-            return;
-        }
+
         boolean stale = EtcdRequests.isSerializable(request);
         read(
                 txns.begin(observer),

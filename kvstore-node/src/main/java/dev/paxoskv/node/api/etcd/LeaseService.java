@@ -66,10 +66,14 @@ final class LeaseService extends LeaseGrpc.LeaseImplBase {
 
     @Override
     public StreamObserver<LeaseKeepAliveRequest> leaseKeepAlive(StreamObserver<LeaseKeepAliveResponse> observer) {
-        RequestContext stream = Callers.request();
+        RequestContext stream = EtcdApi.request();
         return new KeepAliveStream(
                 (ServerCallStreamObserver<LeaseKeepAliveResponse>) observer,
-                lease -> leases.renew(stream, lease),
+                lease -> leases.renew(stream, lease).whenComplete((_, failure) -> {
+                    if (failure != null) {
+                        services.rejections().count(failure);
+                    }
+                }),
                 () -> headers.at(services.status().revision()),
                 renewals.recorder(),
                 renewals.loops().current());

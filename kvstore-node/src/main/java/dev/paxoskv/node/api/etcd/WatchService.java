@@ -3,9 +3,8 @@ package dev.paxoskv.node.api.etcd;
 import dev.paxoskv.etcd.WatchGrpc;
 import dev.paxoskv.etcd.WatchRequest;
 import dev.paxoskv.etcd.WatchResponse;
-import dev.paxoskv.node.api.etcd.http.CallAttributes;
-import dev.paxoskv.node.api.etcd.limits.CallLimits;
-import dev.paxoskv.node.api.limits.ClientConnection;
+import dev.paxoskv.node.admission.CallAttributes;
+import dev.paxoskv.node.admission.ClientConnection;
 import dev.paxoskv.node.scope.Scope;
 import dev.paxoskv.node.watch.ProgressRule;
 import io.grpc.Context;
@@ -73,11 +72,11 @@ final class WatchService extends WatchGrpc.WatchImplBase implements ServerInterc
     @Override
     public StreamObserver<WatchRequest> watch(StreamObserver<WatchResponse> responses) {
         ServerCallStreamObserver<WatchResponse> observer = (ServerCallStreamObserver<WatchResponse>) responses;
-        Scope scope = Callers.request().scope().child();
+        Scope scope = EtcdApi.request().scope().child();
         WatchStream stream =
                 new WatchStream(observer, calls, scope, CONNECTION.get().watchers(), mostWatchers);
         streams.add(stream);
-        CallLimits.beforeInterruption(stream::sendResumePoints);
+        EtcdApi.request().beforeInterruption(stream::sendResumePoints);
         scope.onEnd(() -> streams.remove(stream));
         return stream;
     }

@@ -4,7 +4,9 @@ import dev.paxoskv.etcd.Event;
 import dev.paxoskv.etcd.WatchCreateRequest;
 import dev.paxoskv.etcd.WatchRequest;
 import dev.paxoskv.etcd.WatchResponse;
+import dev.paxoskv.node.admission.Rejections;
 import dev.paxoskv.node.api.etcd.EventLoops.EventLoop;
+import dev.paxoskv.node.replica.request.Limit;
 import dev.paxoskv.node.scope.Budget;
 import dev.paxoskv.node.scope.Scope;
 import dev.paxoskv.node.service.Subscription;
@@ -45,6 +47,7 @@ final class WatchStream implements StreamObserver<WatchRequest>, Subscription.Cl
     private final Scope scope;
     private final Budget count;
     private final int mostWatchers;
+    private final Rejections rejections;
     private final Subscription<WatchResponse> subscription;
     private final Map<Long, Watcher> watchers = new HashMap<>();
 
@@ -79,9 +82,10 @@ final class WatchStream implements StreamObserver<WatchRequest>, Subscription.Cl
         this.observer = observer;
         this.scope = scope;
         this.mostWatchers = mostWatchers;
+        rejections = calls.services().rejections();
         headers = calls.headers();
         loop = calls.loops().current();
-        subscription = calls.services().watching().open(Callers.request().within(scope), loop::afterReading, this);
+        subscription = calls.services().watching().open(EtcdApi.request().within(scope), loop::afterReading, this);
         observer.disableAutoRequest();
         observer.setOnReadyHandler(subscription::send);
         observer.setOnCancelHandler(scope::end);
@@ -149,6 +153,7 @@ final class WatchStream implements StreamObserver<WatchRequest>, Subscription.Cl
         } else if (wanted != 0 && isInUse(wanted)) {
             reject(present, "mvcc: duplicate watch ID provided on the WatchStream");
         } else if (count.used() >= mostWatchers || !scope.take(count, 1)) {
+            rejections.count(Limit.WATCHERS);
             reject(present, "this connection has " + mostWatchers + " watchers, the limit; use more connections");
         } else {
             long id = wanted == 0 ? freeId() : wanted;

@@ -67,7 +67,7 @@ public final class ConsoleFiles {
     }
 
     /** Whether a raw path can name a file of the console. Such a path leads to no other route. */
-    static boolean owns(String path) {
+    public static boolean owns(String path) {
         return (path.equals("/") || path.startsWith("/ui"))
                 && PATH.matcher(path).matches();
     }

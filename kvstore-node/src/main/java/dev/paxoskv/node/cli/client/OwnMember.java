@@ -25,8 +25,7 @@ final class OwnMember {
         String own = environment.getOrDefault("PAXOSKV_HTTP_ADDR", "");
         String certificate = environment.get("PAXOSKV_TLS_CERT_FILE");
         int port = own.lastIndexOf(':');
-        boolean isOwn =
-                "managed".equals(environment.get("PAXOSKV_CLUSTER_MODE")) && endpoints.equals("https://" + own);
+        boolean isOwn = "managed".equals(environment.get("PAXOSKV_CLUSTER_MODE")) && endpoints.equals("https://" + own);
         if (!isOwn || port < 0 || certificate == null || leadsHereInTime(own.substring(0, port))) {
             return endpoints;
         }
@@ -34,7 +33,8 @@ final class OwnMember {
     }
 
     private static boolean leadsHereInTime(String host) {
-        return CompletableFuture.supplyAsync(() -> leadsHere(host), Thread.ofPlatform().daemon()::start)
+        return CompletableFuture.supplyAsync(
+                        () -> leadsHere(host), Thread.ofPlatform().daemon()::start)
                 .completeOnTimeout(false, LOOKUP_SECONDS, TimeUnit.SECONDS)
                 .join();
     }

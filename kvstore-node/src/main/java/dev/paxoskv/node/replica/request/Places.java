@@ -30,6 +30,7 @@ public final class Places {
         return place;
     }
 
+    @SuppressWarnings("CollectionUndefinedEquality") // each caller has its own future
     private synchronized void leave(CompletableFuture<Void> place) {
         waiting.remove(place);
     }

@@ -1,7 +1,7 @@
 package dev.paxoskv.node.api.decisions;
 
-import dev.paxoskv.node.api.etcd.EtcdServer;
 import dev.paxoskv.node.api.rest.openapi.Document;
+import dev.paxoskv.node.port.EtcdServer;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;

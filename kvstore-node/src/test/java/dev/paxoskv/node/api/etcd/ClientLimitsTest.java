@@ -5,16 +5,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
-import dev.paxoskv.node.api.etcd.limits.ClientLimits;
-import dev.paxoskv.node.api.limits.MemoryLimits;
-import dev.paxoskv.node.api.limits.UnreadAnswers;
+import dev.paxoskv.node.admission.ClientConnection;
+import dev.paxoskv.node.admission.MemoryLimits;
+import dev.paxoskv.node.admission.UnreadAnswers;
 import dev.paxoskv.node.cluster.Await;
 import dev.paxoskv.node.network.RawHttp2;
+import dev.paxoskv.node.port.grpc.ClientLimits;
 import dev.paxoskv.node.replica.request.RequestException;
 import dev.paxoskv.node.scope.Budget;
 import dev.paxoskv.node.scope.Scope;
 import dev.paxoskv.node.statemachine.command.Operation;
 import io.etcd.jetcd.api.CompactionRequest;
+import io.etcd.jetcd.api.KVGrpc;
 import io.etcd.jetcd.api.PutRequest;
 import io.etcd.jetcd.api.RangeRequest;
 import io.etcd.jetcd.api.RequestOp;
@@ -30,14 +32,19 @@ import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.grpc.stub.StreamObserver;
 import io.micrometer.core.instrument.Gauge;
+import io.netty.channel.embedded.EmbeddedChannel;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.time.Duration;
+import java.util.HashSet;
+import java.util.Set;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -403,25 +410,75 @@ class ClientLimitsTest {
             while (unread.bytes() == 0) {
                 Await.nextCheck();
             }
-            assertThat(client.answer(range)).startsWith("RESOURCE_EXHAUSTED");
+            var waiting = CompletableFuture.supplyAsync(() -> client.answer(range));
+            awaitWaitForRoom();
+            put("small", ByteString.EMPTY);
             clock.addAndGet(TimeUnit.SECONDS.toNanos(11));
-            assertThat(client.answer(range)).contains("large");
+            assertThat(waiting.join()).contains("large");
             stalled.awaitEnd();
         }
     }
 
     @Test
-    void anExecutedWriteWhoseAnswerDoesNotFitHasAnUnknownOutcome() {
+    void aWriteWaitsBeforeItsExecutionUntilItsAnswerHasRoom() {
         requestBytes.addAndGet(ANSWER_BYTES); // for the large value
         put("a", LARGE);
         Scope other = new Scope();
-        assertThat(unread.add(other, ANSWER_BYTES, () -> {})).isNotNull();
+        assertThat(unread.add(ClientConnection.of(new EmbeddedChannel()), other, ANSWER_BYTES))
+                .isNotNull();
         PutRequest replace = PutRequest.newBuilder()
                 .setKey(ByteString.copyFromUtf8("a"))
                 .setPrevKv(true)
                 .build();
-        assertThatThrownBy(() -> client.kv().put(replace)).hasMessage("UNAVAILABLE: etcdserver: request timed out");
+        long before = etcd.store.status().revision();
+        var waiting = CompletableFuture.supplyAsync(() -> client.kv().put(replace));
+        awaitWaitForRoom();
+        assertThat(etcd.store.status().revision()).isEqualTo(before);
         other.end();
+        assertThat(waiting.join().getPrevKv().getValue()).isEqualTo(LARGE);
+    }
+
+    @Test
+    void anExecutedWriteWhoseAnswerDoesNotFitHasAnUnknownOutcome() {
+        put("a", LARGE.substring(0, 10_000));
+        etcd.store.holdAnswers();
+        PutRequest replace = PutRequest.newBuilder()
+                .setKey(ByteString.copyFromUtf8("a"))
+                .setPrevKv(true)
+                .build();
+        var executed = CompletableFuture.supplyAsync(() -> client.kv().put(replace));
+        Await.until("the write is executed", Duration.ofMinutes(2), () -> etcd.store.heldAnswers() > 0);
+        Scope other = new Scope();
+        assertThat(unread.add(ClientConnection.of(new EmbeddedChannel()), other, ANSWER_BYTES))
+                .isNotNull();
+        etcd.store.answer();
+        assertThatThrownBy(executed::join).hasMessageEndingWith("UNAVAILABLE: etcdserver: request timed out");
+        other.end();
+    }
+
+    @Test
+    void aBurstOfLargeRequestsAndAnswersWaitsForRoom() throws Exception {
+        requestBytes.set(3 << 20);
+        var kv = KVGrpc.newFutureStub(client.channel());
+        PutRequest replace = PutRequest.newBuilder()
+                .setKey(ByteString.copyFromUtf8("a"))
+                .setValue(LARGE.substring(0, 250_000))
+                .setPrevKv(true)
+                .build();
+        var puts = IntStream.range(0, 200).mapToObj(_ -> kv.put(replace)).toList();
+        Set<Long> revisions = new HashSet<>();
+        for (var put : puts) {
+            revisions.add(put.get().getHeader().getRevision());
+        }
+        assertThat(revisions).hasSize(200);
+        awaitUnusedBudgets();
+    }
+
+    private void awaitWaitForRoom() {
+        Await.until(
+                "an answer waits for room",
+                Duration.ofMinutes(2),
+                () -> unread.room().waiting() > 0);
     }
 
     @Test
@@ -434,9 +491,8 @@ class ClientLimitsTest {
                 .startsWith("HTTP/1.1 200 ");
     }
 
-    /** Clients of etcd do not resume a watch after {@code RESOURCE_EXHAUSTED}. */
     @Test
-    void aWatchCanBeResumedWhenTheAnswersOfOthersFillTheMemory() throws Exception {
+    void aLargeEventWaitsWhileTheAnswersOfOthersFillTheMemory() throws Exception {
         requestBytes.addAndGet(ANSWER_BYTES); // for the large values
         put("large", LARGE);
         Answers answers = new Answers();
@@ -451,8 +507,9 @@ class ClientLimitsTest {
                 Await.nextCheck();
             }
             put("a", LARGE);
-            assertThat(answers.next()).contains("UNAVAILABLE");
+            awaitWaitForRoom();
         }
+        assertThat(answers.next()).contains("events");
     }
 
     @Test

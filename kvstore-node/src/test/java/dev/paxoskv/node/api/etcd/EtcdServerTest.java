@@ -9,6 +9,7 @@ import com.google.protobuf.UnknownFieldSet;
 import dev.paxoskv.node.api.LocalKeyValueService;
 import dev.paxoskv.node.network.Listener;
 import dev.paxoskv.node.paxos.model.MemberId;
+import dev.paxoskv.node.port.EtcdServer;
 import dev.paxoskv.node.replica.NodeStatus;
 import dev.paxoskv.node.replica.ReplicatedStore.Consistency;
 import dev.paxoskv.node.replica.request.RequestException.Kind;

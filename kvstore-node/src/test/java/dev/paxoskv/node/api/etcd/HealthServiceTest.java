@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.Int32Value;
 import com.google.protobuf.StringValue;
+import dev.paxoskv.node.port.EtcdServer;
 import dev.paxoskv.node.replica.NodeStatus.State;
 import io.grpc.CallOptions;
 import io.grpc.MethodDescriptor;

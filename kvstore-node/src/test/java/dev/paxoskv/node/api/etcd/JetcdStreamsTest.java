@@ -3,7 +3,7 @@ package dev.paxoskv.node.api.etcd;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.paxoskv.node.api.etcd.limits.ClientLimits;
+import dev.paxoskv.node.port.grpc.ClientLimits;
 import io.etcd.jetcd.ByteSequence;
 import io.etcd.jetcd.Client;
 import io.etcd.jetcd.Watch;

@@ -2,8 +2,9 @@ package dev.paxoskv.node.api.etcd;
 
 import dev.paxoskv.node.api.LocalClusterAdmin;
 import dev.paxoskv.node.api.LocalKeyValueService;
-import dev.paxoskv.node.api.etcd.limits.ClientLimits;
-import dev.paxoskv.node.api.sites.KnownHosts;
+import dev.paxoskv.node.port.EtcdServer;
+import dev.paxoskv.node.port.grpc.ClientLimits;
+import dev.paxoskv.node.port.sites.KnownHosts;
 import dev.paxoskv.node.replica.lease.LeaseKeeper;
 import dev.paxoskv.node.replica.peers.RenewalBackup;
 import dev.paxoskv.node.service.Services;

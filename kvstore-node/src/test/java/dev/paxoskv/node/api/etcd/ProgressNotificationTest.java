@@ -3,6 +3,7 @@ package dev.paxoskv.node.api.etcd;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.paxoskv.node.port.EtcdServer;
 import dev.paxoskv.node.statemachine.command.Operation.Put;
 import dev.paxoskv.node.watch.ProgressRule;
 import io.etcd.jetcd.api.WatchCreateRequest;

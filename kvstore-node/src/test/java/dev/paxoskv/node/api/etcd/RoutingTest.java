@@ -3,12 +3,12 @@ package dev.paxoskv.node.api.etcd;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.paxoskv.node.api.etcd.limits.ClientLimits;
-import dev.paxoskv.node.api.limits.MemoryLimits;
-import dev.paxoskv.node.api.limits.UnreadAnswers;
+import dev.paxoskv.node.admission.MemoryLimits;
+import dev.paxoskv.node.admission.UnreadAnswers;
 import dev.paxoskv.node.cluster.Await;
 import dev.paxoskv.node.network.OneConnection;
 import dev.paxoskv.node.network.RawHttp2;
+import dev.paxoskv.node.port.grpc.ClientLimits;
 import dev.paxoskv.node.replica.space.SpaceStatus;
 import dev.paxoskv.node.scope.Budget;
 import io.vertx.core.http.HttpVersion;

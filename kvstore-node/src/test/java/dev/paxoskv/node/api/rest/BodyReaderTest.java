@@ -41,7 +41,7 @@ class BodyReaderTest {
             assertThat(answer.statusCode()).isEqualTo(408);
             assertThat(answer.asString()).contains("did not arrive within 1 seconds");
         }
-        assertThat(budget.used()).isZero();
+        assertThat(budget.memory().requests().used()).isZero();
     }
 
     @Test
@@ -59,7 +59,7 @@ class BodyReaderTest {
                     .startsWith("HTTP/1.1 408 ");
             client.close();
         }
-        assertThat(budget.used()).isZero();
+        assertThat(budget.memory().requests().used()).isZero();
     }
 
     @Test
@@ -71,7 +71,7 @@ class BodyReaderTest {
             client.sendRequest(client.begin("next"), new byte[1]);
             client.awaitAnswer();
         }
-        assertThat(budget.used()).isZero();
+        assertThat(budget.memory().requests().used()).isZero();
     }
 
     private static byte[] put(int length, String body) {

@@ -23,7 +23,7 @@ public final class LocalServices {
         return of(store, NodeTls.OFF, AuditLog.off());
     }
 
-    static Services of(NodeTls tls, AuditLog audit) {
+    public static Services of(NodeTls tls, AuditLog audit) {
         return of(new LocalKeyValueService(), tls, audit);
     }
 
@@ -37,11 +37,11 @@ public final class LocalServices {
                 audit);
     }
 
-    static Exchanges exchanges(Services services) {
+    public static Exchanges exchanges(Services services) {
         return new Exchanges(services, new RequestMetrics(new SimpleMeterRegistry()), new BodyBudget());
     }
 
-    static Exchanges exchanges() {
+    public static Exchanges exchanges() {
         return exchanges(of(NodeTls.OFF, AuditLog.off()));
     }
 }

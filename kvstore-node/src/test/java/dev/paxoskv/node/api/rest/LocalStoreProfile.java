@@ -2,8 +2,8 @@ package dev.paxoskv.node.api.rest;
 
 import dev.paxoskv.node.api.LocalClusterAdmin;
 import dev.paxoskv.node.api.LocalKeyValueService;
-import dev.paxoskv.node.api.etcd.EtcdServer;
-import dev.paxoskv.node.api.sites.KnownHosts;
+import dev.paxoskv.node.port.EtcdServer;
+import dev.paxoskv.node.port.sites.KnownHosts;
 import dev.paxoskv.node.replica.ClusterAdmin;
 import dev.paxoskv.node.replica.NodeAdmin;
 import dev.paxoskv.node.replica.ReplicatedStore;

@@ -16,17 +16,17 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /** Sends requests byte for byte, where REST Assured would correct paths and lengths, or hide the connection. */
-final class RawHttp {
+public final class RawHttp {
 
     private static final int TIMEOUT_MILLIS = 120_000;
 
     private final int port;
 
-    RawHttp(int port) {
+    public RawHttp(int port) {
         this.port = port;
     }
 
-    Response get(String target, String... headers) {
+    public Response get(String target, String... headers) {
         return send("GET", target, new byte[0], headers);
     }
 

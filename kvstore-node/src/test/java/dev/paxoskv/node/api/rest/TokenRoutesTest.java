@@ -141,11 +141,13 @@ class TokenRoutesTest extends HttpTestBase {
     @Test
     void aBodyThatIsRejectedForLackOfMemoryWasNotExecuted() {
         Scope others = new Scope();
-        assertThat(others.take(budget, budget.left())).isTrue();
+        assertThat(others.take(
+                        budget.memory().requests(), budget.memory().requests().left()))
+                .isTrue();
         try {
             Response answer = request().body("x").put("/kvstore/a?token=2");
             assertThat(answer.statusCode()).isEqualTo(503);
-            assertThat(answer.asString()).startsWith("too many bodies");
+            assertThat(answer.asString()).contains("limit request_bytes", "nothing was done");
         } finally {
             others.end();
         }

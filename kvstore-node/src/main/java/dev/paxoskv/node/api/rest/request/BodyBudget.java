@@ -1,28 +1,25 @@
 package dev.paxoskv.node.api.rest.request;
 
-import dev.paxoskv.node.api.limits.MemoryLimits;
-import dev.paxoskv.node.memory.MemoryPlan;
+import dev.paxoskv.node.admission.MemoryLimits;
+import dev.paxoskv.node.admission.UnreadAnswers;
 import dev.paxoskv.node.scope.Budget;
 import jakarta.inject.Singleton;
 import java.time.Duration;
 
-/** The limits for request bodies while they arrive: a memory budget for all connections together, and a timeout. */
+/** The memory limits of the HTTP port, as a bean. */
 @Singleton
-public final class BodyBudget extends Budget {
-    private final Duration arrival;
+public final class BodyBudget {
+    private final MemoryLimits memory;
 
     public BodyBudget() {
-        super(MemoryPlan.ofProcess()::requestBytes);
-        arrival = MemoryLimits.ARRIVAL;
+        memory = MemoryLimits.ofPort();
     }
 
     public BodyBudget(long bytes, Duration arrival) {
-        super(bytes);
-        this.arrival = arrival;
+        memory = new MemoryLimits(new Budget(bytes), arrival, new UnreadAnswers(), MemoryLimits.forJson());
     }
 
-    /** The time in which a body has to arrive. */
-    public Duration arrival() {
-        return arrival;
+    public MemoryLimits memory() {
+        return memory;
     }
 }

@@ -1,6 +1,9 @@
 package dev.paxoskv.node.api.rest.request;
 
-import dev.paxoskv.node.api.limits.ArrivingBody;
+import dev.paxoskv.node.admission.ArrivingBody;
+import dev.paxoskv.node.admission.ClientConnection;
+import dev.paxoskv.node.network.HttpChannels;
+import dev.paxoskv.node.replica.request.Limit;
 import dev.paxoskv.node.scope.Scope;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpHeaderValues;
@@ -27,6 +30,7 @@ public final class BodyReader {
     private final BodyBudget budget;
     private final Consumer<byte[]> whole;
     private final Consumer<Problem> rejected;
+    private final ClientConnection connection;
     private final ArrivingBody body;
 
     /**
@@ -49,7 +53,8 @@ public final class BodyReader {
         this.whole = whole;
         this.rejected = rejected;
         scope = call.child();
-        body = new ArrivingBody(scope, budget, limit);
+        connection = ClientConnection.of(HttpChannels.of(request.connection()));
+        body = new ArrivingBody(connection, scope, budget.memory(), limit, announcedLength());
     }
 
     /** Starts to read. */
@@ -66,14 +71,13 @@ public final class BodyReader {
         }
         request.handler(this::chunk);
         request.exceptionHandler(_ -> scope.end()); // there is no client to respond to
-        request.endHandler(_ -> end());
+        request.endHandler(_ -> arrived());
         if (asks) {
             request.response().writeContinue();
         }
         request.resume();
         if (!scope.hasEnded()) {
-            long deadline = routing.vertx().setTimer(budget.arrival().toMillis(), _ -> late());
-            scope.onEnd(() -> routing.vertx().cancelTimer(deadline));
+            connection.arrivals().limit(scope, budget.memory().arrival(), this::late);
         }
     }
 
@@ -83,11 +87,7 @@ public final class BodyReader {
         if (length == null) {
             return request.getHeader(HttpHeaderNames.TRANSFER_ENCODING) == null && !isHttp2() ? 0 : -1;
         }
-        try {
-            return Long.parseLong(length.strip());
-        } catch (NumberFormatException _) {
-            return -1;
-        }
+        return ArrivingBody.announced(length);
     }
 
     private boolean isHttp2() {
@@ -102,7 +102,7 @@ public final class BodyReader {
 
     private void late() {
         if (!scope.hasEnded()) {
-            rejectUnread(Problem.bodyTooSlow(budget.arrival().toSeconds()));
+            rejectUnread(Problem.bodyTooSlow(budget.memory().arrival().toSeconds()));
         }
     }
 
@@ -119,15 +119,22 @@ public final class BodyReader {
         rejected.accept(why);
     }
 
+    private void arrived() {
+        if (body.needsTurn()) {
+            var context = routing.vertx().getOrCreateContext();
+            body.awaitTurn(() -> context.runOnContext(_ -> end()));
+        } else {
+            end();
+        }
+    }
+
     private void end() {
         byte[] bytes = body.take();
         if (scope.end()) {
             switch (body.state()) {
                 case ACCEPTED -> whole.accept(bytes);
                 case TOO_LARGE -> rejected.accept(Problem.bodyTooLarge(limit));
-                case NO_MEMORY ->
-                    rejected.accept(
-                            Problem.overloaded("too many bodies arrive at once; try again later, or at another node"));
+                case NO_MEMORY -> rejected.accept(Problem.of(Limit.REQUEST_BYTES.rejection()));
             }
         }
     }

@@ -1,7 +1,7 @@
 package dev.paxoskv.node.api.rest.request;
 
-import dev.paxoskv.node.api.limits.ClientConnection;
-import dev.paxoskv.node.api.limits.CredentialCheck;
+import dev.paxoskv.node.admission.ClientConnection;
+import dev.paxoskv.node.admission.CredentialCheck;
 import dev.paxoskv.node.network.HttpChannels;
 import dev.paxoskv.node.replica.request.RequestException;
 import dev.paxoskv.node.scope.Scope;
@@ -35,6 +35,7 @@ public final class Exchange {
 
     static final String KEY = Exchange.class.getName();
 
+    private static final int BULK_BYTES = 1 << 10;
     private static final Logger LOG = Logger.getLogger(Exchange.class);
 
     private final RoutingContext routing;
@@ -58,10 +59,13 @@ public final class Exchange {
         context = logins.areAudited()
                 ? logins.begin("rest", String.valueOf(request.remoteAddress()), request.method() + " " + request.uri())
                 : new RequestContext();
-        connection = ClientConnection.of(HttpChannels.of(request.connection()));
+        connection = ClientConnection.of(HttpChannels.of(request.connection())).reportingTo(services.rejections());
         // Vert.x does not report each end, such as that of a response that closes its connection
         scope = connection.scope().onEnd(this::ended);
-        context.on(this::onEventLoop).from(request.remoteAddress()).within(scope);
+        context.on(this::onEventLoop)
+                .from(request.remoteAddress())
+                .within(scope)
+                .in(connection.rooms(scope, budget.memory()));
         routing.put(KEY, this).addEndHandler(_ -> scope.end());
     }
 
@@ -173,7 +177,15 @@ public final class Exchange {
     void readBody(int limit, Consumer<byte[]> next, Consumer<Problem> rejected) {
         // the token API, which alone has errors as text, promises to store a body unchanged
         Consumer<byte[]> whole = textErrors ? next : body -> next.accept(ContentCoding.decode(request(), body, limit));
-        new BodyReader(routing, scope, limit, budget, whole, rejected).begin();
+        Consumer<byte[]> arrived = this::chooseFlow;
+        new BodyReader(routing, scope, limit, budget, arrived.andThen(whole), rejected).begin();
+    }
+
+    /** With HTTP/1.1, bulk work has a connection for each open request, which must not buy it as many shares. */
+    private void chooseFlow(byte[] body) {
+        if (body.length > BULK_BYTES && !connection.isMultiplexed()) {
+            context.sharesTurnsOf(String.valueOf(request().remoteAddress().host()));
+        }
     }
 
     /** Continues with the value of a future, on the event loop. A failure of either fails the request. */
@@ -237,6 +249,7 @@ public final class Exchange {
                 && (failure instanceof CancellationException || failure.getCause() instanceof CancellationException)) {
             return interruption;
         }
+        services.rejections().count(failure);
         Problem problem = onlyReads ? Problem.ofRead(failure) : Problem.of(failure);
         if (problem.status() == 500) {
             LOG.error("Internal error in an HTTP request", failure);

@@ -1,7 +1,6 @@
 package dev.paxoskv.node.api.rest.request;
 
 import dev.paxoskv.node.service.Services;
-import dev.paxoskv.node.service.Shedding;
 import dev.paxoskv.node.service.metrics.RequestMetrics;
 import dev.paxoskv.node.service.metrics.RequestMetrics.Recorder;
 import io.vertx.ext.web.RoutingContext;
@@ -37,15 +36,6 @@ public final class Exchanges {
     /** Returns the metrics of an operation of an interface. */
     public Recorder recorder(String api, String operation) {
         return recorders.computeIfAbsent(api + " " + operation, _ -> metrics.recorder(api, operation));
-    }
-
-    public Shedding shedding() {
-        return services.keyValues().shedding();
-    }
-
-    /** The body of an error for a request without an exchange. */
-    public String document(Problem problem) {
-        return problem.document(services.status());
     }
 
     int maxTransactionBytes() {

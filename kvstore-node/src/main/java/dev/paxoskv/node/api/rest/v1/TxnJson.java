@@ -20,24 +20,14 @@ import dev.paxoskv.node.statemachine.command.Reply.TxnReply;
 import dev.paxoskv.node.statemachine.store.Keys;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
-import java.util.regex.Pattern;
 
 /** Transactions and their results as JSON. */
 final class TxnJson {
     private static final byte[] ONE_KEY = {};
     private static final String[] KEYS = {"key", "prefix", "start"};
 
-    /** Only the name of a field is followed by a colon. */
-    private static final Pattern PUT = Pattern.compile("\"put\"\\s*+:");
-
     private TxnJson() {}
-
-    /** Looks for a put without parsing. It misses one in an unusual encoding. */
-    static boolean hasPut(byte[] body) {
-        return PUT.matcher(new String(body, StandardCharsets.ISO_8859_1)).find();
-    }
 
     /**
      * Parses a transaction.

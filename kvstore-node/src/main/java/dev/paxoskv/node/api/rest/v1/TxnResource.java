@@ -1,6 +1,6 @@
 package dev.paxoskv.node.api.rest.v1;
 
-import dev.paxoskv.node.api.limits.MemoryLimits;
+import dev.paxoskv.node.admission.MemoryLimits;
 import dev.paxoskv.node.api.rest.request.Exchange;
 import dev.paxoskv.node.api.rest.request.Measured;
 import dev.paxoskv.node.api.rest.request.ResourceFilters;
@@ -35,9 +35,7 @@ public class TxnResource {
     public CompletionStage<byte[]> run(RoutingContext http, byte[] body) {
         Exchange exchange = Exchange.of(http);
         exchange.target().requireOnly();
-        if (keyValues.rejectsPuts(exchange.context()) && TxnJson.hasPut(body)) {
-            return keyValues.rejectPut(exchange.context());
-        }
+
         Txn txn = TxnJson.parse(body, maxOperations);
         if (txn.isReadOnly()) {
             exchange.onlyReads();

@@ -1,6 +1,6 @@
 package dev.paxoskv.node.api.rest.v1;
 
-import dev.paxoskv.node.api.limits.CredentialCheck;
+import dev.paxoskv.node.admission.CredentialCheck;
 import dev.paxoskv.node.api.rest.request.Exchange;
 import dev.paxoskv.node.api.rest.request.Problem;
 import dev.paxoskv.node.service.Services;

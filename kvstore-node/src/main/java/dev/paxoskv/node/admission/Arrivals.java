@@ -1,0 +1,119 @@
+package dev.paxoskv.node.admission;
+
+import dev.paxoskv.node.scope.Scope;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+
+/** The large requests of a connection while they arrive. Runs on its event loop. */
+public final class Arrivals {
+    /** A client that sends less in this time loses its room. Its request can still arrive, within the budget for requests. */
+    private static final Duration PATIENCE = Duration.ofSeconds(2);
+
+    private static final long PROGRESS_BYTES = 4 << 10;
+    private static final Duration PROBE = Duration.ofMillis(50);
+
+    private final ClientConnection connection;
+    private final Set<Scope> holders = new HashSet<>();
+    private boolean isProbing;
+    private long received;
+    private int waiting;
+    private long lastDelay = System.nanoTime();
+
+    Arrivals(ClientConnection connection) {
+        this.connection = connection;
+    }
+
+    void received(int bytes) {
+        received += bytes;
+    }
+
+    /** Reserves room for a request until its scope ends. Returns a scope that lasts while the request must not be read. */
+    Scope reserve(Room room, Scope request, long bytes) {
+        Scope reserved = request.child();
+        Scope delay = request.child();
+        Runnable granted = () -> {
+            holders.add(reserved);
+            reserved.onEnd(() -> holders.remove(reserved));
+            keepWhileSending(reserved);
+            delay.end();
+            if (!isProbing) {
+                probe(room);
+            }
+        };
+        if (room.reserve(connection, reserved, bytes, granted)) {
+            granted.run();
+        } else {
+            waiting++;
+            delay.onEnd(() -> {
+                waiting--;
+                delayed();
+            });
+        }
+        return delay;
+    }
+
+    private void keepWhileSending(Scope reserved) {
+        long before = received;
+        reserved.schedule(connection.loop(), PATIENCE, () -> {
+            if (received - before < PROGRESS_BYTES) {
+                reserved.end();
+            } else {
+                keepWhileSending(reserved);
+            }
+        });
+    }
+
+    /**
+     * Takes the room sooner from a client of HTTP/2 that answers a ping but sends nothing. HAProxy stops all streams of its client
+     * while one of them has no window, so the requests with room cannot arrive until the waiting ones have some too.
+     */
+    private void probe(Room room) {
+        Http2Intake intake = connection.intake();
+        isProbing = connection.hasWindows() && !holders.isEmpty();
+        if (intake == null || !isProbing) {
+            return;
+        }
+        long before = received;
+        List<Scope> asked = List.copyOf(holders);
+        connection.scope().schedule(connection.loop(), PROBE, () -> {
+            if (received > before || room.waiting() == 0) {
+                probe(room);
+                return;
+            }
+            intake.ping(() -> {
+                if (received == before) {
+                    asked.forEach(Scope::end);
+                }
+                probe(room);
+            });
+        });
+    }
+
+    /** Whether it has large requests, and none of them has room. */
+    boolean onlyWait() {
+        return waiting > 0 && holders.isEmpty();
+    }
+
+    void delayed() {
+        lastDelay = System.nanoTime();
+    }
+
+    /** Whether the node has made the client wait since this time. A late request is then not the fault of the client. */
+    public boolean wereDelayedSince(long nanos) {
+        return waiting > 0 || lastDelay - nanos > 0;
+    }
+
+    /** Runs a task if a request has not arrived in a period in which the node has not delayed its client. */
+    public void limit(Scope request, Duration period, Runnable late) {
+        long begun = System.nanoTime();
+        request.schedule(connection.loop(), period, () -> {
+            if (wereDelayedSince(begun)) {
+                limit(request, period, late);
+            } else {
+                late.run();
+            }
+        });
+    }
+}

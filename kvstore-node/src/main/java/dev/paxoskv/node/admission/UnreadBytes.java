@@ -1,0 +1,83 @@
+package dev.paxoskv.node.admission;
+
+import dev.paxoskv.node.scope.Scope;
+import io.netty.buffer.ByteBuf;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelOutboundHandlerAdapter;
+import io.netty.channel.ChannelProgressiveFuture;
+import io.netty.channel.ChannelProgressiveFutureListener;
+import io.netty.channel.ChannelPromise;
+import io.netty.util.ReferenceCountUtil;
+
+/** Counts the bytes that wait to be written to an HTTP connection. */
+public final class UnreadBytes extends ChannelOutboundHandlerAdapter {
+    /** The approximate memory for the objects around the bytes of a message. */
+    private static final int OBJECT_BYTES = 512;
+
+    private final UnreadAnswers answers;
+
+    private UnreadBytes(UnreadAnswers answers) {
+        this.answers = answers;
+    }
+
+    /** Counts the bytes that are written to a connection from now on, unless they are counted already. */
+    public static void count(Channel connection, UnreadAnswers answers) {
+        if (connection.pipeline().get(UnreadBytes.class) == null) {
+            connection.pipeline().addFirst(new UnreadBytes(answers)); // next to the socket
+        }
+    }
+
+    @Override
+    public void write(ChannelHandlerContext context, Object message, ChannelPromise promise) {
+        if (!(message instanceof ByteBuf bytes) || isFree(bytes, context.channel())) {
+            var _ = context.write(message, promise);
+            return;
+        }
+        ClientConnection connection = ClientConnection.of(context.channel());
+        Scope answer = answers.add(connection, connection.scope(), OBJECT_BYTES + bytes.readableBytes());
+        if (answer == null) {
+            ReferenceCountUtil.release(message);
+            promise.tryFailure(new IllegalStateException("too many answers wait for their clients"));
+            connection.close();
+        } else {
+            var _ = context.write(
+                    message, context.newProgressivePromise().addListener(new Progress(connection, answer, promise)));
+        }
+    }
+
+    /** One write can be a whole answer, so only its progress tells a slow client from one that has stopped. */
+    private static final class Progress implements ChannelProgressiveFutureListener {
+        private final ClientConnection connection;
+        private final Scope answer;
+        private final ChannelPromise written;
+        private long reported;
+
+        Progress(ClientConnection connection, Scope answer, ChannelPromise written) {
+            this.connection = connection;
+            this.answer = answer;
+            this.written = written;
+        }
+
+        @Override
+        public void operationProgressed(ChannelProgressiveFuture write, long progress, long total) {
+            connection.sent(progress - reported);
+            reported = progress;
+        }
+
+        @Override
+        public void operationComplete(ChannelProgressiveFuture write) {
+            answer.end();
+            if (write.isSuccess()) {
+                written.trySuccess();
+            } else {
+                written.tryFailure(write.cause());
+            }
+        }
+    }
+
+    /** Small answers are free until the client stops reading. Otherwise it could collect any number of them. */
+    private static boolean isFree(ByteBuf bytes, Channel connection) {
+        return connection.isWritable() && !UnreadAnswers.isLarge(bytes.readableBytes());
+    }
+}

@@ -1,0 +1,54 @@
+package dev.paxoskv.node.api.etcd;
+
+import dev.paxoskv.node.service.RequestContext;
+import dev.paxoskv.node.service.Services;
+import dev.paxoskv.node.service.metrics.RequestMetrics;
+import dev.paxoskv.node.tls.NodeTls;
+import io.grpc.Context;
+import io.grpc.ServerServiceDefinition;
+import io.netty.channel.EventLoopGroup;
+import java.util.List;
+
+/** The adapters of etcd's services, without any guard or limit. */
+public final class EtcdApi {
+    /** The identified request of a call. gRPC has no other way from an interceptor to a method. */
+    public static final Context.Key<RequestContext> REQUEST = Context.key("request");
+
+    private final Calls calls;
+    private final EventLoopGroup workers;
+    private final HealthService health;
+
+    public EtcdApi(Services services, RequestMetrics metrics, EventLoopGroup workers) {
+        this.workers = workers;
+        calls = new Calls(services, new EventLoops(workers), metrics);
+        health = new HealthService(services::status, calls.loops(), workers);
+    }
+
+    /** The context of the call that starts on this thread. Ask once, and pass it on. */
+    public static RequestContext request() {
+        RequestContext known = REQUEST.get();
+        return known == null ? new RequestContext() : known;
+    }
+
+    /** Creates the services that need to know their client. */
+    public List<ServerServiceDefinition> services(NodeTls tls, int watchersOfConnection, boolean servesRest) {
+        return List.of(
+                new KvService(calls).definition(),
+                new WatchService(calls, workers, watchersOfConnection).definition(),
+                new LeaseService(calls).bindService(),
+                new LockService(calls).bindService(),
+                new ElectionService(calls).bindService(),
+                new ClusterService(calls, tls.scheme(), tls.peerScheme()).bindService(),
+                new MaintenanceService(calls, servesRest).bindService(),
+                new AuthService(calls).bindService());
+    }
+
+    public ServerServiceDefinition health() {
+        return health.bindService();
+    }
+
+    /** Tells the clients that follow the health of the node that it stops. */
+    public void drain() {
+        health.end();
+    }
+}

@@ -1,0 +1,102 @@
+package dev.paxoskv.node.port.bridge;
+
+import dev.paxoskv.node.admission.CallAttributes;
+import dev.paxoskv.node.admission.ClientConnection;
+import dev.paxoskv.node.api.etcd.EventLoops;
+import dev.paxoskv.node.network.HttpChannels;
+import dev.paxoskv.node.port.grpc.CallLimits;
+import dev.paxoskv.node.scope.Scope;
+import io.grpc.Attributes;
+import io.netty.buffer.ByteBuf;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.channel.EventLoop;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.http.HttpConnection;
+import io.vertx.core.http.HttpServerRequest;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+
+/** A connection of the HTTP port that has carried a gRPC call. Runs on its event loop. */
+final class BridgedConnection extends ChannelInboundHandlerAdapter {
+    /** Less than the port's idle timeout, which would end a quiet watch or the wait for a lock. */
+    private static final int PING_SECONDS = 45;
+
+    /** The bytes for each call that may arrive before all calls are counted. A count at each read would slow down many streams. */
+    private static final int UNCOUNTED_BYTES = 64;
+
+    private final HttpConnection http;
+    private final EventLoop loop;
+    private final Attributes attributes;
+    private final Set<BridgedCall<?, ?>> calls = new HashSet<>();
+    private final Scope scope;
+    private long uncounted;
+    private boolean awaitsPong;
+
+    private BridgedConnection(HttpServerRequest first, Channel channel) {
+        http = first.connection();
+        loop = channel.eventLoop();
+        EventLoops.adopt(loop);
+        scope = ClientConnection.of(channel).scope();
+        attributes = CallAttributes.of(channel, first.sslSession()).toBuilder()
+                .set(CallLimits.BUFFERS_ON_HEAP, true)
+                .build();
+    }
+
+    static BridgedConnection of(HttpServerRequest request) {
+        Channel channel = HttpChannels.of(request.connection());
+        BridgedConnection connection = channel.pipeline().get(BridgedConnection.class);
+        if (connection == null) {
+            connection = new BridgedConnection(request, channel);
+            channel.pipeline().addFirst(connection);
+            Future<?> pings = channel.eventLoop()
+                    .scheduleAtFixedRate(connection::ping, PING_SECONDS, PING_SECONDS, TimeUnit.SECONDS);
+            connection.scope.onEnd(() -> pings.cancel(false));
+        }
+        return connection;
+    }
+
+    EventLoop loop() {
+        return loop;
+    }
+
+    Attributes attributes() {
+        return attributes;
+    }
+
+    /** Returns the scope of a new call. */
+    Scope add(BridgedCall<?, ?> call) {
+        calls.add(call);
+        return scope.onEnd(() -> calls.remove(call));
+    }
+
+    /** A client that does not answer gets no second ping, so its connection becomes idle. */
+    private void ping() {
+        if (!calls.isEmpty() && !awaitsPong) {
+            awaitsPong = true;
+            var _ = http.ping(Buffer.buffer(new byte[Long.BYTES])).onSuccess(_ -> awaitsPong = false);
+        }
+    }
+
+    @Override
+    public void channelRead(ChannelHandlerContext context, Object message) {
+        if (message instanceof ByteBuf bytes) {
+            uncounted += bytes.readableBytes();
+        }
+        context.fireChannelRead(message);
+    }
+
+    /** Vert.x collects the parts of a message without telling anyone. */
+    @Override
+    public void channelReadComplete(ChannelHandlerContext context) {
+        context.fireChannelReadComplete();
+        if (uncounted >= (long) UNCOUNTED_BYTES * calls.size()) {
+            uncounted = 0;
+            List.copyOf(calls).forEach(BridgedCall::countArrived);
+        }
+    }
+}

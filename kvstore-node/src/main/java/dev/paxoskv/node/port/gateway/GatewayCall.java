@@ -1,0 +1,249 @@
+package dev.paxoskv.node.port.gateway;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.google.gson.JsonObject;
+import dev.paxoskv.node.admission.CallAttributes;
+import io.grpc.Attributes;
+import io.grpc.Context;
+import io.grpc.Metadata;
+import io.grpc.MethodDescriptor;
+import io.grpc.ServerCall;
+import io.grpc.ServerMethodDefinition;
+import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
+import java.util.Collections;
+import java.util.Iterator;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
+import org.jboss.logging.Logger;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A call of a service with JSON messages. The messages of the client are in a body, or arrive over a WebSocket. A
+ * streaming method sends one line per message, until the client closes the connection.
+ *
+ * <p>The service is called on the event loop of the connection, as by gRPC. Its responses may come from any thread.
+ */
+final class GatewayCall extends ServerCall<Object, Object> {
+    private static final Logger LOG = Logger.getLogger(GatewayCall.class);
+
+    private final ServerMethodDefinition<Object, Object> method;
+    private final JsonMessages messages;
+    private final CallHeaders headers;
+    private final GatewayAnswer answer;
+    private final boolean streams;
+
+    private final AtomicBoolean closed = new AtomicBoolean();
+    private Iterator<Object> requests = Collections.emptyIterator();
+    private @Nullable Bodies later;
+    private long demand;
+    private boolean delivering;
+    private ServerCall.@Nullable Listener<Object> service;
+    private Context.@Nullable CancellableContext deadline;
+    private byte[] only = {};
+    private volatile boolean begun;
+    private volatile boolean canceled;
+
+    GatewayCall(
+            ServerMethodDefinition<Object, Object> method,
+            JsonMessages messages,
+            CallHeaders headers,
+            GatewayAnswer answer) {
+        this.method = method;
+        this.messages = messages;
+        this.headers = headers;
+        this.answer = answer;
+        streams = !method.getMethodDescriptor().getType().serverSendsOneMessage();
+    }
+
+    /** The bodies that follow the first one. */
+    interface Bodies {
+        /** Returns the next one; null if none has arrived. */
+        byte @Nullable [] next();
+    }
+
+    /** Starts the call. {@code more} is null if the body has all messages. */
+    void start(byte[] body, @Nullable Bodies more) {
+        later = method.getMethodDescriptor().getType().clientSendsOneMessage() ? null : more;
+        try {
+            requests = messages.requests(body).iterator();
+            String timeout = headers.metadata().get(CallDeadline.HEADER);
+            Context context = timeout == null ? Context.ROOT : expiringAfter(timeout);
+            context.run(() -> service = method.getServerCallHandler().startCall(this, headers.metadata()));
+            answer.onChange(() -> tell(this::ready), this::cancel);
+        } catch (RuntimeException e) {
+            fail(e);
+        }
+    }
+
+    private Context expiringAfter(String timeout) {
+        Context.CancellableContext context = CallDeadline.of(
+                Context.ROOT, timeout, CallAttributes.connectionOf(this).loop());
+        deadline = context;
+        Status expired = Status.DEADLINE_EXCEEDED.withDescription("context deadline exceeded");
+        context.addListener(_ -> end(expired, Listener::onCancel), answer::execute);
+        return context;
+    }
+
+    /** On the event loop, exactly once. */
+    private void tellEnd(Consumer<Listener<Object>> event) {
+        if (deadline != null) {
+            deadline.cancel(null);
+        }
+        tell(event);
+    }
+
+    @Override
+    public void request(int count) {
+        answer.execute(() -> {
+            demand += count;
+            tell(this::deliver);
+        });
+    }
+
+    /** Another body has arrived. On the event loop. */
+    void moreArrived() {
+        if (demand > 0) {
+            tell(this::deliver);
+        }
+    }
+
+    /** A service may reject a call before it has received the messages. */
+    private void deliver(Listener<Object> listener) {
+        if (!delivering) {
+            delivering = true;
+            ready(listener);
+        }
+        while (demand > 0 && !closed.get() && hasRequest()) {
+            demand--;
+            listener.onMessage(requests.next());
+            if (later == null && !requests.hasNext()) {
+                listener.onHalfClose();
+            }
+        }
+    }
+
+    private boolean hasRequest() {
+        byte[] body = (requests.hasNext() || later == null) ? null : later.next();
+        if (body != null) {
+            try {
+                requests = messages.requests(body).iterator();
+            } catch (StatusRuntimeException invalid) {
+                end(invalid.getStatus(), Listener::onCancel); // the service did not end the call itself
+            }
+        }
+        return requests.hasNext();
+    }
+
+    private void ready(Listener<Object> listener) {
+        if (!closed.get()) {
+            listener.onReady();
+        }
+    }
+
+    private void cancel() {
+        canceled = true;
+        if (closed.compareAndSet(false, true)) {
+            tellEnd(Listener::onCancel);
+        }
+    }
+
+    private void tell(Consumer<Listener<Object>> event) {
+        Listener<Object> listener = service;
+        if (listener != null) {
+            try {
+                event.accept(listener);
+            } catch (RuntimeException e) {
+                fail(e);
+            }
+        }
+    }
+
+    private void fail(RuntimeException failure) {
+        if (failure instanceof StatusRuntimeException known) {
+            close(known.getStatus(), new Metadata());
+        } else {
+            LOG.error("Internal error in a request to the JSON gateway", failure);
+            close(Status.INTERNAL.withDescription("internal error; see the log of the node"), new Metadata());
+        }
+    }
+
+    @Override
+    public void sendHeaders(Metadata metadata) {
+        // HTTP headers are sent instead
+    }
+
+    @Override
+    public void sendMessage(Object message) {
+        if (closed.get()) {
+            return;
+        }
+        String json;
+        try {
+            json = messages.answer(message);
+        } catch (StatusRuntimeException tooLarge) {
+            end(tooLarge.getStatus(), Listener::onCancel); // the service did not end the call itself
+            return;
+        }
+        if (streams) {
+            begun = true;
+            answer.sendPart(("{\"result\":" + json + "}\n").getBytes(UTF_8));
+        } else {
+            only = json.getBytes(UTF_8);
+        }
+    }
+
+    @Override
+    public void close(Status status, Metadata trailers) {
+        end(status, Listener::onComplete);
+    }
+
+    private void end(Status status, Consumer<Listener<Object>> event) {
+        if (!closed.compareAndSet(false, true)) {
+            return;
+        }
+        if (!status.isOk() && !begun) {
+            reject(status);
+        } else if (!streams) {
+            answer.send(200, HttpAnswer.JSON, only);
+        } else {
+            if (!status.isOk()) {
+                JsonObject error = new JsonObject();
+                error.add("error", Gateway.jsonInStream(status));
+                answer.sendPart((error + "\n").getBytes(UTF_8));
+            }
+            answer.end();
+        }
+        answer.execute(() -> tellEnd(event));
+    }
+
+    /** etcd has another form of errors for methods that stream. */
+    private void reject(Status status) {
+        if (streams) {
+            Gateway.rejectStream(answer, status);
+        } else {
+            Gateway.reject(answer, status);
+        }
+    }
+
+    @Override
+    public boolean isReady() {
+        return answer.isReady();
+    }
+
+    @Override
+    public boolean isCancelled() {
+        return canceled;
+    }
+
+    @Override
+    public Attributes getAttributes() {
+        return headers.attributes();
+    }
+
+    @Override
+    public MethodDescriptor<Object, Object> getMethodDescriptor() {
+        return method.getMethodDescriptor();
+    }
+}

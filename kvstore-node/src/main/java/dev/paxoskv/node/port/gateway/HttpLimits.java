@@ -1,0 +1,16 @@
+package dev.paxoskv.node.port.gateway;
+
+import dev.paxoskv.node.admission.MemoryLimits;
+import dev.paxoskv.node.admission.PortBudgets;
+
+/**
+ * The limits for the HTTP requests of a port.
+ *
+ * @param streams the concurrent requests and gRPC calls of a connection with HTTP/2
+ * @param bodyBytes the size of a request
+ */
+public record HttpLimits(PortBudgets budgets, int streams, int bodyBytes) {
+    MemoryLimits memory() {
+        return budgets.memory();
+    }
+}

@@ -1,0 +1,42 @@
+package dev.paxoskv.node.port.grpc;
+
+import dev.paxoskv.node.admission.CallKind;
+import dev.paxoskv.node.admission.MemoryLimits;
+import dev.paxoskv.node.admission.PortBudgets;
+import dev.paxoskv.node.memory.MemoryPlan;
+import java.time.Duration;
+
+/**
+ * The resource limits for clients of the gRPC port.
+ *
+ * @param connections connections of the port
+ * @param calls calls of all connections at once, for each {@link CallKind}
+ * @param callsOfConnection short calls of a connection at once: clients delay further ones
+ * @param lastingCallsOfConnection watch streams of a connection, and also its waiting calls
+ * @param watchersOfConnection watchers of all streams of a connection
+ * @param resets calls that a connection may cancel within {@code resetWindow}. More are a flood, and close it
+ * @param resetWindow the time in which canceled calls are counted
+ * @param memory the memory limits for requests and responses
+ */
+public record ClientLimits(
+        int connections,
+        int calls,
+        int callsOfConnection,
+        int lastingCallsOfConnection,
+        int watchersOfConnection,
+        int resets,
+        Duration resetWindow,
+        MemoryLimits memory) {
+    /** The limits of a node. Those that Quarkus applies to the HTTP port are in {@code application.properties} too. */
+    public static ClientLimits ofNode() {
+        return new ClientLimits(
+                10_000,
+                MemoryPlan.ofProcess().calls(),
+                1024,
+                PortBudgets.LASTING_CALLS_OF_CONNECTION,
+                50_000,
+                100_000,
+                Duration.ofSeconds(5),
+                MemoryLimits.ofPort());
+    }
+}

@@ -1,0 +1,239 @@
+package dev.paxoskv.node.port.grpc;
+
+import com.google.protobuf.MessageLite;
+import dev.paxoskv.node.admission.CallKind;
+import dev.paxoskv.node.admission.ClientConnection;
+import dev.paxoskv.node.admission.CredentialCheck;
+import dev.paxoskv.node.admission.MemoryLimits;
+import dev.paxoskv.node.admission.UnreadAnswers;
+import dev.paxoskv.node.api.etcd.EtcdApi;
+import dev.paxoskv.node.api.etcd.ExecutedWrite;
+import dev.paxoskv.node.scope.Scope;
+import dev.paxoskv.node.service.RequestContext;
+import io.grpc.Context;
+import io.grpc.ForwardingServerCall.SimpleForwardingServerCall;
+import io.grpc.Metadata;
+import io.grpc.ServerCall;
+import io.grpc.Status;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A call of a client within the {@link ClientLimits}. It counts the answers that the client has not read. The call can
+ * be rejected at any time: the service then gets no more requests, and its answers are dropped.
+ */
+final class LimitedCall<Q, A> extends SimpleForwardingServerCall<Q, A> {
+    static final Status TOO_MANY = Status.RESOURCE_EXHAUSTED.withDescription("etcdserver: too many requests");
+
+    /** Clients of etcd resume a watch after this status, but not after the other one. */
+    private static final Status INTERRUPTED =
+            Status.UNAVAILABLE.withDescription("too many answers wait for their clients; resume the stream");
+
+    private static final Status UNKNOWN_OUTCOME = Status.UNAVAILABLE.withDescription("etcdserver: request timed out");
+
+    private final ClientConnection connection;
+    private final CallKind kind;
+    private final MemoryLimits memory;
+    private final long weight;
+    private final boolean oneAnswer;
+    private final List<Scope> unread = new ArrayList<>(0);
+
+    /** Lasts until the transport has closed the stream, which takes long if the client does not read. */
+    private final Scope scope;
+
+    /** Owns what the service uses. It also ends when the call is rejected. */
+    private final Scope work;
+
+    private Listener<Q> service = new Listener<>() {};
+    private CredentialCheck.@Nullable Pass pass;
+    private @Nullable RequestContext identified;
+    private boolean interrupting;
+    private boolean completed;
+    private volatile boolean closed;
+    private volatile boolean rejected;
+
+    /** @param weight how often each unread byte counts */
+    LimitedCall(
+            ServerCall<Q, A> call,
+            ClientConnection connection,
+            Scope scope,
+            CallKind kind,
+            MemoryLimits memory,
+            int weight) {
+        super(call);
+        this.connection = connection;
+        this.scope = scope;
+        this.kind = kind;
+        this.memory = memory;
+        this.weight = weight;
+        oneAnswer = call.getMethodDescriptor().getType().serverSendsOneMessage();
+        work = scope.onEnd(this::tellEnd);
+    }
+
+    Scope scope() {
+        return scope;
+    }
+
+    ClientConnection connection() {
+        return connection;
+    }
+
+    /** Ties an identified request to this call, and returns the context for its service. */
+    Context adopt(RequestContext request) {
+        identified = request.in(connection.rooms(work, memory));
+        if (kind != CallKind.SHORT) {
+            guard(request);
+        }
+        return Context.current().withValue(EtcdApi.REQUEST, request);
+    }
+
+    /** etcd's clients give up a watch after UNAUTHENTICATED. After UNAVAILABLE they resume it with their current credentials. */
+    private void guard(RequestContext request) {
+        request.within(work);
+        pass = connection
+                .credentials()
+                .guard(work, request.tokenExpired(), reason -> interrupt(Status.UNAVAILABLE.withDescription(reason)));
+    }
+
+    private void interrupt(Status status) {
+        try {
+            if (identified != null && !closed) {
+                interrupting = true;
+                identified.sendLastMessages();
+            }
+        } finally {
+            reject(status);
+        }
+    }
+
+    /** Ends the call with an error, unless it is closed. Any thread. */
+    synchronized void reject(Status status) {
+        if (!closed) {
+            rejected = true;
+            connection.later(work::end);
+            close(status, new Metadata());
+        }
+    }
+
+    @Override
+    public synchronized void sendHeaders(Metadata headers) {
+        if (!closed) {
+            super.sendHeaders(headers);
+        }
+    }
+
+    @Override
+    public void sendMessage(A message) {
+        // a client that has won a lock must learn that
+        if (closed || !(oneAnswer || interrupting || hasAccess())) {
+            return;
+        }
+        int size = ((MessageLite) message).getSerializedSize();
+        if (!UnreadAnswers.isLarge(size)) {
+            send(message);
+        } else if (count(size)) {
+            send(message);
+            if (!oneAnswer && isReady()) {
+                release();
+            }
+        } else if (ExecutedWrite.isAnswered()) {
+            interrupt(UNKNOWN_OUTCOME);
+        } else {
+            interrupt(oneAnswer ? TOO_MANY : INTERRUPTED);
+        }
+    }
+
+    private boolean hasAccess() {
+        return pass == null || pass.check();
+    }
+
+    private synchronized void send(A message) {
+        if (!closed) {
+            super.sendMessage(message);
+        }
+    }
+
+    private boolean count(int size) {
+        Scope answer = memory.answers().add(connection, scope, weight * size);
+        if (answer == null) {
+            return false;
+        }
+
+        synchronized (unread) {
+            unread.add(answer);
+        }
+        return true;
+    }
+
+    private void release() {
+        synchronized (unread) {
+            unread.forEach(Scope::end);
+            unread.clear();
+        }
+    }
+
+    @Override
+    public synchronized void close(Status status, Metadata trailers) {
+        if (!closed) {
+            closed = true;
+            super.close(status, trailers);
+        }
+    }
+
+    /** Passes on the events of the client, as long as the call is not rejected. */
+    Listener<Q> passOn(Listener<Q> started) {
+        service = started;
+        return new Events();
+    }
+
+    /** For the service, each call is canceled that it has not closed itself. */
+    private void tellEnd() {
+        if (completed && closed && !rejected) {
+            service.onComplete();
+        } else {
+            service.onCancel();
+        }
+    }
+
+    private boolean isServed() {
+        return !rejected && !work.hasEnded();
+    }
+
+    private final class Events extends Listener<Q> {
+        @Override
+        public void onMessage(Q message) {
+            if (isServed() && hasAccess()) {
+                service.onMessage(message);
+            }
+        }
+
+        @Override
+        public void onHalfClose() {
+            if (isServed() && hasAccess()) {
+                service.onHalfClose();
+            }
+        }
+
+        @Override
+        public void onReady() {
+            if (!oneAnswer) {
+                release(); // the client has read nearly all
+            }
+            if (isServed()) {
+                service.onReady();
+            }
+        }
+
+        @Override
+        public void onCancel() {
+            scope.end();
+        }
+
+        @Override
+        public void onComplete() {
+            completed = true;
+            scope.end();
+        }
+    }
+}

@@ -1,0 +1,57 @@
+package dev.paxoskv.node.admission;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.paxoskv.node.replica.request.Limit;
+import dev.paxoskv.node.scope.Budget;
+import dev.paxoskv.node.scope.Scope;
+import io.netty.channel.embedded.EmbeddedChannel;
+import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.Test;
+
+class PortBudgetsTest {
+    private final AtomicLong limit = new AtomicLong(800);
+    private final Budget ofNode = new Budget(limit::get);
+    private final Scope calls = new Scope();
+
+    @Test
+    void portsShareTheMemoryForStreamsAndWatchesLeaveRoomForKeepalives() {
+        PortBudgets first = port();
+        assertThat(fillConnection(first, CallKind.WATCH)).isEqualTo(600);
+        assertThat(fillConnection(port(), CallKind.WATCH)).isEqualTo(150);
+
+        limit.set(400);
+        assertThat(fillConnection(first, CallKind.WATCH)).isZero();
+        assertThat(fillConnection(first, CallKind.WAITING)).isEqualTo(75);
+        assertThat(fillConnection(first, CallKind.SHORT)).isEqualTo(800);
+        calls.end();
+        assertThat(ofNode.used()).isZero();
+    }
+
+    @Test
+    void aConnectionAboveTheLimitIsClosedAndDoesNotCount() {
+        Gate port = new Gate(new PortBudgets(1, 1600, 12_000, MemoryLimits.ofPort(), ofNode), new Rejections());
+        EmbeddedChannel first = new EmbeddedChannel();
+        EmbeddedChannel second = new EmbeddedChannel();
+        assertThat(port.accept(first)).isTrue();
+        assertThat(port.accept(second)).isFalse();
+        assertThat(second.isOpen()).isFalse();
+
+        assertThat(port.rejections().total(Limit.CONNECTIONS)).isOne();
+        first.finish();
+        assertThat(port.accept(new EmbeddedChannel())).isTrue();
+    }
+
+    private PortBudgets port() {
+        return new PortBudgets(10_000, 1600, 12_000, MemoryLimits.ofPort(), ofNode);
+    }
+
+    private int fillConnection(PortBudgets port, CallKind kind) {
+        ClientConnection connection = ClientConnection.of(new EmbeddedChannel());
+        int admitted = 0;
+        while (port.admit(connection, calls.child(), kind)) {
+            admitted++;
+        }
+        return admitted;
+    }
+}

@@ -1,0 +1,26 @@
+package dev.paxoskv.node.port.gateway;
+
+import dev.paxoskv.node.admission.MemoryLimits;
+import dev.paxoskv.node.admission.PortBudgets;
+import dev.paxoskv.node.api.LocalKeyValueService;
+import dev.paxoskv.node.port.sites.KnownHosts;
+import dev.paxoskv.node.service.audit.AuditLog;
+import io.grpc.ServerServiceDefinition;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** Creates the HTTP side of a port for tests that build their own gRPC server. */
+public final class TestPorts {
+    private TestPorts() {}
+
+    public static HttpPort of(List<ServerServiceDefinition> services, @Nullable RestRelay rest) {
+        return new HttpPort(
+                new WebPageGuard(new KnownHosts(Set.of(), _ -> false), AuditLog.off()),
+                services,
+                rest,
+                new Probes(new LocalKeyValueService()::status, Optional::empty, Runnable::run),
+                new HttpLimits(new PortBudgets(10, 100, 10, MemoryLimits.ofPort()), 10, 1 << 20));
+    }
+}
