@@ -126,9 +126,9 @@ class MetricsReferenceTest {
 
     private static Map<String, Set<String>> recordedOperations() throws IOException {
         Map<String, Set<String>> operations = new TreeMap<>();
-        try (Stream<Path> files = Stream.concat(
-                Files.walk(Path.of("src/main/java/dev/paxoskv/node/api")),
-                Files.walk(Path.of("src/main/java/dev/paxoskv/node/port")))) {
+        try (Stream<Path> adapters = Files.walk(Path.of("src/main/java/dev/paxoskv/node/api"));
+                Stream<Path> port = Files.walk(Path.of("src/main/java/dev/paxoskv/node/port"))) {
+            Stream<Path> files = Stream.concat(adapters, port);
             for (Path file : files.filter(Files::isRegularFile).toList()) {
                 String source = Files.readString(file);
                 RECORDERS.forEach((api, recorder) -> recorder.matcher(source)
