@@ -11,9 +11,9 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tags;
 
 /** Shows which limits reject, and which classes wait. Users and connections are no labels, because clients choose their number. */
-record FairnessMetrics(MeterRegistry registry) implements Turns.Listener {
+public record FairnessMetrics(MeterRegistry registry) implements Turns.Listener {
 
-    void follow(Turns turns) {
+    public void follow(Turns turns) {
         Gauge.builder("paxoskv.fairness.window.bytes", turns::writeWindow)
                 .description("The limit for the cost of this node's writes between admission and apply")
                 .register(registry);

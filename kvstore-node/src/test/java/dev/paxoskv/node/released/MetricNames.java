@@ -39,7 +39,11 @@ final class MetricNames {
     private MetricNames() {}
 
     static Set<String> all() throws ReflectiveOperationException {
-        PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
+        return with(new PrometheusMeterRegistry(PrometheusConfig.DEFAULT));
+    }
+
+    /** The same, with the series that a registry has already. */
+    static Set<String> with(PrometheusMeterRegistry registry) throws ReflectiveOperationException {
         reportEveryEvent(registry);
         new RequestMetrics(registry).recorder("rest", "get").record(RequestMetrics.Outcome.OK, System.nanoTime());
         Set<String> names = new TreeSet<>();

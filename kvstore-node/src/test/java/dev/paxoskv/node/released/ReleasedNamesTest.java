@@ -2,7 +2,13 @@ package dev.paxoskv.node.released;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.paxoskv.node.api.LocalKeyValueService;
 import dev.paxoskv.node.api.etcd.LocalEtcd;
+import dev.paxoskv.node.replica.ReplicaOptions;
+import dev.paxoskv.node.runtime.FairnessMetrics;
+import dev.paxoskv.node.service.Turns;
+import io.micrometer.prometheus.PrometheusConfig;
+import io.micrometer.prometheus.PrometheusMeterRegistry;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -40,8 +46,11 @@ class ReleasedNamesTest {
     }
 
     @Test
+    @SuppressWarnings("deprecation") // the registry of Quarkus
     void keepsMetricsWithTheirTypesAndLabels() throws Exception {
-        assertNothingIsMissing("metrics", MetricNames.all());
+        PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
+        new FairnessMetrics(registry).follow(new Turns(new LocalKeyValueService(), ReplicaOptions.defaults()));
+        assertNothingIsMissing("metrics", MetricNames.with(registry));
     }
 
     /**

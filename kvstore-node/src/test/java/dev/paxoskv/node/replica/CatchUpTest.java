@@ -2,7 +2,6 @@ package dev.paxoskv.node.replica;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.catchThrowable;
 
 import dev.paxoskv.node.cluster.Await;
 import dev.paxoskv.node.paxos.model.Ballot;
@@ -22,7 +21,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
@@ -370,6 +368,7 @@ class CatchUpTest {
             for (int i = 0; i < 500; i++) {
                 put(nodes.get(i % 3), "key-" + i, "value");
             }
+            CompletableFuture<SnapshotHandle> third;
             try (SnapshotHandle backup = nodes.getLast().snapshot().join();
                     SnapshotHandle second = nodes.getLast().snapshot().join()) {
                 for (int i = 0; i < 500; i++) {
@@ -382,13 +381,13 @@ class CatchUpTest {
                 }
                 assertThat(reader.header().revision()).isEqualTo(501);
                 assertThat(reader.entries()).isEqualTo(500);
-                Throwable third =
-                        catchThrowable(() -> nodes.getLast().snapshot().join());
-                assertThat(third).isInstanceOf(CompletionException.class).hasMessageContaining("snapshots");
+                third = nodes.getLast().snapshot();
+                put(nodes.getLast(), "key-0", "last");
+                assertThat(third).as("waits for a place").isNotDone();
                 assertThat(second.header().capture())
                         .isNotEqualTo(backup.header().capture());
             }
-            nodes.getLast().snapshot().join().close();
+            third.join().close();
         }
     }
 
