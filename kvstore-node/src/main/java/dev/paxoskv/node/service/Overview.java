@@ -79,7 +79,7 @@ public final class Overview {
     /** An older version answers with its status instead, which has no such field. */
     record Remembered(Timeline.@Nullable Past past) {}
 
-    /** A field beside those of the status. Release 0.2.0 does not send it, and ignores it. */
+    /** A field beside those of the status. An older version does not send it, and ignores it. */
     record Pressed(@Nullable Pressure pressure) {}
 
     /**
