@@ -35,10 +35,14 @@ public final class TestCluster implements AutoCloseable {
 
     /** Creates a cluster without starting it. */
     public TestCluster(int nodes, Path directory) {
+        this(NodePorts.free(nodes), directory);
+    }
+
+    /** Creates a cluster at these addresses without starting it. */
+    public TestCluster(List<NodePorts> ports, Path directory) {
         this.files = new Files(directory);
-        List<NodePorts> ports = NodePorts.free(nodes);
         writeClusterFile(ports);
-        for (int index = 0; index < nodes; index++) {
+        for (int index = 0; index < ports.size(); index++) {
             members.add(Member.of(index, ports.get(index), files));
         }
     }
