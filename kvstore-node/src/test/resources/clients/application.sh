@@ -49,9 +49,9 @@ run() {
   perform
   case $?:$(<"$task.errors") in
     0:*) outcome=ok ;;
-    5:*"taken effect"*) outcome=unknown ;;
+    5:*"taken effect"* | 5:*"is unknown"*) outcome=unknown ;;
     5:*) outcome=unavailable ;;
-    *compacted* | *"another cluster"*) outcome=compacted ;;
+    *compacted* | *"read the keys again"*) outcome=compacted ;;
     *) outcome=failed ;;
   esac
   sed "s/^/$task: /" "$task.errors" >&2
