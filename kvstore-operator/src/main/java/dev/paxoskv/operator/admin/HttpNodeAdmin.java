@@ -1,10 +1,10 @@
 package dev.paxoskv.operator.admin;
 
-import dev.paxoskv.client.internal.http.Call;
+import dev.paxoskv.client.internal.http.ClusterCalls;
+import dev.paxoskv.client.internal.http.StoreCalls;
 import dev.paxoskv.client.internal.wire.AdminWire;
 import dev.paxoskv.client.internal.wire.AdminWire.ClassRule;
 import dev.paxoskv.client.internal.wire.ArchiverStatus;
-import dev.paxoskv.client.internal.wire.MemberWire;
 import dev.paxoskv.client.internal.wire.MemberWire.NewMember;
 import dev.paxoskv.client.internal.wire.Placed;
 import dev.paxoskv.client.model.Cluster;
@@ -24,8 +24,6 @@ import java.util.concurrent.CompletableFuture;
 @Singleton
 public final class HttpNodeAdmin implements NodeAdmin {
 
-    private static final String CLASSES = "/api/v1/admin/classes";
-
     private final NodeRequests requests;
     private final NodeRequests archivers;
 
@@ -43,7 +41,7 @@ public final class HttpNodeAdmin implements NodeAdmin {
     public Map<NodeAddress, AdminWire.Status> statuses(List<NodeAddress> nodes) {
         Map<NodeAddress, CompletableFuture<Optional<AdminWire.Status>>> asked = new HashMap<>();
         for (NodeAddress node : nodes) {
-            asked.put(node, requests.getAsync(node, Call.get("/api/v1/admin/status"), AdminWire.Status.class));
+            asked.put(node, requests.getAsync(node, ClusterCalls.NODE_STATUS, AdminWire.Status.class));
         }
         Map<NodeAddress, AdminWire.Status> statuses = new HashMap<>();
         asked.forEach((node, answer) -> answer.join()
@@ -54,7 +52,7 @@ public final class HttpNodeAdmin implements NodeAdmin {
 
     @Override
     public Optional<Cluster> confirmed(NodeAddress node) {
-        return requests.get(node, Call.get("/api/v1/cluster").flag("confirmed", true), Cluster.class)
+        return requests.get(node, ClusterCalls.CONFIRMED_VIEW, Cluster.class)
                 .filter(answer -> !answer.clusterId().isEmpty() && isOfNode(answer.memberId(), answer.configuration()));
     }
 
@@ -69,27 +67,27 @@ public final class HttpNodeAdmin implements NodeAdmin {
     @Override
     public Reply bootstrap(NodeAddress node, String clusterId, String memberId) {
         return requests.send(
-                node, Call.write("POST", "/api/v1/admin/bootstrap").json(new AdminWire.Bootstrap(clusterId, memberId)));
+                node, ClusterCalls.bootstrap(clusterId, memberId));
     }
 
     @Override
     public Reply addLearner(NodeAddress node, long expectedEpoch, NewMember member) {
-        return requests.send(node, memberChange("POST", "", expectedEpoch).json(member));
+        return requests.send(node, ClusterCalls.inEpoch(expectedEpoch, ClusterCalls.addLearner(member)));
     }
 
     @Override
     public Reply promote(NodeAddress node, long expectedEpoch, String memberId) {
-        return requests.send(node, memberChange("POST", "/" + Call.escape(memberId) + "/promote", expectedEpoch));
+        return requests.send(node, ClusterCalls.inEpoch(expectedEpoch, ClusterCalls.promote(memberId)));
     }
 
     @Override
     public Reply remove(NodeAddress node, long expectedEpoch, String memberId) {
-        return requests.send(node, memberChange("DELETE", "/" + Call.escape(memberId), expectedEpoch));
+        return requests.send(node, ClusterCalls.inEpoch(expectedEpoch, ClusterCalls.remove(memberId)));
     }
 
     @Override
     public Reply transferLeader(NodeAddress node, String memberId) {
-        return requests.send(node, Call.write("PUT", "/api/v1/cluster/leader").json(new MemberWire.Transfer(memberId)));
+        return requests.send(node, ClusterCalls.transferLeadership(memberId));
     }
 
     @Override
@@ -97,37 +95,33 @@ public final class HttpNodeAdmin implements NodeAdmin {
         AdminWire.Place body =
                 new AdminWire.Place(memberId, placement.zone(), placement.host(), (long) placement.leaderPriority());
         return requests.send(
-                node, Call.write("PATCH", "/api/v1/admin/placement").json(body));
+                node, ClusterCalls.place(body));
     }
 
     @Override
     public Optional<ArchiverStatus> archiver(String host) {
-        return archivers.get(new NodeAddress(host, null), Call.get("/status"), ArchiverStatus.class);
+        return archivers.get(new NodeAddress(host, null), StoreCalls.ARCHIVER_STATUS, ArchiverStatus.class);
     }
 
     @Override
     public Optional<List<ClassRule>> classes(NodeAddress node) {
-        return requests.get(node, Call.get(CLASSES), AdminWire.ClassList.class).map(AdminWire.ClassList::classes);
+        return requests.get(node, StoreCalls.CLASSES, AdminWire.ClassList.class).map(AdminWire.ClassList::classes);
     }
 
     @Override
     public Reply setClass(NodeAddress node, ClassRule rule) {
         return requests.send(
                 node,
-                Call.write("PUT", CLASSES + "/" + Call.escape(rule.name())).json(rule));
+                StoreCalls.setClass(rule.name(), rule));
     }
 
     @Override
     public Reply removeClass(NodeAddress node, String name) {
-        return requests.send(node, Call.write("DELETE", CLASSES + "/" + Call.escape(name)));
+        return requests.send(node, StoreCalls.removeClass(name));
     }
 
     @Override
     public NodeUsers users() {
         return new HttpNodeUsers(requests);
-    }
-
-    private static Call memberChange(String method, String path, long expectedEpoch) {
-        return Call.write(method, "/api/v1/cluster/members" + path).with("expected_epoch", expectedEpoch);
     }
 }

@@ -1,6 +1,8 @@
 package dev.paxoskv.operator.admin;
 
+import dev.paxoskv.client.internal.http.AuthCalls;
 import dev.paxoskv.client.internal.http.Call;
+import dev.paxoskv.client.internal.http.KeyCalls;
 import dev.paxoskv.client.internal.wire.AuthWire;
 import dev.paxoskv.client.model.RoleInfo;
 import dev.paxoskv.client.model.RoleInfo.Permission;
@@ -14,10 +16,6 @@ import java.util.Set;
 
 /** Reads and changes users and roles over the REST API. */
 final class HttpNodeUsers implements NodeUsers {
-
-    private static final String ROOT = "/api/v1/auth";
-    private static final String USERS = ROOT + "/users";
-    private static final String ROLES = ROOT + "/roles";
 
     /** The code of the error for a wrong password. */
     private static final String WRONG_PASSWORD = "login_failed:";
@@ -42,7 +40,7 @@ final class HttpNodeUsers implements NodeUsers {
     }
 
     private Optional<AuthWire.Status> status(NodeAddress node) {
-        return requests.get(node, Call.get(ROOT), AuthWire.Status.class);
+        return requests.get(node, AuthCalls.STATUS, AuthWire.Status.class);
     }
 
     @Override
@@ -50,15 +48,15 @@ final class HttpNodeUsers implements NodeUsers {
         Map<String, UserInfo> users = new HashMap<>();
         Map<String, Set<Permission>> roles = new HashMap<>();
         Optional<Boolean> enabled = isEnabled(node);
-        Optional<AuthWire.UserNames> userNames = requests.get(node, Call.get(USERS), AuthWire.UserNames.class);
-        Optional<AuthWire.RoleNames> roleNames = requests.get(node, Call.get(ROLES), AuthWire.RoleNames.class);
+        Optional<AuthWire.UserNames> userNames = requests.get(node, AuthCalls.USERS, AuthWire.UserNames.class);
+        Optional<AuthWire.RoleNames> roleNames = requests.get(node, AuthCalls.ROLES, AuthWire.RoleNames.class);
         if (enabled.isEmpty() || userNames.isEmpty() || roleNames.isEmpty()) {
             return Optional.empty();
         }
         for (String name : userNames.get().users()) {
             Optional<UserInfo> user = DOTS.contains(name)
                     ? Optional.of(new UserInfo(name, false, List.of()))
-                    : requests.get(node, Call.get(user(name)), UserInfo.class);
+                    : requests.get(node, AuthCalls.user(name), UserInfo.class);
             if (user.isEmpty()) {
                 return Optional.empty();
             }
@@ -69,7 +67,7 @@ final class HttpNodeUsers implements NodeUsers {
                 roles.put(name, Set.of());
                 continue;
             }
-            Optional<RoleInfo> role = requests.get(node, Call.get(role(name)), RoleInfo.class);
+            Optional<RoleInfo> role = requests.get(node, AuthCalls.role(name), RoleInfo.class);
             if (role.isEmpty()) {
                 return Optional.empty();
             }
@@ -80,7 +78,7 @@ final class HttpNodeUsers implements NodeUsers {
 
     @Override
     public Optional<Boolean> accepts(NodeAddress node, String user, String password) {
-        Reply reply = requests.send(node, Call.write("POST", ROOT + "/login").json(new AuthWire.Login(user, password)));
+        Reply reply = requests.send(node, AuthCalls.login(user, password));
         return reply.done() || reply.text().startsWith(WRONG_PASSWORD) ? Optional.of(reply.done()) : Optional.empty();
     }
 
@@ -95,37 +93,26 @@ final class HttpNodeUsers implements NodeUsers {
 
     private static Call call(UserChange change) {
         return switch (change) {
-            case UserChange.AddRole(String role) -> Call.write("POST", ROLES).json(new AuthWire.NewRole(checked(role)));
-            case UserChange.DeleteRole(String role) -> Call.write("DELETE", role(role));
+            case UserChange.AddRole(String role) -> AuthCalls.addRole(checked(role));
+            case UserChange.DeleteRole(String role) -> AuthCalls.deleteRole(checked(role));
             case UserChange.Grant(String role, Permission permission) ->
-                permissionChange("PUT", role, permission).with("access", permission.access());
-            case UserChange.Revoke(String role, Permission permission) -> permissionChange("DELETE", role, permission);
+                forKeys(AuthCalls.grantPermission(checked(role), permission.access()), permission);
+            case UserChange.Revoke(String role, Permission permission) -> forKeys(AuthCalls.revokePermission(checked(role)), permission);
             case UserChange.AddUser(String user, Optional<String> password) ->
-                Call.write("POST", USERS).json(new AuthWire.NewUser(checked(user), password.orElse(null)));
-            case UserChange.DeleteUser(String user) -> Call.write("DELETE", user(user));
+                AuthCalls.addUser(checked(user), password.orElse(null));
+            case UserChange.DeleteUser(String user) -> AuthCalls.deleteUser(checked(user));
             case UserChange.ChangePassword(String user, String password) ->
-                Call.write("PUT", user(user) + "/password").json(new AuthWire.NewPassword(password));
+                AuthCalls.setPassword(checked(user), password);
             case UserChange.GrantRole(String user, String role) ->
-                Call.write("PUT", user(user) + "/roles/" + Call.escape(checked(role)));
+                AuthCalls.grantRole(checked(user), checked(role));
             case UserChange.RevokeRole(String user, String role) ->
-                Call.write("DELETE", user(user) + "/roles/" + Call.escape(checked(role)));
-            case UserChange.Enable(boolean enabled) -> Call.write("POST", ROOT + (enabled ? "/enable" : "/disable"));
+                AuthCalls.revokeRole(checked(user), checked(role));
+            case UserChange.Enable(boolean enabled) -> AuthCalls.enable(enabled);
         };
     }
 
-    private static Call permissionChange(String method, String role, Permission permission) {
-        return Call.write(method, role(role) + "/permissions")
-                .with("key", permission.key())
-                .with("start", permission.start())
-                .with("end", permission.end());
-    }
-
-    private static String user(String name) {
-        return USERS + "/" + Call.escape(checked(name));
-    }
-
-    private static String role(String name) {
-        return ROLES + "/" + Call.escape(checked(name));
+    private static Call forKeys(Call call, Permission permission) {
+        return KeyCalls.select(call, permission.key(), null, permission.start(), permission.end());
     }
 
     private static String checked(String name) {

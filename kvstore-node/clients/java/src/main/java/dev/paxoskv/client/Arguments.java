@@ -1,6 +1,5 @@
 package dev.paxoskv.client;
 
-import dev.paxoskv.client.internal.http.Call;
 import dev.paxoskv.client.model.Bytes;
 import java.time.Duration;
 
@@ -29,11 +28,6 @@ final class Arguments {
     static String inPath(String name) {
         require(!name.equals(".") && !name.equals(".."), "the name \"" + name + "\" cannot be used over REST");
         return name(name);
-    }
-
-    /** Returns a name as the next part of a path. */
-    static String segment(String name) {
-        return "/" + Call.escape(inPath(name));
     }
 
     static long revision(long revision) {

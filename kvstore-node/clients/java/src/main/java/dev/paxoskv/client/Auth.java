@@ -1,7 +1,7 @@
 package dev.paxoskv.client;
 
 import dev.paxoskv.client.error.NotFoundException;
-import dev.paxoskv.client.internal.http.Call;
+import dev.paxoskv.client.internal.http.AuthCalls;
 import dev.paxoskv.client.internal.http.RestClient;
 import dev.paxoskv.client.internal.wire.AuthWire;
 import dev.paxoskv.client.model.RoleInfo;
@@ -12,9 +12,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Authentication, users and roles. A missing user or role causes a {@link NotFoundException}. Thread-safe. */
 public final class Auth {
-    private static final String AUTH = "/api/v1/auth";
-    private static final String USERS = AUTH + "/users";
-    private static final String ROLES = AUTH + "/roles";
 
     private final RestClient rest;
 
@@ -30,79 +27,70 @@ public final class Auth {
     }
 
     public boolean isEnabled() {
-        return rest.send(Call.get(AUTH), AuthWire.Status.class).enabled();
+        return rest.send(AuthCalls.STATUS, AuthWire.Status.class).enabled();
     }
 
     /** Requires a login from all clients. The user {@code root} must exist, and have the role {@code root}. */
     public void enable() {
-        rest.send(Call.write("POST", AUTH + "/enable"));
+        rest.send(AuthCalls.enable(true));
     }
 
     public void disable() {
-        rest.send(Call.write("POST", AUTH + "/disable"));
+        rest.send(AuthCalls.enable(false));
     }
 
     public List<String> users() {
-        return rest.send(Call.get(USERS), AuthWire.UserNames.class).users();
+        return rest.send(AuthCalls.USERS, AuthWire.UserNames.class).users();
     }
 
     public UserInfo user(String name) {
-        return rest.send(Call.get(USERS + Arguments.segment(name)), UserInfo.class);
+        return rest.send(AuthCalls.user(Arguments.inPath(name)), UserInfo.class);
     }
 
     /** Creates a user. Without a password, it logs in with a certificate. */
     public void addUser(String name, @Nullable String password) {
-        rest.send(Call.write("POST", USERS).json(new AuthWire.NewUser(name, password)));
+        rest.send(AuthCalls.addUser(name, password));
     }
 
     public void deleteUser(String name) {
-        rest.send(Call.write("DELETE", USERS + Arguments.segment(name)));
+        rest.send(AuthCalls.deleteUser(Arguments.inPath(name)));
     }
 
     public void setPassword(String user, String password) {
-        rest.send(Call.write("PUT", USERS + Arguments.segment(user) + "/password")
-                .json(new AuthWire.NewPassword(password)));
+        rest.send(AuthCalls.setPassword(Arguments.inPath(user), password));
     }
 
     public void grantRole(String user, String role) {
-        rest.send(Call.write("PUT", roleOf(user, role)));
+        rest.send(AuthCalls.grantRole(Arguments.inPath(user), Arguments.inPath(role)));
     }
 
     public void revokeRole(String user, String role) {
-        rest.send(Call.write("DELETE", roleOf(user, role)));
-    }
-
-    private static String roleOf(String user, String role) {
-        return USERS + Arguments.segment(user) + "/roles" + Arguments.segment(role);
+        rest.send(AuthCalls.revokeRole(Arguments.inPath(user), Arguments.inPath(role)));
     }
 
     public List<String> roles() {
-        return rest.send(Call.get(ROLES), AuthWire.RoleNames.class).roles();
+        return rest.send(AuthCalls.ROLES, AuthWire.RoleNames.class).roles();
     }
 
     public RoleInfo role(String name) {
-        return rest.send(Call.get(ROLES + Arguments.segment(name)), RoleInfo.class);
+        return rest.send(AuthCalls.role(Arguments.inPath(name)), RoleInfo.class);
     }
 
     public void addRole(String name) {
-        rest.send(Call.write("POST", ROLES).json(new AuthWire.NewRole(name)));
+        rest.send(AuthCalls.addRole(name));
     }
 
     public void deleteRole(String name) {
-        rest.send(Call.write("DELETE", ROLES + Arguments.segment(name)));
+        rest.send(AuthCalls.deleteRole(Arguments.inPath(name)));
     }
 
     public void grantPermission(String role, Access access, Keys keys) {
         rest.send(
-                keys.addTo(permissions("PUT", role).with("access", access.name().toLowerCase(Locale.ROOT))));
+                keys.addTo(AuthCalls.grantPermission(Arguments.inPath(role), access.name().toLowerCase(Locale.ROOT))));
     }
 
     /** Removes the permission for exactly these keys. */
     public void revokePermission(String role, Keys keys) {
-        rest.send(keys.addTo(permissions("DELETE", role)));
-    }
-
-    private static Call permissions(String method, String role) {
-        return Call.write(method, ROLES + Arguments.segment(role) + "/permissions");
+        rest.send(keys.addTo(AuthCalls.revokePermission(Arguments.inPath(role))));
     }
 }

@@ -3,6 +3,7 @@ package dev.paxoskv.client;
 import dev.paxoskv.client.error.UnavailableException;
 import dev.paxoskv.client.error.UnknownOutcomeException;
 import dev.paxoskv.client.internal.http.Call;
+import dev.paxoskv.client.internal.http.KeyCalls;
 import dev.paxoskv.client.internal.http.RestClient;
 import dev.paxoskv.client.model.DiffPage;
 import dev.paxoskv.client.model.RevertResult;
@@ -11,7 +12,6 @@ import java.util.List;
 
 /** The differences between two revisions, and the plan to undo them. Immutable. */
 public final class Diff {
-    private static final Call REVERT = Call.write("POST", "/api/v1/revert").repeatable();
 
     private final RestClient rest;
     private final long fromRevision;
@@ -20,11 +20,11 @@ public final class Diff {
 
     Diff(RestClient rest, Keys keys, DiffOptions options) {
         this.rest = rest;
-        Call call = options.addToDiff(keys.addAsKeyOrPrefix(Call.get("/api/v1/diff")));
+        Call call = options.addToDiff(keys.addAsKeyOrPrefix(KeyCalls.DIFF));
         DiffPage first = rest.send(call, DiffPage.class);
         fromRevision = first.fromRevision();
         items = new Pages<>(page(first), cursor -> page(rest.send(call.with("cursor", cursor), DiffPage.class)));
-        revert = options.addToRevert(keys.addTo(REVERT), first);
+        revert = options.addToRevert(keys.addTo(KeyCalls.REVERT), first);
     }
 
     private static Pages.Page<DiffPage.Item> page(DiffPage page) {
@@ -58,7 +58,7 @@ public final class Diff {
             if (part.cursor() == null) {
                 return new RevertResult(reverted, skipped, List.copyOf(left), null);
             }
-            next = REVERT.with("cursor", part.cursor());
+            next = KeyCalls.REVERT.with("cursor", part.cursor());
         }
     }
 

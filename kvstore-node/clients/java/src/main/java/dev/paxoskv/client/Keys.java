@@ -1,6 +1,7 @@
 package dev.paxoskv.client;
 
 import dev.paxoskv.client.internal.http.Call;
+import dev.paxoskv.client.internal.http.KeyCalls;
 import dev.paxoskv.client.internal.wire.TxnBody;
 import dev.paxoskv.client.model.Bytes;
 import java.util.Arrays;
@@ -55,10 +56,7 @@ public final class Keys {
     }
 
     Call addTo(Call call) {
-        return call.with("key", wire.key())
-                .with("prefix", wire.prefix())
-                .with("start", wire.start())
-                .with("end", wire.end());
+        return KeyCalls.select(call, wire.key(), wire.prefix(), wire.start(), wire.end());
     }
 
     /** Adds the parameters for a route that has no {@code key}. */

@@ -1,6 +1,7 @@
 package dev.paxoskv.client;
 
 import dev.paxoskv.client.internal.http.Call;
+import dev.paxoskv.client.internal.http.KeyCalls;
 import java.time.Instant;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -45,10 +46,10 @@ public final class ReadOptions {
     }
 
     Call addTo(Call call) {
-        return call.with("revision", revision).with("at", time).with("consistency", consistency);
+        return KeyCalls.asOf(call, revision, time, consistency);
     }
 
     Call addToList(Call call) {
-        return addTo(call).with("limit", pageSize).flag("keys_only", keysOnly);
+        return KeyCalls.keysOnly(addTo(call).with("limit", pageSize), keysOnly);
     }
 }

@@ -1,6 +1,7 @@
 package dev.paxoskv.client;
 
 import dev.paxoskv.client.internal.http.Call;
+import dev.paxoskv.client.internal.http.KeyCalls;
 import dev.paxoskv.client.model.Bytes;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -35,6 +36,10 @@ public final class SearchOptions {
     public SearchOptions ignoreCase() {
         ignoreCase = true;
         return this;
+    }
+
+    Call call(String text) {
+        return KeyCalls.search(text, prefix, in, ignoreCase ? true : null);
     }
 
     Call addTo(Call call) {

@@ -1,8 +1,10 @@
 package dev.paxoskv.client;
 
 import dev.paxoskv.client.internal.http.Call;
+import dev.paxoskv.client.internal.http.KeyCalls;
 import dev.paxoskv.client.internal.http.RestClient;
 import dev.paxoskv.client.internal.wire.TxnBody;
+import dev.paxoskv.client.internal.wire.Wire;
 import dev.paxoskv.client.model.TxnResult;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -40,7 +42,7 @@ public final class Txn {
 
     /** Executes the transaction. A condition that does not hold is no error: check {@link TxnResult#succeeded}. */
     public TxnResult commit() {
-        Call call = Call.write("POST", "/api/v1/txn").json(new TxnBody(conditions, success, failure));
+        Call call = KeyCalls.txn(Wire.write(new TxnBody(conditions, success, failure)));
         boolean onlyReads = Stream.concat(success.stream(), failure.stream()).allMatch(step -> step.get() != null);
         return rest.send(onlyReads ? call.readOnly() : call, TxnResult.class);
     }

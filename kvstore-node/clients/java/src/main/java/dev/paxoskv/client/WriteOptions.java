@@ -2,6 +2,7 @@ package dev.paxoskv.client;
 
 import dev.paxoskv.client.error.ConditionFailedException;
 import dev.paxoskv.client.internal.http.Call;
+import dev.paxoskv.client.internal.http.KeyCalls;
 import java.time.Duration;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -17,19 +18,23 @@ public final class WriteOptions {
 
     /** Writes only if the key was last written in this revision. 0 means that the key does not exist. */
     public WriteOptions ifRevision(long modRevision) {
-        return modRevision == 0 ? ifAbsent() : when("If-Match", "\"" + Arguments.revision(modRevision) + "\"");
+        if (modRevision == 0) {
+            return ifAbsent();
+        }
+        long checked = Arguments.revision(modRevision);
+        return when(call -> KeyCalls.ifRevision(call, checked));
     }
 
     public WriteOptions ifAbsent() {
-        return when("If-None-Match", "*");
+        return when(call -> KeyCalls.ifExists(call, false));
     }
 
     public WriteOptions ifPresent() {
-        return when("If-Match", "*");
+        return when(call -> KeyCalls.ifExists(call, true));
     }
 
-    private WriteOptions when(String header, String value) {
-        condition = call -> call.header(header, value);
+    private WriteOptions when(UnaryOperator<Call> changed) {
+        condition = changed;
         return this;
     }
 
@@ -46,6 +51,6 @@ public final class WriteOptions {
     }
 
     Call addTo(Call call) {
-        return condition.apply(call).with("lease", lease).with("ttl", ttl);
+        return KeyCalls.expiring(condition.apply(call), lease, ttl);
     }
 }

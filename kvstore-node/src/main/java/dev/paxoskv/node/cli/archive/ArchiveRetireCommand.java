@@ -1,8 +1,8 @@
 package dev.paxoskv.node.cli.archive;
 
 import dev.paxoskv.client.internal.http.Answer;
-import dev.paxoskv.client.internal.http.Call;
 import dev.paxoskv.client.internal.http.Problem;
+import dev.paxoskv.client.internal.http.StoreCalls;
 import dev.paxoskv.node.cli.client.ClientCommand;
 import dev.paxoskv.node.cli.common.CommandFailure;
 import dev.paxoskv.node.cli.common.Console;
@@ -50,7 +50,7 @@ final class ArchiveRetireCommand extends ClientCommand {
     /** Returns the failure. */
     private Optional<String> tell(URI member) {
         try {
-            Answer answer = endpoints.ask(member, Call.write("DELETE", RestSource.ARCHIVER));
+            Answer answer = endpoints.ask(member, StoreCalls.RETIRE_ARCHIVER);
             return answer.status() == HttpURLConnection.HTTP_NO_CONTENT
                     ? Optional.empty()
                     : Optional.of(member + ": " + Problem.of(answer).summary());

@@ -3,15 +3,16 @@ package dev.paxoskv.node.cli.archive;
 import dev.paxoskv.client.error.PaxosKvException;
 import dev.paxoskv.client.internal.http.Answer;
 import dev.paxoskv.client.internal.http.Call;
+import dev.paxoskv.client.internal.http.ClusterCalls;
 import dev.paxoskv.client.internal.http.Http;
 import dev.paxoskv.client.internal.http.HttpReply;
 import dev.paxoskv.client.internal.http.Problem;
+import dev.paxoskv.client.internal.http.StoreCalls;
 import dev.paxoskv.client.model.Cluster;
 import dev.paxoskv.client.model.MemberList;
 import dev.paxoskv.node.archive.ArchiveException;
 import dev.paxoskv.node.archive.ArchiveSource;
 import dev.paxoskv.node.cli.client.EndpointOptions;
-import dev.paxoskv.node.cli.client.RestPaths;
 import dev.paxoskv.node.cli.common.CommandFailure;
 import dev.paxoskv.node.cli.common.ExitCode;
 import dev.paxoskv.node.codec.LogPage;
@@ -42,14 +43,10 @@ import org.jspecify.annotations.Nullable;
  * given have been replaced. {@link #remindMembers} is for a third thread.
  */
 final class RestSource implements ArchiveSource, AutoCloseable {
-    static final String ARCHIVER = "/api/v1/admin/archiver";
-
-    private static final String LOG = "/api/v1/admin/log";
-    private static final String SNAPSHOT = "/api/v1/admin/snapshot?max_format=" + SnapshotFormat.NEWEST.number();
+    private static final Call SNAPSHOT = StoreCalls.snapshot(SnapshotFormat.NEWEST.number());
     private static final int MOST_ANSWER_BYTES = 64 << 20;
     private static final int LONGEST_ERROR = 400;
     private static final int NOTABLE_FAILURES = 10;
-    private static final byte[] NO_BODY = {};
 
     /** A member that hangs must not delay the archive for long. */
     private static final Duration LONGEST_SILENCE = Duration.ofSeconds(3);
@@ -92,7 +89,7 @@ final class RestSource implements ArchiveSource, AutoCloseable {
 
     @Override
     public LogPage status() throws IOException {
-        LogPage page = firstPage(LOG, _ -> true);
+        LogPage page = firstPage(StoreCalls.LOG_STATUS, _ -> true);
         cluster = page.cluster();
         return page;
     }
@@ -100,14 +97,14 @@ final class RestSource implements ArchiveSource, AutoCloseable {
     @Override
     public LogPage read(long from) throws IOException {
         wanted = from;
-        return firstPage(LOG + "?from=" + from + "&keep=" + from, page -> !page.isGone());
+        return firstPage(StoreCalls.readLog(from), page -> !page.isGone());
     }
 
     /**
      * Returns the first page that is complete. An incomplete one means a gap for good, so it is returned only if all members have
      * answered, or after {@link #PATIENCE}. Begins with the member that served the last page.
      */
-    private LogPage firstPage(String path, Predicate<LogPage> isComplete) throws IOException {
+    private LogPage firstPage(Call call, Predicate<LogPage> isComplete) throws IOException {
         boolean knowsMembers = !members.isEmpty();
         List<URI> endpoints = new ArrayList<>(endpoints());
         Collections.rotate(endpoints, -Math.max(0, endpoints.indexOf(current)));
@@ -117,7 +114,7 @@ final class RestSource implements ArchiveSource, AutoCloseable {
         IOException rejection = null;
         for (URI endpoint : endpoints) {
             try {
-                LogPage page = page(endpoint, path);
+                LogPage page = page(endpoint, call);
                 if (cluster != 0 && page.cluster() != cluster) {
                     foreign = page;
                 } else if (isComplete.test(page)) {
@@ -157,26 +154,26 @@ final class RestSource implements ArchiveSource, AutoCloseable {
         return now - lackingSince < PATIENCE.toNanos();
     }
 
-    private LogPage page(URI endpoint, String path) throws IOException {
+    private LogPage page(URI endpoint, Call call) throws IOException {
         try {
-            return LogPage.decode(get(reading, endpoint, path).body());
+            return LogPage.decode(get(reading, endpoint, call).body());
         } catch (MalformedException e) {
             throw new IOException(e.getMessage(), e);
         }
     }
 
-    private Answer get(Http http, URI endpoint, String path) throws IOException {
-        HttpReply reply = send(http, endpoint, "GET", path);
+    private Answer get(Http http, URI endpoint, Call call) throws IOException {
+        HttpReply reply = send(http, endpoint, call);
         try (InputStream body = reply.body()) {
             return new Answer(endpoint, reply.status(), reply.headers(), body.readNBytes(MOST_ANSWER_BYTES));
         }
     }
 
     /** Returns a successful response. A rejected login ends the command only at its start. */
-    private HttpReply send(Http http, URI endpoint, String method, String path) throws IOException {
+    private HttpReply send(Http http, URI endpoint, Call call) throws IOException {
         int status = 0;
         try {
-            HttpReply reply = http.send(endpoint, method, path, NO_BODY, Map.of());
+            HttpReply reply = http.send(endpoint, call.method(), call.target(), call.body(), call.headers());
             status = reply.status();
             if (status == HttpURLConnection.HTTP_OK || status == HttpURLConnection.HTTP_NO_CONTENT) {
                 return reply;
@@ -184,7 +181,7 @@ final class RestSource implements ArchiveSource, AutoCloseable {
             try (InputStream body = reply.body()) {
                 if (reply.status() == HttpURLConnection.HTTP_NOT_FOUND) {
                     throw new IOException(
-                            "it has no route " + URI.create(path).getPath() + "; is its upgrade still to come?");
+                            "it has no route " + URI.create(call.target()).getPath() + "; is its upgrade still to come?");
                 }
                 Answer answer =
                         new Answer(endpoint, reply.status(), reply.headers(), body.readNBytes(MOST_ANSWER_BYTES));
@@ -211,7 +208,7 @@ final class RestSource implements ArchiveSource, AutoCloseable {
         for (URI endpoint : endpoints) {
             try {
                 return new FilterInputStream(
-                        send(http, endpoint, "GET", SNAPSHOT).body()) {
+                        send(http, endpoint, SNAPSHOT).body()) {
                     @Override
                     public void close() {
                         http.close();
@@ -239,9 +236,9 @@ final class RestSource implements ArchiveSource, AutoCloseable {
         long newestEpoch = -1;
         for (URI endpoint : endpoints()) {
             try {
-                byte[] status = get(reminding, endpoint, LOG + "?consistency=stale&keep=" + wanted)
+                byte[] status = get(reminding, endpoint, StoreCalls.keepLog(wanted))
                         .body();
-                MemberList info = get(reminding, endpoint, RestPaths.CLUSTER)
+                MemberList info = get(reminding, endpoint, ClusterCalls.VIEW)
                         .as(Cluster.class)
                         .configuration();
                 if (LogPage.decode(status).cluster() == cluster && info.configEpoch() > newestEpoch) {
@@ -267,10 +264,9 @@ final class RestSource implements ArchiveSource, AutoCloseable {
     /** Tells all members what fails, for their alarms. For the thread of {@link #remindMembers}. */
     void report(String error) {
         String text = error.length() > LONGEST_ERROR ? error.substring(0, LONGEST_ERROR) + "..." : error;
-        String path = ARCHIVER + "?error=" + Call.escape(text);
         for (URI endpoint : endpoints()) {
             try {
-                send(reminding, endpoint, "PUT", path).body().close();
+                send(reminding, endpoint, StoreCalls.reportArchiver(text)).body().close();
             } catch (IOException | CommandFailure _) {
                 // a member that hears nothing raises an alarm too, and older versions have none
             }

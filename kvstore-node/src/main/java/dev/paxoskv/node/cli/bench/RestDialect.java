@@ -2,13 +2,14 @@ package dev.paxoskv.node.cli.bench;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
+import dev.paxoskv.client.internal.http.KeyCalls;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpMethod;
 import org.jspecify.annotations.Nullable;
 
 /** PaxosKV's REST v1: values are sent as raw bytes. */
 final class RestDialect implements HttpDialect {
-    private static final String KV = "/api/v1/kv/";
+    private static final String KV = KeyCalls.LIST.target() + "/";
     private static final int OK = 200;
     private static final int CREATED = 201;
     private static final int NO_CONTENT = 204;

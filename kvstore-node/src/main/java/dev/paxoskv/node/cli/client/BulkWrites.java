@@ -5,9 +5,11 @@ import dev.paxoskv.client.error.UnavailableException;
 import dev.paxoskv.client.error.UnknownOutcomeException;
 import dev.paxoskv.client.internal.http.Answer;
 import dev.paxoskv.client.internal.http.Call;
+import dev.paxoskv.client.internal.http.KeyCalls;
 import dev.paxoskv.client.internal.http.Problem;
 import dev.paxoskv.client.internal.http.RestClient;
 import dev.paxoskv.client.internal.wire.TxnBody;
+import dev.paxoskv.client.internal.wire.Wire;
 import dev.paxoskv.client.model.TxnResult;
 import dev.paxoskv.node.cli.common.CommandFailure;
 import dev.paxoskv.node.cli.common.Console;
@@ -35,7 +37,7 @@ public final class BulkWrites {
 
     private static Optional<TxnResult> send(
             RestClient client, Console console, TxnBody transaction, Set<String> expected) {
-        Call call = Call.write("POST", RestPaths.TXN).json(transaction).repeatable();
+        Call call = KeyCalls.txn(Wire.write(transaction)).repeatable();
         Waiting waiting = new Waiting(console, PATIENCE);
         while (true) {
             Answer answer;

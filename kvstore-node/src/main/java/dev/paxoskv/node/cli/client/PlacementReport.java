@@ -3,7 +3,7 @@ package dev.paxoskv.node.cli.client;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.paxoskv.client.error.PaxosKvException;
 import dev.paxoskv.client.internal.http.Answer;
-import dev.paxoskv.client.internal.http.Call;
+import dev.paxoskv.client.internal.http.ClusterCalls;
 import dev.paxoskv.client.internal.wire.Alarm;
 import dev.paxoskv.client.internal.wire.Placed;
 import dev.paxoskv.client.internal.wire.StatusReport;
@@ -37,7 +37,7 @@ public record PlacementReport(Map<String, Placed> members, List<Alarm> warnings)
     /** Asks a node once. The report is empty if it is too old or does not answer, because the other output is still useful. */
     public static PlacementReport ask(EndpointOptions endpoints, URI node) {
         try {
-            Answer answer = endpoints.ask(node, Call.get(RestPaths.CLUSTER + "/status"));
+            Answer answer = endpoints.ask(node, ClusterCalls.STATUS);
             return answer.isSuccess()
                     ? of(Received.of(answer, StatusReport.class).value())
                     : NONE;

@@ -1,6 +1,7 @@
 package dev.paxoskv.node.cli.client;
 
 import dev.paxoskv.client.internal.http.Call;
+import dev.paxoskv.client.internal.http.KeyCalls;
 import dev.paxoskv.client.internal.http.RestClient;
 import dev.paxoskv.client.internal.wire.RevisionTime;
 import dev.paxoskv.node.cli.common.CommandFailure;
@@ -57,7 +58,7 @@ public final class PointArguments {
         if (point instanceof PointInTime.Revision(long revision)) {
             return revision;
         }
-        Call call = Call.get(RestPaths.REVISION).with("at", point.text()).with("consistency", consistency);
+        Call call = KeyCalls.revision(point.text(), consistency);
         long revision = client.send(call, RevisionTime.class).revision();
         if (revision < 1) {
             throw new CommandFailure(ExitCode.ERROR, "the node did not name the revision of " + point.text());

@@ -1,6 +1,7 @@
 package dev.paxoskv.node.cli.insight;
 
 import dev.paxoskv.client.internal.http.Call;
+import dev.paxoskv.client.internal.http.ClusterCalls;
 import dev.paxoskv.client.internal.http.RestClient;
 import dev.paxoskv.client.internal.lease.LockWait;
 import dev.paxoskv.client.internal.wire.LockWire;
@@ -78,7 +79,7 @@ public final class HoldersCommand extends ClientCommand {
     }
 
     private void printLeases() {
-        Received<UsageWire.HeldLeases> answer = read("/api/v1/usage/leases", UsageWire.HeldLeases.class);
+        Received<UsageWire.HeldLeases> answer = read(ClusterCalls.HELD_LEASES, UsageWire.HeldLeases.class);
         TextTable table = new TextTable("ID", "TTL", "REMAINING", "KEYS", "KEY");
         for (UsageWire.Held lease : answer.value().leases()) {
             table.add(
@@ -92,7 +93,7 @@ public final class HoldersCommand extends ClientCommand {
     }
 
     private void printLocks() {
-        Received<LockWire.All> answer = read("/api/v1/locks", LockWire.All.class);
+        Received<LockWire.All> answer = read(ClusterCalls.HELD_LOCKS, LockWire.All.class);
         TextTable table = new TextTable("NAME", "CONTENDERS");
         for (LockWire.Listed lock : answer.value().locks()) {
             table.add(Cells.text(lock.name()), Integer.toString(lock.contenders()));
@@ -100,9 +101,9 @@ public final class HoldersCommand extends ClientCommand {
         print(table, answer, answer.value().more());
     }
 
-    private <T> Received<T> read(String path, Class<T> type) {
+    private <T> Received<T> read(Call call, Class<T> type) {
         try (RestClient client = endpoints.connect()) {
-            return Received.of(client.send(Call.get(path).with("limit", MOST)), type);
+            return Received.of(client.send(call.with("limit", MOST)), type);
         }
     }
 

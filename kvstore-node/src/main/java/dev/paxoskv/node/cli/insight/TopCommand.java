@@ -3,6 +3,8 @@ package dev.paxoskv.node.cli.insight;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.paxoskv.client.error.PaxosKvException;
 import dev.paxoskv.client.internal.http.Call;
+import dev.paxoskv.client.internal.http.ClusterCalls;
+import dev.paxoskv.client.internal.http.KeyCalls;
 import dev.paxoskv.client.internal.http.RestClient;
 import dev.paxoskv.client.internal.wire.Rates;
 import dev.paxoskv.client.internal.wire.StatusReport;
@@ -171,11 +173,11 @@ public final class TopCommand extends ClientCommand {
     }
 
     private Received<TopView> read(RestClient client) {
-        Received<StatusReport> status = Received.of(client.send(DiagnoseCommand.STATUS), StatusReport.class);
-        Received<UsageWire.Load> usage = Received.of(client.send(query("/api/v1/usage")), UsageWire.Load.class);
+        Received<StatusReport> status = Received.of(client.send(ClusterCalls.STATUS), StatusReport.class);
+        Received<UsageWire.Load> usage = Received.of(client.send(query(ClusterCalls.LOAD)), UsageWire.Load.class);
         long start = System.nanoTime();
         if (sizes == null || start - sizesDue >= 0) {
-            sizes = Received.of(client.send(query("/api/v1/usage/sizes")), UsageWire.Sizes.class);
+            sizes = Received.of(client.send(query(ClusterCalls.SIZES)), UsageWire.Sizes.class);
             sizesDue = System.nanoTime() + pauseAfterSizes(System.nanoTime() - start);
         }
         ObjectNode report = OutputJson.object();
@@ -185,11 +187,8 @@ public final class TopCommand extends ClientCommand {
         return new Received<>(new TopView(status.value(), usage, sizes.value(), order, limit), report);
     }
 
-    private Call query(String path) {
-        return Call.get(path)
-                .with("prefix", prefix)
-                .with("delimiter", delimiter)
-                .with("limit", limit);
+    private Call query(Call call) {
+        return KeyCalls.below(call, prefix, delimiter).with("limit", limit);
     }
 
     /** A node visits each key for the sizes, and should spend at most 2 % of a core on that. */

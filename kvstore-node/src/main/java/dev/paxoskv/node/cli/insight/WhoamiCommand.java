@@ -1,7 +1,7 @@
 package dev.paxoskv.node.cli.insight;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
-import dev.paxoskv.client.internal.http.Call;
+import dev.paxoskv.client.internal.http.AuthCalls;
 import dev.paxoskv.client.internal.http.RestClient;
 import dev.paxoskv.client.internal.wire.AuthWire;
 import dev.paxoskv.client.model.RoleInfo;
@@ -34,7 +34,7 @@ public final class WhoamiCommand extends ClientCommand {
     @Override
     public Integer call() {
         try (RestClient client = endpoints.connect()) {
-            Received<AuthWire.Me> answer = Received.of(client.send(Call.get("/api/v1/auth/me")), AuthWire.Me.class);
+            Received<AuthWire.Me> answer = Received.of(client.send(AuthCalls.ME), AuthWire.Me.class);
             AuthWire.Me me = answer.value();
             output.print(console, describe(me), Objects.requireNonNullElse(me.user(), ""), answer::json);
         }

@@ -2,13 +2,12 @@ package dev.paxoskv.node.cli.keys;
 
 import dev.paxoskv.client.Keys;
 import dev.paxoskv.client.internal.http.Answer;
-import dev.paxoskv.client.internal.http.Call;
+import dev.paxoskv.client.internal.http.KeyCalls;
 import dev.paxoskv.client.internal.http.RestClient;
 import dev.paxoskv.client.model.DeleteResult;
 import dev.paxoskv.node.cli.client.ClientCommand;
 import dev.paxoskv.node.cli.client.OutputJson;
 import dev.paxoskv.node.cli.client.Received;
-import dev.paxoskv.node.cli.client.RestPaths;
 import dev.paxoskv.node.cli.common.CommandFailure;
 import dev.paxoskv.node.cli.common.Console;
 import dev.paxoskv.node.cli.common.ExitCode;
@@ -57,8 +56,7 @@ public final class DelCommand extends ClientCommand {
             return deletePrefix();
         }
         try (RestClient client = endpoints.connect()) {
-            Call call = Call.write("DELETE", RestPaths.ofKey(key));
-            Answer answer = client.send(revision == null ? call : call.header("If-Match", "\"" + revision + "\""));
+            Answer answer = client.send(KeyCalls.ifRevision(KeyArgument.calls(key).delete(), revision));
             print(answer.header("X-KV-Revision"));
         }
         return ExitCode.OK;

@@ -2,6 +2,7 @@ package dev.paxoskv.node.cli.keys;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.paxoskv.client.internal.http.Call;
+import dev.paxoskv.client.internal.http.KeyCalls;
 import dev.paxoskv.client.internal.http.RestClient;
 import dev.paxoskv.client.internal.wire.KeyCount;
 import dev.paxoskv.client.model.Entry;
@@ -9,7 +10,6 @@ import dev.paxoskv.node.archive.SnapshotOutput;
 import dev.paxoskv.node.archive.location.SnapshotLocation;
 import dev.paxoskv.node.cli.client.ClientCommand;
 import dev.paxoskv.node.cli.client.OutputJson;
-import dev.paxoskv.node.cli.client.RestPaths;
 import dev.paxoskv.node.cli.common.CommandFailure;
 import dev.paxoskv.node.cli.common.Console;
 import dev.paxoskv.node.cli.common.ExitCode;
@@ -90,8 +90,8 @@ public final class ExportCommand extends ClientCommand {
 
     private void export(OutputStream out) {
         try (RestClient client = endpoints.connect()) {
-            Call first = read.call(RestPaths.KV, client, console);
-            long count = client.send(first.with("prefix", prefix).flag("count_only", true), KeyCount.class)
+            Call first = read.call(KeyCalls.LIST, client, console);
+            long count = client.send(KeyCalls.count(KeyCalls.below(first, prefix, null)), KeyCount.class)
                     .count();
             try (ProgressBar bar = new ProgressBar(console, "keys", count)) {
                 KeyPages.read(client, first, prefix, false, Long.MAX_VALUE, item -> {

@@ -1,6 +1,7 @@
 package dev.paxoskv.node.cli.keys;
 
 import dev.paxoskv.client.internal.http.Answer;
+import dev.paxoskv.client.internal.http.KeyCalls;
 import dev.paxoskv.client.internal.http.RestClient;
 import dev.paxoskv.client.model.Bytes;
 import dev.paxoskv.client.model.Entry;
@@ -8,7 +9,6 @@ import dev.paxoskv.node.cli.client.ClientCommand;
 import dev.paxoskv.node.cli.client.OneLine;
 import dev.paxoskv.node.cli.client.OutputJson;
 import dev.paxoskv.node.cli.client.Received;
-import dev.paxoskv.node.cli.client.RestPaths;
 import dev.paxoskv.node.cli.common.Console;
 import dev.paxoskv.node.cli.common.ExitCode;
 import dev.paxoskv.node.cli.common.Output;
@@ -55,10 +55,10 @@ public final class GetCommand extends ClientCommand {
         try (RestClient client = endpoints.connect()) {
             if (prefix) {
                 KeyPages.read(
-                        client, read.call(RestPaths.KV, client, console), key, false, Long.MAX_VALUE, this::print);
+                        client, read.call(KeyCalls.LIST, client, console), key, false, Long.MAX_VALUE, this::print);
                 return ExitCode.OK;
             }
-            Answer answer = client.send(read.call(RestPaths.ofKey(key), client, console));
+            Answer answer = client.send(read.call(KeyArgument.calls(key).get(), client, console));
             if (output.isRaw() || (output.isText() && !output.isWide())) {
                 console.out().writeBytes(answer.body());
             } else {

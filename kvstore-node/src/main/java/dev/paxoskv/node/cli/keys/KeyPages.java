@@ -3,13 +3,13 @@ package dev.paxoskv.node.cli.keys;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.paxoskv.client.internal.http.Answer;
 import dev.paxoskv.client.internal.http.Call;
+import dev.paxoskv.client.internal.http.KeyCalls;
 import dev.paxoskv.client.internal.http.RestClient;
 import dev.paxoskv.client.internal.wire.KeyPage;
 import dev.paxoskv.client.model.Bytes;
 import dev.paxoskv.client.model.Entry;
 import dev.paxoskv.node.cli.client.OneLine;
 import dev.paxoskv.node.cli.client.Received;
-import dev.paxoskv.node.cli.client.RestPaths;
 import dev.paxoskv.node.cli.common.Console;
 import dev.paxoskv.node.cli.common.Output;
 import java.util.List;
@@ -41,7 +41,7 @@ final class KeyPages {
         long left = limit;
         Call next = query;
         while (true) {
-            Call call = next.with("prefix", prefix).flag("keys_only", keysOnly).with("limit", Math.min(left, PAGE));
+            Call call = KeyCalls.keysOnly(KeyCalls.below(next, prefix, null), keysOnly).with("limit", Math.min(left, PAGE));
             Received<KeyPage> page = Received.of(client.send(call), KeyPage.class);
             boolean wanted = true;
             for (Received<Entry> each : page.each(KeyPage::items)) {
@@ -52,7 +52,7 @@ final class KeyPages {
             if (cursor.isEmpty() || left <= 0 || !wanted) {
                 return;
             }
-            next = Call.get(RestPaths.KV).with("cursor", cursor);
+            next = KeyCalls.LIST.with("cursor", cursor);
         }
     }
 

@@ -2,13 +2,13 @@ package dev.paxoskv.node.cli.keys;
 
 import dev.paxoskv.client.internal.http.Answer;
 import dev.paxoskv.client.internal.http.Call;
+import dev.paxoskv.client.internal.http.KeyCalls;
 import dev.paxoskv.client.internal.http.RestClient;
 import dev.paxoskv.client.internal.wire.FolderPage;
 import dev.paxoskv.client.model.Entry;
 import dev.paxoskv.node.cli.client.ClientCommand;
 import dev.paxoskv.node.cli.client.OneLine;
 import dev.paxoskv.node.cli.client.Received;
-import dev.paxoskv.node.cli.client.RestPaths;
 import dev.paxoskv.node.cli.common.CommandFailure;
 import dev.paxoskv.node.cli.common.Console;
 import dev.paxoskv.node.cli.common.ExitCode;
@@ -88,11 +88,11 @@ public final class KeysCommand extends ClientCommand {
         }
         String prefix = option == null ? argument : PrefixOption.prefix(argument, option);
         try (RestClient client = endpoints.connect()) {
-            Call call = read.call(RestPaths.KV, client, console);
+            Call call = read.call(KeyCalls.LIST, client, console);
             if (delimiter == null) {
                 KeyPages.read(client, call, prefix, true, limit, this::print);
             } else {
-                Call folder = call.with("prefix", prefix).with("delimiter", delimiter);
+                Call folder = KeyCalls.below(call, prefix, delimiter);
                 KeyPages.browse(client, folder, limit, this::rows, row -> row.print(console, output));
             }
         }

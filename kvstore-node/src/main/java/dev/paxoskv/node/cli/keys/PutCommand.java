@@ -4,10 +4,10 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.paxoskv.client.internal.http.Answer;
 import dev.paxoskv.client.internal.http.Call;
+import dev.paxoskv.client.internal.http.KeyCalls;
 import dev.paxoskv.client.internal.http.RestClient;
 import dev.paxoskv.node.cli.client.ClientCommand;
 import dev.paxoskv.node.cli.client.OutputJson;
-import dev.paxoskv.node.cli.client.RestPaths;
 import dev.paxoskv.node.cli.common.CommandFailure;
 import dev.paxoskv.node.cli.common.Console;
 import dev.paxoskv.node.cli.common.ExitCode;
@@ -69,8 +69,8 @@ public final class PutCommand extends ClientCommand {
     public Integer call() {
         byte[] bytes = valueBytes();
         try (RestClient client = endpoints.connect()) {
-            Call call = Call.write("PUT", RestPaths.ofKey(key)).bytes(bytes);
-            print(client.send(condition.addTo(expiry.addTo(call))));
+            Call call = KeyCalls.expiring(KeyArgument.calls(key).put(bytes), expiry.lease, expiry.ttl);
+            print(client.send(condition.addTo(call)));
         }
         return ExitCode.OK;
     }
@@ -137,10 +137,7 @@ public final class PutCommand extends ClientCommand {
         private boolean absent;
 
         Call addTo(Call call) {
-            if (absent) {
-                return call.header("If-None-Match", "*");
-            }
-            return revision == null ? call : call.header("If-Match", "\"" + revision + "\"");
+            return absent ? KeyCalls.ifExists(call, false) : KeyCalls.ifRevision(call, revision);
         }
     }
 
@@ -156,8 +153,5 @@ public final class PutCommand extends ClientCommand {
                 description = "Delete the key after this time, such as 30s or 1h.")
         private @Nullable Long ttl;
 
-        Call addTo(Call call) {
-            return call.with("lease", lease).with("ttl", ttl);
-        }
     }
 }

@@ -1,6 +1,7 @@
 package dev.paxoskv.node.cli.keys;
 
 import dev.paxoskv.client.internal.http.Call;
+import dev.paxoskv.client.internal.http.KeyCalls;
 import dev.paxoskv.client.internal.http.RestClient;
 import dev.paxoskv.node.cli.client.PointArguments;
 import dev.paxoskv.node.cli.common.CommandFailure;
@@ -33,8 +34,8 @@ final class ReadFlags {
                     + " (default: ${DEFAULT-VALUE}).")
     private Consistency consistency = Consistency.LINEARIZABLE;
 
-    /** Returns a read of a path. The first call asks for the revision of a time, and later ones keep it. */
-    Call call(String path, RestClient client, Console console) {
+    /** Adds the options to a read. The first call asks for the revision of a time, and later ones keep it. */
+    Call call(Call read, RestClient client, Console console) {
         Consistency unusual = consistency == Consistency.LINEARIZABLE ? null : consistency;
         if (at != null) {
             if (revision != null) {
@@ -46,7 +47,7 @@ final class ReadFlags {
             }
             at = null;
         }
-        return Call.get(path).with("revision", revision).with("consistency", unusual);
+        return KeyCalls.asOf(read, revision, null, unusual);
     }
 
     /** Whether an older state is asked for. */

@@ -2,6 +2,7 @@ package dev.paxoskv.node.cli.keys;
 
 import dev.paxoskv.client.internal.http.Answer;
 import dev.paxoskv.client.internal.http.Call;
+import dev.paxoskv.client.internal.http.KeyCalls;
 import dev.paxoskv.client.internal.http.RestClient;
 import dev.paxoskv.client.model.SearchPage;
 import dev.paxoskv.node.cli.client.ClientCommand;
@@ -72,11 +73,7 @@ public final class SearchCommand extends ClientCommand {
         if (text.isEmpty()) {
             throw new CommandFailure(ExitCode.USAGE, "the text must not be empty");
         }
-        Call call = Call.get("/api/v1/search")
-                .with("q", text)
-                .with("prefix", prefix)
-                .with("in", in.name().toLowerCase(Locale.ROOT))
-                .with("ignore_case", ignoreCase);
+        Call call = KeyCalls.search(text, prefix, in.name().toLowerCase(Locale.ROOT), ignoreCase);
         try (RestClient client = endpoints.connect()) {
             return KeyPages.browse(client, call, limit, this::rows, row -> row.print(console, output)) > 0
                     ? ExitCode.OK

@@ -6,12 +6,11 @@ import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
 import dev.paxoskv.client.internal.http.Answer;
-import dev.paxoskv.client.internal.http.Call;
+import dev.paxoskv.client.internal.http.KeyCalls;
 import dev.paxoskv.client.internal.http.RestClient;
 import dev.paxoskv.client.model.TxnResult;
 import dev.paxoskv.node.cli.client.ClientCommand;
 import dev.paxoskv.node.cli.client.Received;
-import dev.paxoskv.node.cli.client.RestPaths;
 import dev.paxoskv.node.cli.common.CommandFailure;
 import dev.paxoskv.node.cli.common.Console;
 import dev.paxoskv.node.cli.common.ExitCode;
@@ -55,7 +54,7 @@ public final class TxnCommand extends ClientCommand {
     public Integer call() {
         byte[] body = read();
         try (RestClient client = endpoints.connect()) {
-            Answer answer = client.send(Call.write("POST", RestPaths.TXN).json(body));
+            Answer answer = client.send(KeyCalls.txn(body));
             Received<TxnResult> result = Received.of(answer, TxnResult.class);
             console.out().println(result.json());
             return result.value().succeeded() ? ExitCode.OK : ExitCode.CONFLICT;

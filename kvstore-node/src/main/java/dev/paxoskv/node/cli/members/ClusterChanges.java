@@ -5,12 +5,11 @@ import dev.paxoskv.client.error.UnavailableException;
 import dev.paxoskv.client.error.UnknownOutcomeException;
 import dev.paxoskv.client.internal.http.Answer;
 import dev.paxoskv.client.internal.http.Call;
+import dev.paxoskv.client.internal.http.ClusterCalls;
 import dev.paxoskv.client.internal.http.Problem;
 import dev.paxoskv.client.internal.http.RestClient;
-import dev.paxoskv.client.internal.wire.MemberWire;
 import dev.paxoskv.client.model.ClusterChange;
 import dev.paxoskv.node.cli.client.EndpointOptions;
-import dev.paxoskv.node.cli.client.RestPaths;
 import dev.paxoskv.node.cli.client.Waiting;
 import dev.paxoskv.node.cli.common.CommandFailure;
 import dev.paxoskv.node.cli.common.Console;
@@ -43,7 +42,7 @@ final class ClusterChanges implements AutoCloseable {
     }
 
     ClusterInfo confirmed() {
-        return ClusterInfo.of(client.send(ClusterInfo.CONFIRMED));
+        return ClusterInfo.of(client.send(ClusterCalls.CONFIRMED_VIEW));
     }
 
     /**
@@ -103,7 +102,7 @@ final class ClusterChanges implements AutoCloseable {
     private Optional<Long> send(Sending sending) {
         Answer answer;
         try {
-            answer = definiteAnswer(sending.change.call().with("expected_epoch", sending.epoch));
+            answer = definiteAnswer(ClusterCalls.inEpoch(sending.epoch, sending.change.call()));
         } catch (UnavailableException failure) {
             return later("waiting for the cluster", failure);
         } catch (UnknownOutcomeException failure) {
@@ -171,7 +170,7 @@ final class ClusterChanges implements AutoCloseable {
                 return now.epoch() >= epoch && now.committed();
             } catch (UnavailableException unconfirmed) {
                 // the only endpoint may have removed itself; it gets this state when the cluster no longer needs it
-                ClusterInfo known = ClusterInfo.of(client.send(ClusterInfo.READ));
+                ClusterInfo known = ClusterInfo.of(client.send(ClusterCalls.VIEW));
                 return known.epoch() >= epoch && known.node().state().equals("removed");
             }
         });
@@ -206,7 +205,7 @@ final class ClusterChanges implements AutoCloseable {
 
     /** Transfers the leadership; retries if a retry cannot transfer it twice. */
     void transfer(String targetId) {
-        Call call = Call.write("PUT", RestPaths.LEADER).json(new MemberWire.Transfer(targetId));
+        Call call = ClusterCalls.transferLeadership(targetId);
         while (true) {
             Answer answer;
             try {

@@ -2,11 +2,9 @@ package dev.paxoskv.node.cli.members;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.paxoskv.client.internal.http.Answer;
-import dev.paxoskv.client.internal.http.Call;
 import dev.paxoskv.client.model.Cluster;
 import dev.paxoskv.client.model.MemberInfo;
 import dev.paxoskv.node.cli.client.Received;
-import dev.paxoskv.node.cli.client.RestPaths;
 import dev.paxoskv.node.cli.common.CommandFailure;
 import dev.paxoskv.node.cli.common.ExitCode;
 import java.util.List;
@@ -16,10 +14,6 @@ import java.util.stream.Collectors;
 
 /** The cluster as a node reports it, with the whole response. */
 record ClusterInfo(Cluster node, JsonNode json) {
-    static final Call READ = Call.get(RestPaths.CLUSTER);
-
-    /** A linearizable read, which an endpoint that was removed cannot answer. */
-    static final Call CONFIRMED = READ.flag("confirmed", true);
 
     static ClusterInfo of(Answer answer) {
         Received<Cluster> cluster = Received.of(answer, Cluster.class);

@@ -3,13 +3,14 @@ package dev.paxoskv.node.cli.members;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import dev.paxoskv.client.error.PaxosKvException;
 import dev.paxoskv.client.internal.http.Answer;
-import dev.paxoskv.client.internal.http.Call;
+import dev.paxoskv.client.internal.http.ClusterCalls;
+import dev.paxoskv.client.internal.http.KeyCalls;
 import dev.paxoskv.client.internal.http.Problem;
 import dev.paxoskv.client.internal.http.RestClient;
+import dev.paxoskv.client.model.Bytes;
 import dev.paxoskv.node.cli.client.ClientCommand;
 import dev.paxoskv.node.cli.client.ClusterIds;
 import dev.paxoskv.node.cli.client.OutputJson;
-import dev.paxoskv.node.cli.client.RestPaths;
 import dev.paxoskv.node.cli.client.Survey;
 import dev.paxoskv.node.cli.common.CommandFailure;
 import dev.paxoskv.node.cli.common.Console;
@@ -74,7 +75,7 @@ public final class HealthCommand extends ClientCommand {
 
     /** A node that is not ready may list former members, so it counts only if no endpoint is ready. */
     private List<URI> members(ClusterIds clusters) {
-        Map<URI, ClusterInfo> answers = Survey.of(endpoints, node -> ClusterInfo.of(node.send(ClusterInfo.READ)))
+        Map<URI, ClusterInfo> answers = Survey.of(endpoints, node -> ClusterInfo.of(node.send(ClusterCalls.VIEW)))
                 .answers();
         answers.forEach((endpoint, info) -> clusters.add(endpoint, info.node().clusterId()));
         boolean anyReady =
@@ -92,7 +93,7 @@ public final class HealthCommand extends ClientCommand {
     private Health check(URI endpoint, boolean compares) {
         long start = System.nanoTime();
         try {
-            Answer answer = endpoints.ask(endpoint, Call.get(RestPaths.ofKey("health")));
+            Answer answer = endpoints.ask(endpoint, KeyCalls.inPath(Bytes.of("health")).get());
             return new Health(endpoint, millisSince(start), errorOf(answer), compares ? clusterOf(endpoint) : "");
         } catch (IOException e) {
             return new Health(endpoint, millisSince(start), Causes.of(e), "");
@@ -117,7 +118,7 @@ public final class HealthCommand extends ClientCommand {
 
     private String clusterOf(URI endpoint) {
         try (RestClient node = endpoints.connect(endpoint)) {
-            return ClusterInfo.of(node.send(ClusterInfo.READ)).node().clusterId();
+            return ClusterInfo.of(node.send(ClusterCalls.VIEW)).node().clusterId();
         } catch (CommandFailure | PaxosKvException unanswered) {
             return ""; // a proxy may pass on only the routes of keys
         }

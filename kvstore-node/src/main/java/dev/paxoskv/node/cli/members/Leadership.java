@@ -3,6 +3,7 @@ package dev.paxoskv.node.cli.members;
 import dev.paxoskv.client.error.PaxosKvException;
 import dev.paxoskv.client.error.UnavailableException;
 import dev.paxoskv.client.internal.http.Answer;
+import dev.paxoskv.client.internal.http.ClusterCalls;
 import dev.paxoskv.client.internal.http.RestClient;
 import dev.paxoskv.client.model.MemberInfo;
 import dev.paxoskv.node.cli.client.EndpointOptions;
@@ -32,7 +33,7 @@ final class Leadership {
         }
         try {
             URI address = endpoints.member(leader.get().httpAddress());
-            Answer answer = endpoints.ask(address, ClusterInfo.READ);
+            Answer answer = endpoints.ask(address, ClusterCalls.VIEW);
             return answer.isSuccess() ? ClusterInfo.of(answer) : near;
         } catch (IOException | CommandFailure | PaxosKvException notReached) {
             return near;
@@ -42,9 +43,9 @@ final class Leadership {
     /** Prefers endpoints that are members and reach a quorum. */
     private ClusterInfo near() {
         try {
-            return ClusterInfo.of(client.send(ClusterInfo.CONFIRMED));
+            return ClusterInfo.of(client.send(ClusterCalls.CONFIRMED_VIEW));
         } catch (UnavailableException unconfirmed) {
-            return ClusterInfo.of(client.send(ClusterInfo.READ));
+            return ClusterInfo.of(client.send(ClusterCalls.VIEW));
         }
     }
 }

@@ -1,9 +1,8 @@
 package dev.paxoskv.node.cli.members;
 
-import dev.paxoskv.client.internal.http.Call;
+import dev.paxoskv.client.internal.http.ClusterCalls;
 import dev.paxoskv.client.model.MemberInfo;
 import dev.paxoskv.node.cli.client.ClientCommand;
-import dev.paxoskv.node.cli.client.RestPaths;
 import dev.paxoskv.node.cli.common.CommandFailure;
 import dev.paxoskv.node.cli.common.Console;
 import dev.paxoskv.node.cli.common.ExitCode;
@@ -95,7 +94,7 @@ public final class MemberAddCommand extends ClientCommand {
 
     private long add(ClusterChanges cluster, NewNode node, ClusterInfo before) {
         Change change = new Change(
-                Call.write("POST", RestPaths.MEMBERS).json(node.asCandidate(name(node))),
+                ClusterCalls.addLearner(node.asCandidate(name(node))),
                 now -> now.member(node.id()).isPresent());
         long epoch = cluster.make(change, before, expected.epoch());
         cluster.say(name(node) + " (" + node.id() + ") is a learner of the configuration " + epoch);

@@ -1,7 +1,7 @@
 package dev.paxoskv.node.cli.members;
 
 import dev.paxoskv.client.internal.http.Answer;
-import dev.paxoskv.client.internal.http.Call;
+import dev.paxoskv.client.internal.http.ClusterCalls;
 import dev.paxoskv.client.internal.http.Problem;
 import dev.paxoskv.client.internal.http.RestClient;
 import dev.paxoskv.client.internal.wire.AdminWire;
@@ -65,7 +65,7 @@ public final class MemberPlaceCommand extends ClientCommand {
                     ExitCode.USAGE, "nothing to change: give at least one of --zone, --host and --leader-priority");
         }
         try (RestClient client = endpoints.connect()) {
-            Answer near = client.send(ClusterInfo.READ);
+            Answer near = client.send(ClusterCalls.VIEW);
             ClusterInfo cluster = ClusterInfo.of(near);
             MemberInfo target = cluster.named(member);
             if (target.httpAddress().isEmpty()) {
@@ -91,7 +91,7 @@ public final class MemberPlaceCommand extends ClientCommand {
         try {
             Answer answer = client.ask(
                     address,
-                    Call.write("PATCH", "/api/v1/admin/placement").json(new AdminWire.Place(id, zone, host, priority)));
+                    ClusterCalls.place(new AdminWire.Place(id, zone, host, priority)));
             if (answer.status() == 404) {
                 throw new CommandFailure(ExitCode.ERROR, member + " has a version without placements: upgrade it");
             }

@@ -1,8 +1,7 @@
 package dev.paxoskv.node.cli.members;
 
-import dev.paxoskv.client.internal.http.Call;
+import dev.paxoskv.client.internal.http.ClusterCalls;
 import dev.paxoskv.client.model.MemberInfo;
-import dev.paxoskv.node.cli.client.RestPaths;
 import dev.paxoskv.node.cli.common.Console;
 import dev.paxoskv.node.cli.members.ClusterChanges.Change;
 import org.jspecify.annotations.Nullable;
@@ -28,7 +27,7 @@ public final class MemberPromoteCommand extends MemberChangeCommand {
 
     static long promote(ClusterChanges cluster, ClusterInfo before, MemberInfo learner, @Nullable Long expectedEpoch) {
         Change change = new Change(
-                Call.write("POST", RestPaths.MEMBERS + "/" + learner.memberId() + "/promote"),
+                ClusterCalls.promote(learner.memberId()),
                 now -> now.member(learner.memberId())
                         .filter(ClusterInfo::isVoter)
                         .isPresent());

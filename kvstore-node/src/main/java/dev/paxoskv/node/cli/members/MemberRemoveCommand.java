@@ -1,8 +1,7 @@
 package dev.paxoskv.node.cli.members;
 
-import dev.paxoskv.client.internal.http.Call;
+import dev.paxoskv.client.internal.http.ClusterCalls;
 import dev.paxoskv.client.model.MemberInfo;
-import dev.paxoskv.node.cli.client.RestPaths;
 import dev.paxoskv.node.cli.common.Console;
 import dev.paxoskv.node.cli.members.ClusterChanges.Change;
 import picocli.CommandLine.Command;
@@ -38,7 +37,7 @@ public final class MemberRemoveCommand extends MemberChangeCommand {
 
     private long remove(ClusterChanges cluster, ClusterInfo before, MemberInfo leaving) {
         Change change = new Change(
-                Call.write("DELETE", RestPaths.MEMBERS + "/" + leaving.memberId()),
+                ClusterCalls.remove(leaving.memberId()),
                 now -> now.member(leaving.memberId()).isEmpty());
         return make(cluster, change, before, expectedEpoch());
     }

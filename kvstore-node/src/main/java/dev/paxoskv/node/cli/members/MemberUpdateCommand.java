@@ -1,9 +1,8 @@
 package dev.paxoskv.node.cli.members;
 
-import dev.paxoskv.client.internal.http.Call;
+import dev.paxoskv.client.internal.http.ClusterCalls;
 import dev.paxoskv.client.internal.wire.MemberWire;
 import dev.paxoskv.client.model.MemberInfo;
-import dev.paxoskv.node.cli.client.RestPaths;
 import dev.paxoskv.node.cli.common.CommandFailure;
 import dev.paxoskv.node.cli.common.Console;
 import dev.paxoskv.node.cli.common.ExitCode;
@@ -88,9 +87,7 @@ public final class MemberUpdateCommand extends MemberChangeCommand {
     private long update(ClusterChanges cluster, ClusterInfo before, String id) {
         MemberWire.Update body = new MemberWire.Update(given(name), given(peer), given(http), given(grpc));
         Change change = new Change(
-                Call.write("PATCH", RestPaths.MEMBERS + "/" + id)
-                        .flag("force", force)
-                        .json(body),
+                ClusterCalls.update(id, body, force),
                 now -> now.member(id)
                         .filter(member -> changed(member).equals(member))
                         .isPresent());

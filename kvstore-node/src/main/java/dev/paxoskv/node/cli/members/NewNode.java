@@ -2,13 +2,12 @@ package dev.paxoskv.node.cli.members;
 
 import dev.paxoskv.client.error.UnavailableException;
 import dev.paxoskv.client.internal.http.Answer;
-import dev.paxoskv.client.internal.http.Call;
+import dev.paxoskv.client.internal.http.ClusterCalls;
 import dev.paxoskv.client.internal.http.Endpoints;
 import dev.paxoskv.client.internal.http.Problem;
 import dev.paxoskv.client.internal.wire.AdminWire;
 import dev.paxoskv.client.internal.wire.MemberWire;
 import dev.paxoskv.node.cli.client.EndpointOptions;
-import dev.paxoskv.node.cli.client.RestPaths;
 import dev.paxoskv.node.cli.common.CommandFailure;
 import dev.paxoskv.node.cli.common.ExitCode;
 import dev.paxoskv.node.input.Causes;
@@ -68,7 +67,7 @@ record NewNode(
 
     private static Answer ask(URI address, EndpointOptions endpoints) {
         try {
-            return endpoints.ask(address, Call.get(RestPaths.ADMIN_STATUS));
+            return endpoints.ask(address, ClusterCalls.NODE_STATUS);
         } catch (IOException e) {
             throw new UnavailableException(
                     "cannot reach the new node at " + address + ": " + Causes.of(e) + "; start it before you add it",

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.paxoskv.client.error.PaxosKvException;
 import dev.paxoskv.client.internal.http.Answer;
+import dev.paxoskv.client.internal.http.ClusterCalls;
 import dev.paxoskv.client.internal.http.Problem;
 import dev.paxoskv.client.internal.wire.Wire;
 import dev.paxoskv.client.model.Cluster;
@@ -118,7 +119,7 @@ public final class StatusCommand extends ClientCommand {
 
     private EndpointStatus askOne(URI address) {
         try {
-            Answer answer = endpoints.ask(address, ClusterInfo.READ);
+            Answer answer = endpoints.ask(address, ClusterCalls.VIEW);
             if (answer.isSuccess()) {
                 return new EndpointStatus(address, ClusterInfo.of(answer), "");
             }

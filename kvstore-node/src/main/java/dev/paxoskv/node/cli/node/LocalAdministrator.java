@@ -3,6 +3,7 @@ package dev.paxoskv.node.cli.node;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.paxoskv.client.internal.http.Answer;
+import dev.paxoskv.client.internal.http.AuthCalls;
 import dev.paxoskv.client.internal.http.Call;
 import dev.paxoskv.client.internal.http.Http;
 import dev.paxoskv.client.internal.http.HttpReply;
@@ -20,17 +21,16 @@ import java.net.URI;
  */
 record LocalAdministrator(Http http, URI node) {
     private static final int LONGEST_REPLY = 64 << 10;
-    private static final String AUTH = "/api/v1/auth";
     private static final int CONFLICT = 409;
 
     /** Creates the user and enables authentication. Does nothing if it is enabled. */
     void create() {
-        if (send(Call.get(AUTH)).as(AuthWire.Status.class).enabled()) {
+        if (send(AuthCalls.STATUS).as(AuthWire.Status.class).enabled()) {
             return;
         }
-        send(Call.write("POST", AUTH + "/users").json(new AuthWire.NewUser("root", null)));
-        send(Call.write("PUT", AUTH + "/users/root/roles/root"));
-        send(Call.write("POST", AUTH + "/enable"));
+        send(AuthCalls.addUser("root", null));
+        send(AuthCalls.grantRole("root", "root"));
+        send(AuthCalls.enable(true));
     }
 
     /** Sends a request and returns the response. A conflict is a success: an interrupted start has created the user. */

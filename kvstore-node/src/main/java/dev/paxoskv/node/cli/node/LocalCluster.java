@@ -1,6 +1,7 @@
 package dev.paxoskv.node.cli.node;
 
 import com.fasterxml.jackson.core.io.JsonStringEncoder;
+import dev.paxoskv.client.internal.http.ClusterCalls;
 import dev.paxoskv.client.internal.http.Http;
 import dev.paxoskv.client.internal.http.HttpReply;
 import dev.paxoskv.client.internal.input.TextReader;
@@ -197,7 +198,7 @@ final class LocalCluster {
     private static boolean isReady(Http http, String scheme, LocalNode node) {
         URI endpoint = URI.create(scheme + LocalNode.httpAddress(node.index()));
         try {
-            HttpReply reply = http.send(endpoint, "GET", "/q/health/ready", new byte[0], Map.of());
+            HttpReply reply = http.send(endpoint, "GET", ClusterCalls.NODE_READY.target(), new byte[0], Map.of());
             reply.body().transferTo(OutputStream.nullOutputStream()); // keeps the connection
             return node.handle().isAlive() && reply.status() == 200;
         } catch (IOException notYet) {

@@ -1,9 +1,11 @@
 package dev.paxoskv.node.cli.snapshot;
 
 import dev.paxoskv.client.internal.http.Answer;
+import dev.paxoskv.client.internal.http.Call;
 import dev.paxoskv.client.internal.http.Http;
 import dev.paxoskv.client.internal.http.HttpReply;
 import dev.paxoskv.client.internal.http.Problem;
+import dev.paxoskv.client.internal.http.StoreCalls;
 import dev.paxoskv.node.archive.SnapshotOutput;
 import dev.paxoskv.node.cli.client.EndpointOptions;
 import dev.paxoskv.node.cli.common.CommandFailure;
@@ -24,7 +26,6 @@ import java.net.SocketException;
 import java.net.URI;
 import java.time.Duration;
 import java.util.LinkedHashSet;
-import java.util.Map;
 import java.util.Set;
 
 /**
@@ -33,9 +34,7 @@ import java.util.Set;
  * get further attempts. Used by one thread.
  */
 final class SnapshotDownload {
-    private static final String PATH = "/api/v1/admin/snapshot?max_format=" + SnapshotFormat.NEWEST.number();
     private static final int BUFFER_BYTES = 1 << 20;
-    private static final byte[] NO_BODY = {};
     private static final int LONGEST_PROBLEM = 64 << 10;
     private static final int ROUNDS = 4;
 
@@ -107,7 +106,8 @@ final class SnapshotDownload {
 
     private HttpReply send(Http http, URI endpoint) throws Broken {
         try {
-            return http.send(endpoint, "GET", PATH, NO_BODY, Map.of());
+            Call call = StoreCalls.snapshot(SnapshotFormat.NEWEST.number());
+            return http.send(endpoint, call.method(), call.target(), call.body(), call.headers());
         } catch (ConnectException _) {
             throw new Broken("cannot connect; check that the node is running");
         } catch (IOException e) {

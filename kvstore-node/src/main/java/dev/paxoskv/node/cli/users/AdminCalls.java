@@ -1,6 +1,5 @@
 package dev.paxoskv.node.cli.users;
 
-import dev.paxoskv.client.PaxosKvClient;
 import dev.paxoskv.client.internal.http.Call;
 import dev.paxoskv.client.internal.http.RestClient;
 import dev.paxoskv.client.internal.wire.AuthWire;
@@ -10,11 +9,9 @@ import dev.paxoskv.node.cli.common.CommandFailure;
 import dev.paxoskv.node.cli.common.Console;
 import dev.paxoskv.node.cli.common.ExitCode;
 import java.util.List;
-import java.util.function.Consumer;
 
 /** Runs one request about users, roles, quotas or classes, prints its result, and returns the exit code. */
 record AdminCalls(Console console) {
-    static final String AUTH = "/api/v1/auth";
 
     static <T> Received<T> read(EndpointOptions endpoints, Call call, Class<T> type) {
         try (RestClient client = endpoints.connect()) {
@@ -35,14 +32,6 @@ record AdminCalls(Console console) {
         return ExitCode.OK;
     }
 
-    int change(EndpointOptions endpoints, Consumer<PaxosKvClient> change, String done) {
-        try (PaxosKvClient client = PaxosKvClient.over(connect(endpoints))) {
-            change.accept(client);
-        }
-        return print(List.of(done));
-    }
-
-    /** For changes that the public API does not have, and for options that the node checks. */
     int change(EndpointOptions endpoints, Call change, String done) {
         try (RestClient client = connect(endpoints)) {
             client.send(change);

@@ -1,6 +1,7 @@
 package dev.paxoskv.node.cli.users;
 
 import dev.paxoskv.client.PaxosKvClient;
+import dev.paxoskv.client.internal.http.AuthCalls;
 import dev.paxoskv.node.cli.client.EndpointOptions;
 import dev.paxoskv.node.cli.common.Console;
 import dev.paxoskv.node.cli.common.ExitCode;
@@ -33,7 +34,7 @@ public final class AuthCommand {
             description = "Require a login from all clients.",
             footer = {"", "Example:", "  paxoskv auth enable --user root"})
     int enable(@Mixin EndpointOptions endpoints) {
-        return admin.change(endpoints, client -> client.auth().enable(), "authentication enabled");
+        return admin.change(endpoints, AuthCalls.enable(true), "authentication enabled");
     }
 
     @Command(
@@ -41,7 +42,7 @@ public final class AuthCommand {
             description = "Let clients do everything without a login.",
             footer = {"", "Example:", "  paxoskv auth disable --user root"})
     int disable(@Mixin EndpointOptions endpoints) {
-        return admin.change(endpoints, client -> client.auth().disable(), "authentication disabled");
+        return admin.change(endpoints, AuthCalls.enable(false), "authentication disabled");
     }
 
     @Command(

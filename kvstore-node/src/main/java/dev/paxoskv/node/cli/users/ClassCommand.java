@@ -1,6 +1,6 @@
 package dev.paxoskv.node.cli.users;
 
-import dev.paxoskv.client.internal.http.Call;
+import dev.paxoskv.client.internal.http.StoreCalls;
 import dev.paxoskv.client.internal.wire.AdminWire;
 import dev.paxoskv.client.model.Bytes;
 import dev.paxoskv.node.cli.client.EndpointOptions;
@@ -29,7 +29,6 @@ import picocli.CommandLine.Parameters;
         synopsisSubcommandLabel = "COMMAND",
         footer = {"", "Example:", "  paxoskv class set batch --prefix jobs/ --weight 1", "  paxoskv class list"})
 public final class ClassCommand {
-    private static final String CLASSES = "/api/v1/admin/classes";
 
     private final Console console;
     private final AdminCalls admin;
@@ -88,7 +87,7 @@ public final class ClassCommand {
             footer = {"", "Example:", "  paxoskv class set batch --for-role jobs --weight 1 --max-bytes-per-second 10MB"
             })
     int set(@Mixin EndpointOptions endpoints, @Parameters(paramLabel = "NAME") String name, @Mixin Rule rule) {
-        return admin.change(endpoints, Call.write("PUT", path(name)).json(rule.body()), "set the class " + name);
+        return admin.change(endpoints, StoreCalls.setClass(checked(name), rule.body()), "set the class " + name);
     }
 
     @Command(
@@ -129,14 +128,14 @@ public final class ClassCommand {
             description = "Remove a class.",
             footer = {"", "Example:", "  paxoskv class remove batch"})
     int remove(@Mixin EndpointOptions endpoints, @Parameters(paramLabel = "NAME") String name) {
-        return admin.change(endpoints, Call.write("DELETE", path(name)), "removed the class " + name);
+        return admin.change(endpoints, StoreCalls.removeClass(checked(name)), "removed the class " + name);
     }
 
-    private static String path(String name) {
+    private static String checked(String name) {
         if (name.isEmpty()) {
             throw new CommandFailure(ExitCode.USAGE, "the name of a class must not be empty");
         }
-        return CLASSES + "/" + Call.escape(name);
+        return name;
     }
 
     @Command(
@@ -144,7 +143,7 @@ public final class ClassCommand {
             description = "List all classes.",
             footer = {"", "Example:", "  paxoskv class list"})
     int list(@Mixin EndpointOptions endpoints, @Mixin Output output) {
-        Received<AdminWire.ClassList> answer = AdminCalls.read(endpoints, Call.get(CLASSES), AdminWire.ClassList.class);
+        Received<AdminWire.ClassList> answer = AdminCalls.read(endpoints, StoreCalls.CLASSES, AdminWire.ClassList.class);
         TextTable table =
                 new TextTable("NAME", "WEIGHT", "MAX-REQUESTS/S", "MAX-BYTES/S", "USERS", "ROLES", "PREFIXES");
         for (AdminWire.ClassRule rule : answer.value().classes()) {

@@ -1,5 +1,6 @@
 package dev.paxoskv.node.cli.users;
 
+import dev.paxoskv.client.internal.http.AuthCalls;
 import dev.paxoskv.client.internal.http.Call;
 import dev.paxoskv.client.internal.http.RestClient;
 import dev.paxoskv.client.internal.http.UserPassword;
@@ -22,8 +23,7 @@ public final class LoginCommand extends ClientCommand {
     @Override
     public Integer call() {
         UserPassword credentials = endpoints.credentials();
-        Call call = Call.write("POST", AdminCalls.AUTH + "/login")
-                .json(new AuthWire.Login(credentials.user(), credentials.password()));
+        Call call = AuthCalls.login(credentials.user(), credentials.password());
         try (RestClient client = endpoints.connect()) {
             console.out().println(client.send(call, AuthWire.Token.class).token());
         }

@@ -1,6 +1,7 @@
 package dev.paxoskv.node.cli.users;
 
 import dev.paxoskv.client.internal.http.Call;
+import dev.paxoskv.client.internal.http.StoreCalls;
 import dev.paxoskv.client.model.Bytes;
 import dev.paxoskv.client.model.QuotaInfo;
 import dev.paxoskv.node.cli.client.EndpointOptions;
@@ -25,7 +26,6 @@ import picocli.CommandLine.Parameters;
         synopsisSubcommandLabel = "COMMAND",
         footer = {"", "Example:", "  paxoskv quota set app/ --max-keys 100000", "  paxoskv quota list"})
 public final class QuotaCommand {
-    private static final String QUOTAS = "/api/v1/admin/quotas";
 
     private final Console console;
     private final AdminCalls admin;
@@ -49,10 +49,7 @@ public final class QuotaCommand {
                             converter = Quantities.Bytes.class,
                             description = "The maximum size of the keys and their values, such as 500MB or 1GiB.")
                     @Nullable Long maxBytes) {
-        Call call = Call.write("PUT", QUOTAS)
-                .with("prefix", prefix)
-                .with("max_keys", maxKeys)
-                .with("max_bytes", maxBytes);
+        Call call = StoreCalls.setQuota(Bytes.of(prefix), maxKeys, maxBytes);
         return admin.change(endpoints, call, "set the quota of '" + prefix + "'");
     }
 
@@ -63,7 +60,7 @@ public final class QuotaCommand {
     int remove(@Mixin EndpointOptions endpoints, @Parameters(paramLabel = "PREFIX") String prefix) {
         return admin.change(
                 endpoints,
-                client -> client.admin().removeQuota(Bytes.of(prefix)),
+                StoreCalls.removeQuota(Bytes.of(prefix)),
                 "removed the quota of '" + prefix + "'");
     }
 

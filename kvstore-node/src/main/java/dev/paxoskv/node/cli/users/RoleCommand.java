@@ -3,7 +3,9 @@ package dev.paxoskv.node.cli.users;
 import static dev.paxoskv.node.cli.users.AdminCalls.checked;
 
 import dev.paxoskv.client.PaxosKvClient;
+import dev.paxoskv.client.internal.http.AuthCalls;
 import dev.paxoskv.client.internal.http.Call;
+import dev.paxoskv.client.internal.http.KeyCalls;
 import dev.paxoskv.client.model.Bytes;
 import dev.paxoskv.client.model.RoleInfo;
 import dev.paxoskv.node.cli.client.EndpointOptions;
@@ -57,15 +59,11 @@ public final class RoleCommand {
         @Option(names = "--end", paramLabel = "KEY", description = "With --start: only keys before this one.")
         private @Nullable String end;
 
-        Call call(String method, String role, @Nullable String key) {
+        Call addTo(Call call, @Nullable String key) {
             if (key == null && prefix == null && start == null) {
                 throw new CommandFailure(ExitCode.USAGE, "no keys: give KEY, --prefix, or --start and --end");
             }
-            return Call.write(method, path(checked(role)) + "/permissions")
-                    .with("key", PrefixOption.key(key, prefix))
-                    .with("prefix", PrefixOption.prefix(key, prefix))
-                    .with("start", start)
-                    .with("end", end);
+            return KeyCalls.select(call, PrefixOption.key(key, prefix), PrefixOption.prefix(key, prefix), start, end);
         }
     }
 
@@ -81,7 +79,7 @@ public final class RoleCommand {
             description = "Create a role without permissions.",
             footer = {"", "Example:", "  paxoskv role add app"})
     int add(@Mixin EndpointOptions endpoints, @Parameters(paramLabel = "NAME") String name) {
-        return admin.change(endpoints, client -> client.auth().addRole(name), "created role " + name);
+        return admin.change(endpoints, AuthCalls.addRole(name), "created role " + name);
     }
 
     @Command(
@@ -89,7 +87,7 @@ public final class RoleCommand {
             description = "Delete a role, and revoke it from all users.",
             footer = {"", "Example:", "  paxoskv role delete app"})
     int delete(@Mixin EndpointOptions endpoints, @Parameters(paramLabel = "NAME") String name) {
-        return admin.change(endpoints, client -> client.auth().deleteRole(checked(name)), "deleted role " + name);
+        return admin.change(endpoints, AuthCalls.deleteRole(checked(name)), "deleted role " + name);
     }
 
     @Command(
@@ -102,8 +100,8 @@ public final class RoleCommand {
             @Parameters(index = "1", paramLabel = "ACCESS", description = "read, write or readwrite.") Access access,
             @Parameters(index = "2", arity = "0..1", paramLabel = "KEY", description = "One key.") @Nullable String key,
             @Mixin Keys keys) {
-        Call call = keys.call("PUT", name, key).with("access", access.name().toLowerCase(Locale.ROOT));
-        return admin.change(endpoints, call, "updated role " + name);
+        Call call = AuthCalls.grantPermission(checked(name), access.name().toLowerCase(Locale.ROOT));
+        return admin.change(endpoints, keys.addTo(call, key), "updated role " + name);
     }
 
     @Command(
@@ -115,7 +113,7 @@ public final class RoleCommand {
             @Parameters(index = "0", paramLabel = "NAME") String name,
             @Parameters(index = "1", arity = "0..1", paramLabel = "KEY", description = "One key.") @Nullable String key,
             @Mixin Keys keys) {
-        return admin.change(endpoints, keys.call("DELETE", name, key), "updated role " + name);
+        return admin.change(endpoints, keys.addTo(AuthCalls.revokePermission(checked(name)), key), "updated role " + name);
     }
 
     @Command(
@@ -134,12 +132,8 @@ public final class RoleCommand {
             footer = {"", "Example:", "  paxoskv role get app"})
     int get(@Mixin EndpointOptions endpoints, @Parameters(paramLabel = "NAME") String name) {
         RoleInfo role =
-                AdminCalls.read(endpoints, Call.get(path(name)), RoleInfo.class).value();
+                AdminCalls.read(endpoints, AuthCalls.role(name), RoleInfo.class).value();
         return admin.print(role.permissions().stream().map(RoleCommand::line).toList());
-    }
-
-    private static String path(String role) {
-        return AdminCalls.AUTH + "/roles/" + Call.escape(role);
     }
 
     private static String line(RoleInfo.Permission permission) {

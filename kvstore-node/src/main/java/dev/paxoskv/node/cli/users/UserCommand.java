@@ -3,7 +3,7 @@ package dev.paxoskv.node.cli.users;
 import static dev.paxoskv.node.cli.users.AdminCalls.checked;
 
 import dev.paxoskv.client.PaxosKvClient;
-import dev.paxoskv.client.internal.http.Call;
+import dev.paxoskv.client.internal.http.AuthCalls;
 import dev.paxoskv.client.internal.http.UserPassword;
 import dev.paxoskv.client.model.UserInfo;
 import dev.paxoskv.node.cli.client.EndpointOptions;
@@ -64,7 +64,7 @@ public final class UserCommand {
     }
 
     private int create(EndpointOptions endpoints, String name, @Nullable String password) {
-        return admin.change(endpoints, client -> client.auth().addUser(name, password), "created user " + name);
+        return admin.change(endpoints, AuthCalls.addUser(name, password), "created user " + name);
     }
 
     @Command(
@@ -72,7 +72,7 @@ public final class UserCommand {
             description = "Delete a user.",
             footer = {"", "Example:", "  paxoskv user delete alice"})
     int delete(@Mixin EndpointOptions endpoints, @Parameters(paramLabel = "NAME") String name) {
-        return admin.change(endpoints, client -> client.auth().deleteUser(checked(name)), "deleted user " + name);
+        return admin.change(endpoints, AuthCalls.deleteUser(checked(name)), "deleted user " + name);
     }
 
     @Command(
@@ -93,7 +93,7 @@ public final class UserCommand {
         UserPassword changed = isName ? new UserPassword(user, source.read(console, user)) : UserPassword.split(user);
         return admin.change(
                 endpoints,
-                client -> client.auth().setPassword(checked(changed.user()), changed.password()),
+                AuthCalls.setPassword(checked(changed.user()), changed.password()),
                 "changed the password of user " + changed.user());
     }
 
@@ -128,7 +128,7 @@ public final class UserCommand {
             @Parameters(index = "1", paramLabel = "ROLE") String role) {
         return admin.change(
                 endpoints,
-                client -> client.auth().grantRole(checked(name), checked(role)),
+                AuthCalls.grantRole(checked(name), checked(role)),
                 "granted role " + role + " to user " + name);
     }
 
@@ -142,7 +142,7 @@ public final class UserCommand {
             @Parameters(index = "1", paramLabel = "ROLE") String role) {
         return admin.change(
                 endpoints,
-                client -> client.auth().revokeRole(checked(name), checked(role)),
+                AuthCalls.revokeRole(checked(name), checked(role)),
                 "revoked role " + role + " from user " + name);
     }
 
@@ -165,8 +165,7 @@ public final class UserCommand {
             description = "Print the roles of a user.",
             footer = {"", "Example:", "  paxoskv user get alice"})
     int get(@Mixin EndpointOptions endpoints, @Parameters(paramLabel = "NAME") String name) {
-        Call call = Call.get(AdminCalls.AUTH + "/users/" + Call.escape(name));
         return admin.print(
-                AdminCalls.read(endpoints, call, UserInfo.class).value().roles());
+                AdminCalls.read(endpoints, AuthCalls.user(name), UserInfo.class).value().roles());
     }
 }

@@ -159,7 +159,7 @@ class ArchiverFaultsTest {
 
             assertThat(run.exitCode()).isEqualTo(ExitCode.ERROR);
             assertThat(node.requests())
-                    .anyMatch(request -> request.matches("PUT " + RestSource.ARCHIVER + ".*exited.*same.*id.*"));
+                    .anyMatch(request -> request.matches("PUT /api/v1/admin/archiver.*exited.*same.*id.*"));
         }
     }
 

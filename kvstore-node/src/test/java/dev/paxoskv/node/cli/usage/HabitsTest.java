@@ -37,7 +37,7 @@ class HabitsTest {
             keys --endpoints URL app/ --prefix              | GET /api/v1/kv?prefix=app%2F&keys_only=true&limit=1000
             keys --endpoints URL --prefix -x                | GET /api/v1/kv?prefix=-x&keys_only=true&limit=1000
             watch app/ --prefix --endpoints URL             | GET /api/v1/watch?prefix=app%2F
-            --endpoints URL role grant-permission r read a --prefix | PUT /api/v1/auth/roles/r/permissions?prefix=a&access=read
+            --endpoints URL role grant-permission r read a --prefix | PUT /api/v1/auth/roles/r/permissions?access=read&prefix=a
             --timeout 5 user --endpoints URL ls             | GET /api/v1/auth/users
             lease --endpoints URL timetolive 7              | GET /api/v1/leases/7
             --endpoints URL endpoint status                 | GET /api/v1/cluster
