@@ -7,6 +7,7 @@ import dev.paxoskv.node.archive.LocationException;
 import dev.paxoskv.node.cli.common.CommandFailure;
 import dev.paxoskv.node.cli.common.Console;
 import dev.paxoskv.node.cli.common.ExitCode;
+import dev.paxoskv.node.cli.common.TerminalStream;
 import dev.paxoskv.node.cli.usage.CommandWords;
 import dev.paxoskv.node.cli.usage.Quantities;
 import dev.paxoskv.node.cli.usage.UsageErrors;
@@ -19,6 +20,7 @@ import java.util.List;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.IExecutionExceptionHandler;
+import picocli.CommandLine.Model.UsageMessageSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ScopeType;
 
@@ -35,6 +37,7 @@ import picocli.CommandLine.ScopeType;
         description = "PaxosKV: a replicated, linearizable key-value store.",
         version = "paxoskv " + PaxosKv.VERSION,
         synopsisSubcommandLabel = "COMMAND",
+        commandListHeading = "",
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
             "0:success",
@@ -91,7 +94,7 @@ public final class PaxosKv {
             console.err().println("paxoskv: " + invalid.getMessage());
             return ExitCode.USAGE;
         }
-        return run(console, args);
+        return run(Console.ofProcess(), args); // only now does it know whether it has a terminal
     }
 
     static int run(Console console, String... args) {
@@ -142,9 +145,10 @@ public final class PaxosKv {
         subcommands.forEach(name -> top.addSubcommand(name, Subcommands.create(name, console)));
         top.setCaseInsensitiveEnumValuesAllowed(true);
         top.setExpandAtFiles(false); // @alice is a value, not a file with arguments
-        top.setOut(new PrintWriter(console.out(), true, UTF_8));
-        top.setErr(new PrintWriter(console.err(), true, UTF_8));
+        top.setOut(new PrintWriter(TerminalStream.unescaped(console.out()), true, UTF_8)); // the help has colors
+        top.setErr(new PrintWriter(TerminalStream.unescaped(console.err()), true, UTF_8));
         top.getCommandSpec().preprocessor(CommandWords.preprocessor());
+        top.getHelpSectionMap().put(UsageMessageSpec.SECTION_KEY_COMMAND_LIST, Subcommands::byTask);
         Quantities.register(top);
         top.setExecutionStrategy(new Execution(console));
         top.setParameterExceptionHandler(new UsageErrors(console));

@@ -45,7 +45,10 @@ import dev.paxoskv.node.cli.users.LoginCommand;
 import dev.paxoskv.node.cli.users.QuotaCommand;
 import dev.paxoskv.node.cli.users.RoleCommand;
 import dev.paxoskv.node.cli.users.UserCommand;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import picocli.CommandLine;
 
 /**
@@ -55,53 +58,21 @@ import picocli.CommandLine;
 final class Subcommands {
     private static final String COMPLETE = "complete";
 
+    /** A heading of the help, with its commands. */
+    private record Task(String heading, List<String> names) {}
+
+    private static final List<Task> TASKS = List.of(
+            new Task("Read and write keys", List.of("put", "get", "del", "keys", "search", "watch", "txn", "export", "import")),
+            new Task("Look back and undo", List.of("history", "diff", "revert", "compact")),
+            new Task("Coordinate programs", List.of("lease", "lock", "elect", "holders")),
+            new Task("Check a cluster", List.of("status", "health", "diagnose", "top", "bench")),
+            new Task("Run a cluster", List.of("local", "node", "etcd", "member", "leader")),
+            new Task("Control access and load", List.of("user", "role", "auth", "login", "whoami", "quota", "class")),
+            new Task("Back up and repair", List.of("snapshot", "archive", "recover", "readmit", "log")),
+            new Task("Use this command line", List.of("context", "shell", "completion", "help", "version")));
+
     /** In the order of the help. */
-    static final List<String> NAMES = List.of(
-            "put",
-            "get",
-            "del",
-            "keys",
-            "search",
-            "watch",
-            "history",
-            "txn",
-            "compact",
-            "export",
-            "import",
-            "diff",
-            "revert",
-            "lease",
-            "lock",
-            "elect",
-            "holders",
-            "status",
-            "health",
-            "diagnose",
-            "top",
-            "member",
-            "leader",
-            "user",
-            "role",
-            "quota",
-            "class",
-            "auth",
-            "login",
-            "whoami",
-            "context",
-            "bench",
-            "node",
-            "etcd",
-            "local",
-            "log",
-            "snapshot",
-            "archive",
-            "recover",
-            "readmit",
-            "shell",
-            "completion",
-            "help",
-            "version",
-            COMPLETE);
+    static final List<String> NAMES = allNames();
 
     /** All commands, on the streams of the command that runs them. */
     private record AllCommands(Console console) implements Commands {
@@ -117,6 +88,26 @@ final class Subcommands {
     }
 
     private Subcommands() {}
+
+    private static List<String> allNames() {
+        List<String> names = new ArrayList<>();
+        for (Task task : TASKS) {
+            names.addAll(task.names());
+        }
+        names.add(COMPLETE);
+        return List.copyOf(names);
+    }
+
+    /** Returns the list of commands for the help. */
+    static String byTask(CommandLine.Help help) {
+        StringBuilder text = new StringBuilder();
+        for (Task task : TASKS) {
+            Map<String, CommandLine.Help> commands = new LinkedHashMap<>(help.subcommands());
+            commands.values().removeIf(command -> !task.names().contains(command.commandSpec().name()));
+            text.append(help.createHeading("%n" + task.heading() + ":%n")).append(help.commandList(commands));
+        }
+        return text.toString();
+    }
 
     /** Returns a command, or a {@link CommandLine} with subcommands. */
     static Object create(String name, Console console) {

@@ -4,6 +4,7 @@ import org.graalvm.nativeimage.c.function.CFunction;
 
 /** Functions of the GNU C library. */
 final class CLibrary {
+    static final int STDOUT = 1;
     static final int STDERR = 2;
     static final int M_ARENA_MAX = -8;
 

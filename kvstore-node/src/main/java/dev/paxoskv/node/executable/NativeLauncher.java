@@ -53,6 +53,7 @@ public final class NativeLauncher {
         VMRuntime.initialize();
 
         options.suggest("cli.terminal", CLibrary.isatty(CLibrary.STDERR) == 1);
+        options.suggest("cli.terminal.out", CLibrary.isatty(CLibrary.STDOUT) == 1);
         if (processors < Runtime.getRuntime().availableProcessors()
                 && !environment.containsKey("QUARKUS_VERTX_EVENT_LOOPS_POOL_SIZE")) {
             options.suggest("quarkus.vertx.event-loops-pool-size", Math.max(2, processors));

@@ -38,6 +38,17 @@ class PaxosKvTest {
     }
 
     @Test
+    void theHelpListsEachCommandOnceBelowItsTask() {
+        String help = CommandLineRun.of("--help").text();
+
+        assertThat(help).containsSubsequence("keys:\n  put ", "undo:\n", "\n  revert ", "programs:\n", "\n  lock ");
+        assertThat(Subcommands.NAMES)
+                .filteredOn(name -> !name.equals("complete"))
+                .allSatisfy(name -> assertThat(help).containsOnlyOnce("\n  " + name + " "));
+        assertThat(CommandLineRun.of("member", "--help").text()).contains("Commands:", "\n  promote ");
+    }
+
+    @Test
     void saysHowToChooseALargerHeap() {
         ByteArrayOutputStream errors = new ByteArrayOutputStream();
         PrintStream err = new PrintStream(errors, true, UTF_8);
@@ -75,6 +86,7 @@ class PaxosKvTest {
                 "put a",
                 "put a b --file /dev/null",
                 "put a b --if-absent --if-revision 3",
+                "del a --dry-run",
                 "keys --limit 0",
                 "bench --clients 0",
                 "bench --clients 20001",

@@ -9,6 +9,7 @@ import com.exceptionfactory.jagged.UnsupportedRecipientStanzaException;
 import com.exceptionfactory.jagged.framework.stream.StandardDecryptingChannelFactory;
 import com.exceptionfactory.jagged.framework.stream.StandardEncryptingChannelFactory;
 import dev.paxoskv.node.archive.encryption.KeyMismatchException.Kind;
+import java.io.BufferedInputStream;
 import java.io.FilterOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -68,9 +69,7 @@ public final class Age {
             in.unread(peeked);
             String start = new String(peeked, ISO_8859_1);
             if (start.startsWith(MAGIC)) {
-                Optional<String> id =
-                        LABEL_LINE.matcher(start).results().findFirst().map(line -> line.group(1));
-                return new Decrypted(open(keys, in, id, damage), damage);
+                return new Decrypted(open(keys, in, keyId(start), damage), damage);
             }
             if (start.startsWith(ARMOR)) {
                 throw new KeyMismatchException(
@@ -85,6 +84,18 @@ public final class Age {
             file.close();
             throw e;
         }
+    }
+
+    /** Returns what the header of a file says, without a key and so without a check. It consumes nothing. */
+    public static Encryption peek(BufferedInputStream file) throws IOException {
+        file.mark(PEEKED_BYTES);
+        String start = new String(file.readNBytes(PEEKED_BYTES), ISO_8859_1);
+        file.reset();
+        return start.startsWith(MAGIC) ? new Encryption(true, keyId(start).orElse(null)) : Encryption.NONE;
+    }
+
+    private static Optional<String> keyId(String header) {
+        return LABEL_LINE.matcher(header).results().findFirst().map(line -> line.group(1));
     }
 
     private static KeyMismatchException unencrypted() {

@@ -3,6 +3,9 @@ package dev.paxoskv.node.cli.archive;
 import dev.paxoskv.node.archive.Archive;
 import dev.paxoskv.node.archive.ArchiveException;
 import dev.paxoskv.node.archive.ArchiveStore;
+import dev.paxoskv.node.archive.LocationException;
+import dev.paxoskv.node.archive.encryption.Age;
+import dev.paxoskv.node.archive.encryption.Encryption;
 import dev.paxoskv.node.archive.encryption.KeyRing;
 import dev.paxoskv.node.archive.location.ArchiveLocation;
 import dev.paxoskv.node.cli.common.CommandFailure;
@@ -16,6 +19,7 @@ import dev.paxoskv.node.input.PointInTime;
 import dev.paxoskv.node.input.Times;
 import dev.paxoskv.node.paxos.model.ClusterId;
 import dev.paxoskv.node.storage.StorageException;
+import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.time.Clock;
 import java.time.Duration;
@@ -70,6 +74,17 @@ public final class ArchiveInput {
             }
         } catch (ArchiveException | StorageException rejected) {
             throw new CommandFailure(ExitCode.ERROR, String.valueOf(rejected.getMessage()));
+        }
+    }
+
+    /** Returns the encryption of the newest snapshot; empty if it cannot be read, for example without the permission. */
+    Optional<Encryption> encryptionOf(Archive archive) {
+        String name = archive.cluster() + "/" + archive.catalog().snapshots().getLast().name();
+        try (ArchiveStore store = Objects.requireNonNull(location, "picocli sets it").open();
+                BufferedInputStream file = new BufferedInputStream(store.read(name))) {
+            return Optional.of(Age.peek(file));
+        } catch (IOException | LocationException _) {
+            return Optional.empty();
         }
     }
 

@@ -4,6 +4,7 @@ import dev.paxoskv.node.archive.ArchiveException;
 import dev.paxoskv.node.archive.ArchiveStore;
 import dev.paxoskv.node.archive.Archiver;
 import dev.paxoskv.node.archive.LocationException;
+import dev.paxoskv.node.archive.encryption.Encryption;
 import dev.paxoskv.node.archive.location.ArchiveLocation;
 import dev.paxoskv.node.cli.client.EndpointOptions;
 import dev.paxoskv.node.cli.common.CommandFailure;
@@ -107,6 +108,7 @@ final class ArchiveRunCommand implements Callable<Integer> {
                         .openToWrite(encryption.keysToWrite(console));
                 RestSource source = new RestSource(endpoints, System::nanoTime);
                 ArchiverTasks tasks = new ArchiverTasks(console.err())) {
+            console.err().println("new files of the archive are " + Encryption.by(encryption.keys()).text());
             Archiver archiver = new Archiver(store, source, options, Clock.systemUTC(), tasks);
             try (var _ = address.isPresent() ? new ArchiverEndpoint(address.get(), archiver, tasks) : null) {
                 start(tasks, archiver, source);

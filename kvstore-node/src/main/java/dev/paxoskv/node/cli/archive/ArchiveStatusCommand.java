@@ -6,6 +6,7 @@ import dev.paxoskv.node.archive.Archive;
 import dev.paxoskv.node.archive.Catalog;
 import dev.paxoskv.node.archive.Part;
 import dev.paxoskv.node.archive.RestoreWindow;
+import dev.paxoskv.node.archive.encryption.Encryption;
 import dev.paxoskv.node.cli.client.OutputJson;
 import dev.paxoskv.node.cli.common.Console;
 import dev.paxoskv.node.cli.common.ExitCode;
@@ -15,6 +16,7 @@ import dev.paxoskv.node.input.Times;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -25,7 +27,7 @@ import picocli.CommandLine.Mixin;
         description = "Show the times that an archive can restore, and its gaps.",
         footer = {
             "",
-            "The command only lists the files. To check their content, use 'paxoskv archive verify'.",
+            "The command does not check the content of the files. For that, use 'paxoskv archive verify'.",
             "",
             "Examples:",
             "  paxoskv archive status s3://backups/archive"
@@ -50,7 +52,12 @@ final class ArchiveStatusCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         input.use(console, archive -> {
-            output.print(console, lines(archive), () -> json(archive));
+            Optional<Encryption> encryption = input.encryptionOf(archive);
+            List<String> lines = lines(archive);
+            lines.add("encryption  " + encryption.map(Encryption::text).orElse("unknown: cannot read the newest snapshot"));
+            ObjectNode json = json(archive);
+            encryption.ifPresent(known -> SnapshotReport.withEncryption(json, known));
+            output.print(console, lines, () -> json);
             maxAge.check(archive, System.currentTimeMillis());
         });
         return ExitCode.OK;

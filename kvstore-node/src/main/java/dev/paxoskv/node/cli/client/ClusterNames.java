@@ -28,7 +28,6 @@ public final class ClusterNames {
                     .map(Entry::key)
                     .filter(Bytes::isText)
                     .map(Bytes::text)
-                    .filter(key -> key.chars().noneMatch(Character::isISOControl))
                     .toList();
         } catch (CommandFailure | PaxosKvException unavailable) {
             return List.of();

@@ -1,11 +1,12 @@
 package dev.paxoskv.node.cli.client;
 
 import dev.paxoskv.client.model.Bytes;
+import dev.paxoskv.node.cli.common.Visible;
 import java.util.Base64;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Prints keys and values on one line: escapes control characters and backslashes, and encodes bytes that are not UTF-8 in
+ * Prints keys and values on one line: escapes hidden characters and backslashes, and encodes bytes that are not UTF-8 in
  * base64.
  */
 public final class OneLine {
@@ -22,20 +23,7 @@ public final class OneLine {
     }
 
     public static String of(String text) {
-        if (text.chars().noneMatch(c -> Character.isISOControl(c) || c == '\\')) {
-            return text;
-        }
-        StringBuilder escaped = new StringBuilder();
-        for (int i = 0; i < text.length(); i++) {
-            char c = text.charAt(i);
-            switch (c) {
-                case '\\' -> escaped.append("\\\\");
-                case '\n' -> escaped.append("\\n");
-                case '\t' -> escaped.append("\\t");
-                default -> escaped.append(Character.isISOControl(c) ? "\\u%04x".formatted((int) c) : String.valueOf(c));
-            }
-        }
-        return escaped.toString();
+        return Visible.line(text.replace("\\", "\\\\"));
     }
 
     /** Returns the revision of the last write, the version and the lease of a key, each after a tab. A deletion has no version. */

@@ -11,9 +11,20 @@ import java.io.PrintStream;
  */
 public record Console(InputStream in, PrintStream out, PrintStream err) {
 
+    /** The launchers set this property, because Java sees a terminal only if the input is one too. */
+    private static final String OUT_IS_TERMINAL = "cli.terminal.out";
+
     /** Returns the streams of this process. Text is UTF-8 in every locale. The caller flushes {@code out} before exit. */
     public static Console ofProcess() {
+        PrintStream out = new PrintStream(System.out, false, UTF_8);
         return new Console(
-                System.in, new PrintStream(System.out, false, UTF_8), new PrintStream(System.err, true, UTF_8));
+                System.in,
+                Boolean.getBoolean(OUT_IS_TERMINAL) ? new TerminalStream(out) : out,
+                new TerminalStream(new PrintStream(System.err, true, UTF_8)));
+    }
+
+    /** Prints a stored text and a line end: exactly for a program, and as one line on a terminal. */
+    public void printStored(String text) {
+        out.println(out instanceof TerminalStream ? Visible.line(text) : text);
     }
 }

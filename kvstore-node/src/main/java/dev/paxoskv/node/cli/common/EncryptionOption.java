@@ -41,6 +41,9 @@ public final class EncryptionOption {
     /** The same for a command that writes. It warns if a variable was probably meant to turn encryption on. */
     public KeyRing keysToWrite(Console console) {
         if (keys().isEmpty()) {
+            if (System.getenv(VARIABLE) != null) {
+                console.err().println("warning: writing without encryption: " + VARIABLE + " is empty; name a key file in it, or unset it");
+            }
             similarVariables(System.getenv().keySet())
                     .forEach(name -> console.err()
                             .println("warning: writing without encryption: unknown variable " + name + "; did you mean "

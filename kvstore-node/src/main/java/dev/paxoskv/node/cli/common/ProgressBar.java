@@ -38,8 +38,7 @@ public final class ProgressBar implements AutoCloseable {
         shownAt = System.nanoTime();
         int percent = Math.clamp(done * PERCENT / total, 0, PERCENT);
         int full = percent * WIDTH / PERCENT;
-        console.err()
-                .print(String.format(
+        TerminalStream.unescaped(console.err()).print(String.format(
                         Locale.ROOT,
                         "\r[%s%s] %3d %%  %,d of %,d %s",
                         "#".repeat(full),
@@ -55,7 +54,7 @@ public final class ProgressBar implements AutoCloseable {
     @Override
     public void close() {
         if (enabled) {
-            console.err().print("\r\u001b[K");
+            TerminalStream.unescaped(console.err()).print("\r\u001b[K");
             console.err().flush();
         }
     }

@@ -84,7 +84,7 @@ public final class TextTable {
         for (List<String> row : rows) {
             int whole = row.size() == columns() ? columns() : row.size() - 1;
             for (int i = 0; i < whole; i++) {
-                widths[i] = Math.max(widths[i], row.get(i).length());
+                widths[i] = Math.max(widths[i], Visible.line(row.get(i)).length());
             }
         }
         return widths;
@@ -92,7 +92,7 @@ public final class TextTable {
 
     private static void appendRow(StringBuilder text, List<String> row, int[] widths) {
         for (int i = 0; i < row.size(); i++) {
-            String cell = row.get(i);
+            String cell = Visible.line(row.get(i));
             text.append(cell);
             if (i + 1 < row.size()) {
                 text.repeat(' ', widths[i] - cell.length() + 2);

@@ -16,9 +16,12 @@ import dev.paxoskv.node.cli.common.CommandFailure;
 import dev.paxoskv.node.cli.common.Console;
 import dev.paxoskv.node.cli.common.ExitCode;
 import dev.paxoskv.node.cli.common.Output;
+import dev.paxoskv.node.cli.common.TerminalStream;
+import dev.paxoskv.node.cli.common.Visible;
 import dev.paxoskv.node.cli.usage.Quantities;
 import java.io.File;
 import java.io.IOException;
+import java.io.PrintStream;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -121,14 +124,14 @@ public final class TopCommand extends ClientCommand {
 
     /** Continues during an outage, because the cluster may come back. */
     private void follow(RestClient client, List<String> first) throws InterruptedException {
-        console.out().print(CSI + "2J" + screen(first));
+        PrintStream terminal = TerminalStream.unescaped(console.out());
+        terminal.print(CSI + "2J" + screen(first));
         while (!console.out().checkError()) {
             Thread.sleep(interval);
             try {
-                console.out().print(screen(lines(read(client))));
+                terminal.print(screen(lines(read(client))));
             } catch (CommandFailure | PaxosKvException failure) {
-                console.out()
-                        .print(screen(
+                terminal.print(screen(
                                 (failure.getMessage() + "\nretrying").lines().toList()));
             }
         }
@@ -143,7 +146,7 @@ public final class TopCommand extends ClientCommand {
                     .append(";1H")
                     .append(CSI)
                     .append("2K")
-                    .append(lines.get(row));
+                    .append(Visible.line(lines.get(row)));
         }
         return screen + CSI + (lines.size() + 1) + ";1H" + CSI + "J" + CSI + "?7h";
     }

@@ -27,7 +27,8 @@ import picocli.CommandLine.Parameters;
             "Examples:",
             "  paxoskv del greeting",
             "  paxoskv del greeting --if-revision 5   # only if unchanged since revision 5",
-            "  paxoskv del --prefix app/              # every key that starts with app/"
+            "  paxoskv del --prefix app/              # every key that starts with app/",
+            "  paxoskv del --prefix app/ --dry-run    # only list these keys"
         })
 public final class DelCommand extends ClientCommand {
 
@@ -43,6 +44,11 @@ public final class DelCommand extends ClientCommand {
     @Option(names = "--prefix", description = "Delete all keys that start with KEY, in one revision.")
     private boolean prefix;
 
+    @Option(names = "--dry-run", description = "With --prefix: list the keys, and delete nothing.")
+    private boolean dryRun;
+
+    private long listed;
+
     @Mixin
     private Output output = new Output();
 
@@ -54,6 +60,9 @@ public final class DelCommand extends ClientCommand {
     public Integer call() {
         if (prefix) {
             return deletePrefix();
+        }
+        if (dryRun) {
+            throw new CommandFailure(ExitCode.USAGE, "--dry-run needs --prefix; 'paxoskv get' shows a single key");
         }
         try (RestClient client = endpoints.connect()) {
             Answer answer = client.send(KeyCalls.ifRevision(KeyArgument.calls(key).delete(), revision));
@@ -70,10 +79,26 @@ public final class DelCommand extends ClientCommand {
         if (key.isEmpty()) {
             throw new CommandFailure(ExitCode.USAGE, "the prefix must not be empty");
         }
+        if (dryRun) {
+            return listPrefix();
+        }
         Received<DeleteResult> result = Received.from(endpoints, client -> client.deleteAll(Keys.prefix(key)));
         String deletedAt = Long.toString(result.value().revision());
         String text = "deleted " + result.value().deleted() + " keys at revision " + deletedAt;
         output.print(console, text, deletedAt, result::json);
+        return ExitCode.OK;
+    }
+
+    private int listPrefix() {
+        try (RestClient client = endpoints.connect()) {
+            KeyPages.read(client, KeyCalls.LIST, key, true, Long.MAX_VALUE, item -> {
+                listed++;
+                return new KeyPages.Row(item.value().key(), "", item.json()).print(console, output);
+            });
+        }
+        if (output.isText()) {
+            console.out().println("would delete " + listed + " keys");
+        }
         return ExitCode.OK;
     }
 

@@ -89,6 +89,6 @@ public final class LogDumpCommand implements Callable<Integer> {
     }
 
     private void line(String text) {
-        console.out().println(text);
+        console.printStored(text);
     }
 }

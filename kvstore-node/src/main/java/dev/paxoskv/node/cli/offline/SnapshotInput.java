@@ -1,6 +1,7 @@
 package dev.paxoskv.node.cli.offline;
 
 import dev.paxoskv.node.archive.encryption.Age;
+import dev.paxoskv.node.archive.encryption.Encryption;
 import dev.paxoskv.node.archive.encryption.KeyMismatchException;
 import dev.paxoskv.node.archive.encryption.KeyRing;
 import dev.paxoskv.node.archive.location.SnapshotLocation;
@@ -38,10 +39,13 @@ final class SnapshotInput {
     /** Whether the location has exactly the bytes of the content. */
     private final boolean plain;
 
-    private SnapshotInput(SnapshotLocation file, BufferedInputStream content, boolean plain) {
+    private final Encryption encryption;
+
+    private SnapshotInput(SnapshotLocation file, BufferedInputStream content, boolean plain, Encryption encryption) {
         this.file = file;
         this.content = content;
         this.plain = plain;
+        this.encryption = encryption;
     }
 
     interface Use {
@@ -53,9 +57,11 @@ final class SnapshotInput {
         try {
             file.path().filter(Files::isDirectory).ifPresent(EtcdDirectory::reject);
             try (BufferedInputStream stored = Unpacked.buffered(file.read());
-                    BufferedInputStream outer = Unpacked.of(stored);
-                    BufferedInputStream inner = Unpacked.of(Age.decrypt(keys, outer, SnapshotException::new))) {
-                use.of(new SnapshotInput(file, inner, keys.isEmpty() && outer.equals(stored)));
+                    BufferedInputStream outer = Unpacked.of(stored)) {
+                Encryption encryption = Age.peek(outer);
+                try (BufferedInputStream inner = Unpacked.of(Age.decrypt(keys, outer, SnapshotException::new))) {
+                    use.of(new SnapshotInput(file, inner, keys.isEmpty() && outer.equals(stored), encryption));
+                }
             }
         } catch (SnapshotException | IOException | StorageException e) {
             throw failure(file, e);
@@ -83,6 +89,10 @@ final class SnapshotInput {
         } catch (SnapshotException | IOException e) {
             throw failure(file, e);
         }
+    }
+
+    Encryption encryption() {
+        return encryption;
     }
 
     boolean isEtcd() throws IOException {

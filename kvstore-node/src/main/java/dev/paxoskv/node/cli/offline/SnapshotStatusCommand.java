@@ -59,7 +59,7 @@ public final class SnapshotStatusCommand implements Callable<Integer> {
                 new EtcdReport(etcd.check()).print(console, output);
             }
         } else {
-            new SnapshotReport(input.read(SnapshotSink.NONE, console)).print(console, output);
+            new SnapshotReport(input.read(SnapshotSink.NONE, console), input.encryption()).print(console, output);
         }
     }
 }

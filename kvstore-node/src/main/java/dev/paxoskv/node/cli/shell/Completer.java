@@ -4,6 +4,7 @@ import dev.paxoskv.node.cli.client.ClusterNames;
 import dev.paxoskv.node.cli.client.EndpointOptions;
 import dev.paxoskv.node.cli.common.CommandFailure;
 import dev.paxoskv.node.cli.common.Contexts;
+import dev.paxoskv.node.cli.common.Visible;
 import dev.paxoskv.node.cli.usage.CommandWords;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -198,6 +199,7 @@ final class Completer {
     private static List<Candidate> matching(String prefix, List<String> values) {
         return values.stream()
                 .filter(value -> value.startsWith(prefix))
+                .filter(value -> value.codePoints().noneMatch(Visible::isHidden)) // a shell would print them
                 .map(value -> new Candidate(value, ""))
                 .toList();
     }

@@ -2,6 +2,7 @@ package dev.paxoskv.node.cli.snapshot;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.paxoskv.client.internal.wire.CommandWire;
+import dev.paxoskv.node.archive.encryption.Encryption;
 import dev.paxoskv.node.cli.common.Console;
 import dev.paxoskv.node.cli.common.Output;
 import dev.paxoskv.node.cli.common.TextTable;
@@ -17,7 +18,7 @@ import java.util.Locale;
  *
  * @param snapshot the snapshot
  */
-public record SnapshotReport(SnapshotFile.Verified snapshot) {
+public record SnapshotReport(SnapshotFile.Verified snapshot, Encryption encryption) {
     private static final long KIBI = 1024;
 
     /** Prints a table of one row, or a JSON object. */
@@ -40,6 +41,9 @@ public record SnapshotReport(SnapshotFile.Verified snapshot) {
                 size(snapshot.bytes()),
                 raw ? Instant.ofEpochMilli(header.takenMillis()).toString() : Times.local(header.takenMillis()),
                 snapshot.sha256().substring(0, 16) + "...");
+        if (!raw) { // scripts may count its columns
+            table.derive("ENCRYPTION", "CLUSTER", _ -> encryption.text());
+        }
         return table;
     }
 
@@ -52,7 +56,7 @@ public record SnapshotReport(SnapshotFile.Verified snapshot) {
                         member.name(),
                         member.role().name().toLowerCase(Locale.ROOT)))
                 .toList();
-        return CommandWire.tree(new CommandWire.Snapshot(
+        ObjectNode json = CommandWire.tree(new CommandWire.Snapshot(
                 header.genesis().cluster().toString(),
                 header.slot(),
                 header.revision(),
@@ -65,6 +69,13 @@ public record SnapshotReport(SnapshotFile.Verified snapshot) {
                 header.featureLevel(),
                 snapshot.sha256(),
                 members));
+        return withEncryption(json, encryption);
+    }
+
+    /** Adds the fields that say whether a backup is encrypted. */
+    public static ObjectNode withEncryption(ObjectNode json, Encryption encryption) {
+        json.put("encrypted", encryption.encrypted());
+        return encryption.keyId() == null ? json : json.put("key_id", encryption.keyId());
     }
 
     /** Returns a readable size in bytes. */

@@ -3,6 +3,7 @@ package dev.paxoskv.node.cli.snapshot;
 import dev.paxoskv.node.archive.LocationException;
 import dev.paxoskv.node.archive.SnapshotOutput;
 import dev.paxoskv.node.archive.encryption.Age;
+import dev.paxoskv.node.archive.encryption.Encryption;
 import dev.paxoskv.node.archive.encryption.KeyMismatchException;
 import dev.paxoskv.node.archive.location.SnapshotLocation;
 import dev.paxoskv.node.cli.client.ClientCommand;
@@ -90,7 +91,7 @@ public final class SnapshotSaveCommand extends ClientCommand {
         SnapshotReport report;
         try {
             requireFree(target);
-            report = new SnapshotReport(save(target));
+            report = new SnapshotReport(save(target), Encryption.by(encryption.keys()));
         } catch (IOException e) {
             String advice = target.path().isPresent() ? "; check the free space" : "";
             throw new CommandFailure(ExitCode.ERROR, "cannot write " + target + ": " + Causes.of(e) + advice);

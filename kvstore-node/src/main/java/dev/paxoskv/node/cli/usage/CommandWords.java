@@ -56,6 +56,9 @@ public final class CommandWords {
     /** Commands of other tools whose arguments differ from ours, so they are only suggested. */
     private static final Map<String, String> FOREIGN = Map.of(
             "move-leader", "leader transfer",
+            "undo", "revert",
+            "rollback", "revert",
+            "undelete", "revert",
             "backup", "snapshot save",
             "restore", "snapshot restore",
             "endpoint", "status",

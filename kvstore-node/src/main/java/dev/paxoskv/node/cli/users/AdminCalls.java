@@ -28,7 +28,7 @@ record AdminCalls(Console console) {
     }
 
     int print(List<String> lines) {
-        lines.forEach(console.out()::println);
+        lines.forEach(console::printStored);
         return ExitCode.OK;
     }
 

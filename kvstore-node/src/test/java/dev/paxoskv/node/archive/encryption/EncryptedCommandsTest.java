@@ -9,6 +9,7 @@ import dev.paxoskv.node.archive.ArchivedCluster;
 import dev.paxoskv.node.archive.Archiving;
 import dev.paxoskv.node.archive.LocationException;
 import dev.paxoskv.node.archive.location.ArchiveLocation;
+import dev.paxoskv.node.cli.CommandLineProcess;
 import dev.paxoskv.node.cli.CommandLineRun;
 import dev.paxoskv.node.cli.FakeNode;
 import java.io.IOException;
@@ -89,10 +90,43 @@ class EncryptedCommandsTest {
     }
 
     @Test
+    void aSnapshotSaysWhichKeyItHas() throws IOException {
+        String id = keys("right").lastId();
+        try (FakeNode node = servingASnapshot()) {
+            assertThat(run("snapshot save @b --endpoints " + node.url() + KEY).text()).contains("encrypted with key " + id);
+        }
+        succeeds("snapshot keygen @right --rotate");
+
+        assertThat(run("snapshot status @b -o json" + KEY).text()).contains("\"encrypted\":true,\"key_id\":\"" + id + "\"");
+        assertThat(run("snapshot status @b -o raw" + KEY).text().split("\t", -1)).hasSize(9);
+    }
+
+    @Test
+    void anEmptyVariableGetsAWarningAndAPlainSnapshot() throws IOException {
+        try (FakeNode node = servingASnapshot()) {
+            ProcessBuilder save = CommandLineProcess.of("snapshot", "save", directory + "/b", "--endpoints", node.url());
+            save.environment().put("PAXOSKV_ENCRYPTION_KEY_FILE", "");
+
+            CommandLineRun run = CommandLineRun.ofProcess(save, new byte[0]);
+
+            assertThat(run.exitCode()).as(run.errors()).isZero();
+            assertThat(run.errors()).contains("warning", "PAXOSKV_ENCRYPTION_KEY_FILE is empty");
+            assertThat(run.text()).contains("not encrypted");
+        }
+        assertThat(run("snapshot status @b -o json").text()).contains("\"encrypted\":false}");
+    }
+
+    private FakeNode servingASnapshot() throws IOException {
+        cluster.write(put("a", SECRET));
+        return new FakeNode().answering(200, "application/octet-stream", cluster.snapshot().readAllBytes());
+    }
+
+    @Test
     void anArchiveNeedsItsKeyExceptForItsStatus() throws IOException {
         archive(keys("right"));
         assertThat(files("archive").values()).isNotEmpty().noneMatch(content -> content.contains(SECRET));
         succeeds("archive status @archive");
+        assertThat(run("archive status @archive").text()).contains("encrypted with key " + keys("right").lastId());
         assertNeedsKey("archive verify @archive", keys("right").lastId());
         assertNeedsKey("archive restore @archive" + NODE, keys("right").lastId());
         assertThat(run("archive log @archive -o wide" + KEY).text()).contains(SECRET);
@@ -132,6 +166,7 @@ class EncryptedCommandsTest {
     void aPlainArchiveIsNotContinuedWithAKey() throws IOException {
         archive(KeyRing.NONE);
         assertThat(files("archive").values()).anyMatch(content -> content.contains(SECRET));
+        assertThat(run("archive status @archive" + KEY).text()).contains("not encrypted");
         assertRefuses(keys("right"), "another location");
         fails("archive verify @archive" + KEY, "read it without --encryption-key-file");
     }

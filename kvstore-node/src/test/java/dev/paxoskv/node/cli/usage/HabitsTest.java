@@ -67,6 +67,7 @@ class HabitsTest {
             GET k                          | unknown command 'GET'; did you mean 'get'
             member promot n1               | unknown command 'promot'; did you mean 'promote'?
             move-leader n1                 | did you mean 'leader transfer'?
+            undo                           | did you mean 'revert'?
             help wacth                     | did you mean 'watch'?
             get k --endpoint=a:1           | unknown option '--endpoint'; did you mean '--endpoints'?
             --endpoint a:1 get k           | unknown option '--endpoint'; did you mean '--endpoints'?
