@@ -5,7 +5,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 
-/** Campaigns, and leads until its lease is lost. */
+/** Campaigns, and leads until its lock is lost, or the client is closed. */
 final class Election {
     static void lead(PaxosKvClient kv) throws InterruptedException {
         LockOptions candidate = new LockOptions().value(Recipes.INSTANCE);
@@ -15,7 +15,7 @@ final class Election {
         }
         try (FencedLock leadership = won.get()) {
             CountDownLatch lost = new CountDownLatch(1);
-            leadership.lease().onLoss(lost::countDown);
+            leadership.onLoss(lost::countDown);
             System.out.println("leading with token " + leadership.token());
             lost.await(); // a real leader works meanwhile, and fences its writes
             System.out.println("lost the leadership");

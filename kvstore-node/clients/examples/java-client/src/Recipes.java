@@ -1,11 +1,10 @@
 import dev.paxoskv.client.ClientBuilder;
-import dev.paxoskv.client.Keys;
 import dev.paxoskv.client.PaxosKvClient;
 import dev.paxoskv.client.error.PaxosKvException;
 import java.nio.file.Path;
 import java.util.Map;
 
-/** Recipes with the Java client of PaxosKV. The argument is {@code lock}, {@code elect}, {@code register} or {@code cache}. */
+/** Recipes with the Java client of PaxosKV. The argument names one of them. */
 public final class Recipes {
     static final String INSTANCE = "instance-" + ProcessHandle.current().pid();
 
@@ -22,8 +21,10 @@ public final class Recipes {
                 case "lock" -> Lock.run(kv);
                 case "elect" -> repeat(() -> Election.lead(kv));
                 case "register" -> repeat(() -> Registration.keep(kv));
-                case "cache" -> repeat(() -> Cache.listAndWatch(kv, Keys.prefix("services/")));
-                default -> throw new IllegalArgumentException("usage: Recipes lock|elect|register|cache");
+                case "cache" -> repeat(() -> Cache.follow(kv));
+                case "observe" -> repeat(() -> Observer.follow(kv));
+                case "retry" -> Retry.increment(kv, "counter");
+                default -> throw new IllegalArgumentException("usage: Recipes lock|elect|register|cache|observe|retry");
             }
         }
     }

@@ -13,6 +13,9 @@ info:
     strings if the bytes are UTF-8; otherwise `key_base64` and `value_base64` replace them. Revisions, log indexes and ids
     are strings, because JSON numbers cannot represent all of them.
 
+    A request below `/api/v1` may have the header `X-KV-Cluster-Id`, with `*` or the id of a cluster. Its response then has
+    the id in the same header. A node of another cluster answers with 503 `wrong_cluster`.
+
     Limits: 64 KiB for a key (4 KiB in a URI), 1.5 MiB for a value by default.
 servers:
   - url: /

@@ -33,6 +33,7 @@ public final class Variables {
             "ENCRYPTION_KEY_FILE",
             "ENDPOINTS",
             "KEY",
+            "LOCK_JOB",
             "LOCK_KEY",
             "LOCK_REVISION",
             "PASSWORD",

@@ -28,6 +28,15 @@ import dev.paxoskv.client.error.CompactedException;
 import dev.paxoskv.client.error.ConditionFailedException;
 import dev.paxoskv.client.error.PaxosKvException;
 import dev.paxoskv.client.error.UnavailableException;
+import dev.paxoskv.client.internal.http.Call;
+import dev.paxoskv.client.internal.http.Http;
+import dev.paxoskv.client.internal.http.KeyCalls;
+import dev.paxoskv.client.internal.http.Problem;
+import dev.paxoskv.client.internal.http.RestClient;
+import dev.paxoskv.client.internal.http.Terms;
+import dev.paxoskv.client.internal.lease.LeaseCalls;
+import dev.paxoskv.client.internal.tls.Pem;
+import dev.paxoskv.client.internal.tls.TlsContexts;
 import dev.paxoskv.client.model.Bytes;
 import dev.paxoskv.client.model.Entry;
 import dev.paxoskv.client.model.MemberList;
@@ -36,6 +45,7 @@ import dev.paxoskv.client.model.RevertResult;
 import dev.paxoskv.node.cluster.Await;
 import dev.paxoskv.node.cluster.TestCluster;
 import dev.paxoskv.node.tls.TestCertificates;
+import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -238,6 +248,24 @@ class JavaClientIT {
             assertThat(kv.txn().when(next.fence()).commit().succeeded()).isTrue();
         }
         assertThat(kv.lockOwner("l/job")).isEmpty();
+    }
+
+    @Test
+    void aNodeExecutesOnlyTheRequestsForItsCluster() throws Exception {
+        URI node = URI.create("https://127.0.0.1:" + cluster.member(0).ports().http());
+        var tls = TlsContexts.of(TlsContexts.trusting(Pem.certificates(TestCertificates.NODE.authority())), null);
+        String header = "X-KV-Cluster-Id";
+        try (RestClient rest = new RestClient(() -> new Http(tls.getSocketFactory(), PATIENCE), List.of(node), Terms.LIBRARY)) {
+            String id = rest.ask(node, KeyCalls.count(KeyCalls.LIST).header(header, "*")).header(header);
+            assertThat(id).isEqualTo(kv.admin().cluster().clusterId());
+            Call put = KeyCalls.inPath(Bytes.of("own")).put(new byte[1]);
+            for (Call call : List.of(put, LeaseCalls.grant(60))) {
+                Problem rejection = Problem.of(rest.ask(node, call.header(header, "0a")));
+                assertThat(rejection.code() + " " + rejection.outcome()).isEqualTo("wrong_cluster none");
+                assertThat(rest.ask(node, call.header(header, id)).isSuccess()).isTrue();
+            }
+        }
+        assertThat(kv.get("own").orElseThrow().version()).isEqualTo(1);
     }
 
     @Test

@@ -3,21 +3,30 @@ package dev.paxoskv.node.clients;
 import static dev.paxoskv.node.cluster.TestCluster.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpServer;
 import dev.paxoskv.client.Admin;
 import dev.paxoskv.client.FencedLock;
 import dev.paxoskv.client.Keys;
 import dev.paxoskv.client.PaxosKvClient;
+import dev.paxoskv.client.internal.http.Http;
+import dev.paxoskv.client.internal.http.HttpReply;
 import dev.paxoskv.client.model.MemberList;
 import dev.paxoskv.node.cluster.Await;
 import dev.paxoskv.node.cluster.Member;
 import dev.paxoskv.node.cluster.TestCluster;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -97,6 +106,7 @@ class JavaRecipesIT {
         Recipe cache = start("cache").await("{}");
         Recipe service = start("register").await("registered");
         Recipe elected = start("elect").await("leading");
+        Recipe observer = start("observe").await("instance-" + elected.process().pid() + " leads");
         Recipe candidate = start("elect");
         Recipe lock = start("lock");
         Await.until(
@@ -119,10 +129,49 @@ class JavaRecipesIT {
         assertThat(kv.get("report")).isPresent();
         elected.process().destroy();
         candidate.await("leading");
+        observer.await("instance-" + candidate.process().pid() + " leads");
         service.process().destroy();
         String web = "services/web/instance-" + service.process().pid() + "=localhost:8080";
-        assertThat(cache.await("{services/db=up}").output().lines())
+        assertThat(cache.await("{services/db=up}").output().lines().map(line -> line.replace("stale: ", "")).distinct())
                 .containsExactly("{}", "{" + web + "}", "{services/db=up, " + web + "}", "{services/db=up}");
+    }
+
+    /** A proxy passes the first transaction on, and drops its response. */
+    @Test
+    void aRetryAfterAnUnknownOutcomeCountsOnce() throws Exception {
+        classPath = JavaRecipesTest.compileForClient(directory);
+        HttpServer proxy = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        try (TestCluster cluster = new TestCluster(1, directory)) {
+            Member member = cluster.start().awaitLeader();
+            URI node = URI.create("http://" + member.ports().host() + ":" + member.ports().http());
+            AtomicBoolean dropped = new AtomicBoolean();
+            proxy.createContext("/", exchange -> relay(exchange, node, dropped));
+            proxy.start();
+            endpoints = "localhost:" + proxy.getAddress().getPort();
+
+            assertThat(start("retry").await("outcome of a write is unknown").process().waitFor()).isZero();
+            assertThat(start("retry").process().waitFor()).isZero();
+
+            try (PaxosKvClient kv = PaxosKvClient.builder(node.toString()).build()) {
+                assertThat(kv.get("counter").orElseThrow().value()).hasToString("2");
+            }
+        } finally {
+            proxy.stop(0);
+        }
+    }
+
+    private static void relay(HttpExchange exchange, URI node, AtomicBoolean dropped) throws IOException {
+        try (exchange; Http http = new Http(null, PATIENCE)) {
+            String path = exchange.getRequestURI().toString();
+            HttpReply reply = http.send(node, exchange.getRequestMethod(), path, exchange.getRequestBody().readAllBytes(), Map.of("Content-Type", "application/json"));
+            byte[] body = reply.body().readAllBytes();
+            if (!path.endsWith("/txn") || dropped.getAndSet(true)) {
+                reply.headers().forEach(exchange.getResponseHeaders()::set);
+                exchange.getResponseHeaders().remove("Transfer-Encoding");
+                exchange.sendResponseHeaders(reply.status(), body.length);
+                exchange.getResponseBody().write(body);
+            }
+        }
     }
 
     private static void removeMember(Admin admin, String name) {

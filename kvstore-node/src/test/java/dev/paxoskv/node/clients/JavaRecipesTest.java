@@ -19,6 +19,8 @@ import javax.tools.ToolProvider;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Compiles the Java recipes, which belong to no module. */
 class JavaRecipesTest {
@@ -36,6 +38,15 @@ class JavaRecipesTest {
         compile(EXAMPLES.resolve("java"), "25", System.getProperty("java.class.path"), classes);
 
         assertThat(classes.resolve("Recipes.class")).exists();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"Cache", "Observer", "Retry"})
+    void theManualShowsTheCodeThatIsTested(String recipe) throws IOException {
+        String source = Files.readString(EXAMPLES.resolve("java-client/src/" + recipe + ".java"));
+        String methods = source.substring(source.indexOf("    static "), source.lastIndexOf('}'));
+
+        assertThat(Files.readString(Path.of("../src-docs/reference/java.md"))).contains(methods.indent(-4));
     }
 
     /** Returns the class path of the recipes. */

@@ -4,6 +4,7 @@ import dev.paxoskv.client.internal.http.Endpoints;
 import dev.paxoskv.client.internal.http.Http;
 import dev.paxoskv.client.internal.http.Login;
 import dev.paxoskv.client.internal.http.RestClient;
+import dev.paxoskv.client.internal.http.SuppliedToken;
 import dev.paxoskv.client.internal.http.Terms;
 import dev.paxoskv.client.internal.http.UserPassword;
 import java.net.URI;
@@ -23,6 +24,7 @@ public final class ClientBuilder {
     private final String endpoints;
     private Duration timeout = Duration.ofSeconds(15);
     private Duration retryTime = Duration.ofSeconds(15);
+    private @Nullable Duration callTimeout;
     private Supplier<Login> login = () -> Login.NONE;
     private @Nullable Path authorities;
     private @Nullable Path certificate;
@@ -42,7 +44,19 @@ public final class ClientBuilder {
         return this;
     }
 
-    /** Sets the time after which a request starts no retry: 15 seconds by default. It always tries each endpoint once. */
+    /**
+     * Ends each request after this time, with all its retries. By default, it ends after the longer one of {@link #timeout}
+     * and {@link #retryFor}, unless it is a large transfer that makes progress.
+     */
+    public ClientBuilder callTimeout(Duration time) {
+        Arguments.require(
+                time.compareTo(LONGEST) <= 0 && time.toMillis() > 0,
+                "the timeout of a call must be from 1 ms to 1 day (got " + time + ")");
+        callTimeout = time;
+        return this;
+    }
+
+    /** Sets the time after which a request asks no endpoint a second time: 15 seconds by default. */
     public ClientBuilder retryFor(Duration time) {
         Arguments.require(
                 time.compareTo(LONGEST) <= 0 && !time.isNegative(),
@@ -58,10 +72,13 @@ public final class ClientBuilder {
         return this;
     }
 
-    /** Logs in with a bearer token. The supplier is called for each request, in any thread, so that the token can change. */
+    /**
+     * Logs in with a bearer token. The supplier is called for each request, in any thread, so that the token can change. While
+     * it throws or returns a blank text, its last token is used.
+     */
     public ClientBuilder token(Supplier<String> current) {
-        login = () -> (sender, request) ->
-                sender.send(request.authorized("Bearer " + current.get().strip()));
+        Login shared = new SuppliedToken(current);
+        login = () -> shared;
         return this;
     }
 
@@ -98,8 +115,8 @@ public final class ClientBuilder {
                 !hasTls || nodes.stream().allMatch(Endpoints::isSecure),
                 "an endpoint with http:// would ignore the TLS settings; write https://");
         Supplier<SSLSocketFactory> tls = nodes.stream().anyMatch(Endpoints::isSecure) ? tls(hasFiles) : null;
-        return new PaxosKvClient(
-                new RestClient(connections(tls, login, timeout), nodes, Terms.LIBRARY).retrying(retryTime));
+        RestClient rest = new RestClient(connections(tls, login, timeout), nodes, Terms.LIBRARY).retrying(retryTime);
+        return new PaxosKvClient(callTimeout == null ? rest : rest.within(callTimeout));
     }
 
     private Supplier<SSLSocketFactory> tls(boolean hasFiles) {

@@ -49,10 +49,8 @@ public final class Keys {
         return wire;
     }
 
-    /** Returns the first possible key of a key or a prefix. */
-    Keys first() {
-        Bytes prefix = wire.prefix();
-        return prefix == null ? this : of(prefix.size() == 0 ? FIRST : prefix);
+    Bytes keyOrPrefix() {
+        return Objects.requireNonNull(wire.prefix() != null ? wire.prefix() : wire.key());
     }
 
     Call addTo(Call call) {

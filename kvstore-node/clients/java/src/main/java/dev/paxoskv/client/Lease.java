@@ -2,9 +2,7 @@ package dev.paxoskv.client;
 
 import dev.paxoskv.client.error.LeaseLostException;
 import dev.paxoskv.client.internal.http.RestClient;
-import dev.paxoskv.client.internal.lease.LeaseCalls;
 import dev.paxoskv.client.internal.lease.LeaseRenewal;
-import dev.paxoskv.client.internal.wire.LeaseWire;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.concurrent.locks.ReentrantLock;
@@ -15,41 +13,36 @@ import java.util.concurrent.locks.ReentrantLock;
  * cluster deletes the keys. A lost lease stays lost. Thread-safe.
  */
 public final class Lease implements AutoCloseable {
-    private static final Duration REVOKE_TIMEOUT = Duration.ofSeconds(3);
+    private static final Duration NOTICE = Duration.ofSeconds(2);
 
     private final RestClient rest;
     private final Resources resources;
-    private final String id;
     private final LeaseRenewal renewal;
     private final ReentrantLock closing = new ReentrantLock();
-    private volatile boolean closed;
+    private boolean closed;
 
-    private Lease(RestClient rest, Resources resources, String id, LeaseRenewal renewal) {
+    private Lease(RestClient rest, Resources resources, LeaseRenewal renewal) {
         this.rest = rest;
         this.resources = resources;
-        this.id = id;
         this.renewal = renewal;
     }
 
-    /** Starts to renew a lease whose grant was requested at this value of {@link System#nanoTime}. */
-    static Lease start(RestClient rest, Resources resources, LeaseWire.Granted granted, long requested) {
-        Duration ttl = Duration.ofSeconds(granted.ttl());
-        long since = requested;
-        if (System.nanoTime() - requested > ttl.toNanos() / 3) { // a failover has delayed the grant
-            since = System.nanoTime();
-            rest.send(LeaseCalls.renew(granted.id()).readOnly());
-        }
-        LeaseRenewal renewal =
-                LeaseRenewal.start(rest, granted.id(), ttl.minus(ttl.dividedBy(10)), since, seconds -> {});
-        Lease lease = new Lease(rest, resources, granted.id(), renewal);
-        resources.add(lease, lease::close);
+    /** Returns a lease that ends with its client. The owner of a lock is told before. */
+    static Lease of(RestClient rest, Resources resources, LeaseRenewal renewal, boolean forLock) {
+        Lease lease = new Lease(rest, resources, renewal);
+        resources.add(lease, () -> {
+            if (forLock) {
+                renewal.giveUp("lease " + renewal.id() + " is closed with its client", NOTICE);
+            }
+            lease.close();
+        });
         renewal.onExpiry(() -> resources.remove(lease));
         return lease;
     }
 
     /** Returns the id, for {@link WriteOptions#lease}. */
     public String id() {
-        return id;
+        return renewal.id();
     }
 
     /** Whether the lease is neither lost nor closed. Sends no request. */
@@ -59,13 +52,13 @@ public final class Lease implements AutoCloseable {
 
     /** Throws a {@link LeaseLostException} with the reason unless the lease is valid. */
     public void requireValid() {
-        renewal.requireValid();
-        if (closed) {
-            throw new LeaseLostException("lease " + id + " is closed", 0, "");
-        }
+        renewal.requireOpen();
     }
 
-    /** Runs an action in a new thread when the lease is lost, or now if it is lost already. Closing is no loss. */
+    /**
+     * Runs an action in a new thread when the lease is lost, or now if it is lost already. Closing is no loss. The lease of a
+     * lock is also lost in the cases of {@link FencedLock#onLoss}.
+     */
     public void onLoss(Runnable action) {
         renewal.onExpiry(Objects.requireNonNull(action));
     }
@@ -73,29 +66,19 @@ public final class Lease implements AutoCloseable {
     /** Revokes the lease, which deletes its keys. If that fails, the lease expires. Works in an interrupted thread too. */
     @Override
     public void close() {
+        close(LeaseRenewal.REVOKE_TIME);
+    }
+
+    void close(Duration time) {
         closing.lock(); // the client must not close the connection of another thread's revocation
         try {
             if (!closed) {
                 closed = true;
-                renewal.close();
-                revoke();
+                renewal.revoke(rest, time);
                 resources.remove(this);
             }
         } finally {
             closing.unlock();
-        }
-    }
-
-    private void revoke() {
-        boolean interrupted = Thread.interrupted();
-        try {
-            rest.hurried(REVOKE_TIMEOUT).send(LeaseCalls.revoke(id).repeatable());
-        } catch (RuntimeException e) {
-            // the renewal has stopped
-        } finally {
-            if (interrupted) {
-                Thread.currentThread().interrupt();
-            }
         }
     }
 }

@@ -3,6 +3,7 @@ package dev.paxoskv.client;
 import dev.paxoskv.client.error.NotFoundException;
 import dev.paxoskv.client.internal.http.RestClient;
 import dev.paxoskv.client.internal.lease.LeaseCalls;
+import dev.paxoskv.client.internal.lease.LeaseRenewal;
 import dev.paxoskv.client.internal.wire.LeaseWire;
 import dev.paxoskv.client.model.LeaseInfo;
 import java.time.Duration;
@@ -21,8 +22,7 @@ public final class Leases {
 
     /** Grants a lease, and renews it until it is closed. */
     public Lease hold(Duration ttl) {
-        long requested = System.nanoTime();
-        return Lease.start(rest, resources, request(ttl), requested);
+        return Lease.of(rest, resources, LeaseRenewal.hold(rest, Arguments.seconds(ttl), rest.callLimit()), false);
     }
 
     /** Grants a lease that the client does not renew, and returns its id. */
@@ -47,7 +47,7 @@ public final class Leases {
 
     /** Ends a lease and deletes its keys. Does nothing if it has ended. */
     public void revoke(String id) {
-        var unused = rest.find(LeaseCalls.revoke(Arguments.inPath(id)).repeatable());
+        var unused = rest.find(LeaseCalls.revoke(Arguments.inPath(id)).hedged());
     }
 
     public Optional<LeaseInfo> find(String id) {

@@ -4,9 +4,9 @@ import dev.paxoskv.client.error.LeaseLostException;
 import dev.paxoskv.client.error.PaxosKvException;
 import dev.paxoskv.client.error.UnavailableException;
 import dev.paxoskv.client.error.UnknownOutcomeException;
-import dev.paxoskv.client.internal.http.Call;
+import dev.paxoskv.client.internal.http.KeyCalls;
 import dev.paxoskv.client.internal.http.RestClient;
-import dev.paxoskv.client.internal.lease.LockWait;
+import dev.paxoskv.client.internal.lease.LockCalls;
 import dev.paxoskv.client.internal.wire.KeyCount;
 import dev.paxoskv.client.internal.wire.KeyPage;
 import dev.paxoskv.client.internal.wire.RevisionTime;
@@ -18,10 +18,10 @@ import dev.paxoskv.client.model.LockOwner;
 import dev.paxoskv.client.model.SearchPage;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Base64;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
-import java.util.regex.Pattern;
+import java.util.function.Consumer;
 
 /**
  * A client of a PaxosKV cluster. It is thread-safe, so a program needs only one. Texts are stored as UTF-8.
@@ -38,11 +38,6 @@ import java.util.regex.Pattern;
  * and the thread stays interrupted.
  */
 public final class PaxosKvClient implements AutoCloseable {
-    private static final String KV = "/api/v1/kv";
-    private static final String REVISION = "/api/v1/revision";
-
-    /** A proxy such as nginx merges slashes, resolves dots and rejects a zero byte, even if they are escaped. */
-    private static final Pattern UNSAFE_IN_PATH = Pattern.compile("//|/\\.\\.?(/|$)|\\x00");
 
     private final RestClient rest;
     private final Resources resources = new Resources();
@@ -82,7 +77,7 @@ public final class PaxosKvClient implements AutoCloseable {
 
     /** Returns a key with its value, or empty if it does not exist. */
     public Optional<Entry> get(Bytes key, ReadOptions options) {
-        return rest.find(options.addTo(Call.get(path(key)))).map(answer -> answer.entry(key));
+        return rest.find(options.addTo(calls(key).get())).map(answer -> answer.entry(key));
     }
 
     public long put(String key, String value) {
@@ -99,7 +94,7 @@ public final class PaxosKvClient implements AutoCloseable {
 
     /** Writes a key, and returns the revision of the write. */
     public long put(Bytes key, Bytes value, WriteOptions options) {
-        return rest.send(options.addTo(Call.write("PUT", path(key))).bytes(value.toByteArray()))
+        return rest.send(options.addTo(calls(key).put(value.toByteArray())))
                 .number("X-KV-Revision");
     }
 
@@ -117,19 +112,16 @@ public final class PaxosKvClient implements AutoCloseable {
 
     /** Deletes a key, and returns whether it existed. */
     public boolean delete(Bytes key, WriteOptions options) {
-        return rest.find(options.addTo(Call.write("DELETE", path(key)))).isPresent();
+        return rest.find(options.addTo(calls(key).delete())).isPresent();
     }
 
     /** Deletes keys in one revision. */
     public DeleteResult deleteAll(Keys keys) {
-        return rest.send(keys.addAsRange(Call.write("DELETE", KV)), DeleteResult.class);
+        return rest.send(keys.addAsRange(KeyCalls.DELETE_ALL), DeleteResult.class);
     }
 
-    private static String path(Bytes key) {
-        byte[] bytes = Arguments.key(key).toByteArray();
-        return UNSAFE_IN_PATH.matcher("/" + key).find()
-                ? KV + "?key_base64=" + Base64.getUrlEncoder().withoutPadding().encodeToString(bytes)
-                : KV + "/" + Call.escape(bytes);
+    private static KeyCalls.OneKey calls(Bytes key) {
+        return KeyCalls.throughProxies(Arguments.key(key));
     }
 
     public Pages<Entry> list(Keys keys) {
@@ -140,7 +132,7 @@ public final class PaxosKvClient implements AutoCloseable {
     public Pages<Entry> list(Keys keys, ReadOptions options) {
         return Pages.read(
                 rest,
-                options.addToList(keys.addAsRange(Call.get(KV))),
+                options.addToList(keys.addAsRange(KeyCalls.LIST)),
                 KeyPage.class,
                 page -> new Pages.Page<>(page.revision(), page.items(), page.cursor()));
     }
@@ -150,7 +142,7 @@ public final class PaxosKvClient implements AutoCloseable {
     }
 
     public long count(Keys keys, ReadOptions options) {
-        return rest.send(options.addTo(keys.addAsRange(Call.get(KV))).flag("count_only", true), KeyCount.class)
+        return rest.send(KeyCalls.count(options.addTo(keys.addAsRange(KeyCalls.LIST))), KeyCount.class)
                 .count();
     }
 
@@ -158,7 +150,7 @@ public final class PaxosKvClient implements AutoCloseable {
     public Pages<SearchPage.Match> search(String text, SearchOptions options) {
         return Pages.read(
                 rest,
-                options.addTo(Call.get("/api/v1/search").with("q", text)),
+                options.call(text),
                 SearchPage.class,
                 page -> new Pages.Page<>(page.revision(), page.items(), page.cursor()));
     }
@@ -185,21 +177,21 @@ public final class PaxosKvClient implements AutoCloseable {
     public Pages<HistoryPage.Version> history(Bytes key) {
         return Pages.read(
                 rest,
-                Call.get("/api/v1/history").with("key", key),
+                KeyCalls.history(key),
                 HistoryPage.class,
                 page -> new Pages.Page<>(page.revision(), page.items(), page.cursor()));
     }
 
     /** Returns the revision that the store had at a time. */
     public long revisionAt(Instant time) {
-        return rest.send(Call.get(REVISION).with("at", time), RevisionTime.class)
+        return rest.send(KeyCalls.revision(time, null), RevisionTime.class)
                 .revision();
     }
 
     /** Returns the second in which a revision was written, if the store knows it. */
     public Optional<Instant> timeOf(long revision) {
         return Optional.ofNullable(
-                rest.send(Call.get(REVISION).with("at", Arguments.revision(revision)), RevisionTime.class)
+                rest.send(KeyCalls.revision(Arguments.revision(revision), null), RevisionTime.class)
                         .time());
     }
 
@@ -214,16 +206,49 @@ public final class PaxosKvClient implements AutoCloseable {
 
     /**
      * Acquires a lock, or returns empty if another owner still has it after the wait. Contenders are served in order. The lock
-     * uses the keys below {@code NAME/}, and any older key there blocks it.
+     * uses the keys below {@code NAME/}, and any older key there blocks it. If members hang, the call ends at most 6 seconds
+     * after the wait, with the default timeouts.
      *
      * @throws LeaseLostException if the place in the queue was lost during an outage
      */
     public Optional<FencedLock> tryLock(String name, Duration wait, LockOptions options) throws InterruptedException {
-        return FencedLock.acquire(rest, leases(), Arguments.inPath(name), wait, options);
+        return FencedLock.acquire(rest, resources, Arguments.inPath(name), wait, options);
     }
 
     public Optional<LockOwner> lockOwner(String name) {
-        return rest.find(Call.get(LockWait.path(Arguments.inPath(name)))).map(answer -> answer.as(LockOwner.class));
+        return rest.find(LockCalls.owner(Arguments.inPath(name))).map(answer -> answer.as(LockOwner.class));
+    }
+
+    public ElectionObserver observe(String name) {
+        return observe(name, observer -> {});
+    }
+
+    /**
+     * Follows the leader of an election, which is the owner of a lock.
+     *
+     * @param listener runs in the thread of the observer: at its start, and when its leader or its staleness changes
+     */
+    public ElectionObserver observe(String name, Consumer<ElectionObserver> listener) {
+        return ElectionObserver.start(newCopy(Keys.prefix(Arguments.name(name) + "/")), Objects.requireNonNull(listener));
+    }
+
+    public PrefixCopy copy(Keys keys) {
+        return copy(keys, copy -> {});
+    }
+
+    /**
+     * Reads a prefix or a key into memory, and keeps it current.
+     *
+     * @param listener runs in the thread of the copy: after each list and each revision, and when its staleness changes
+     */
+    public PrefixCopy copy(Keys keys, Consumer<PrefixCopy> listener) {
+        PrefixCopy copy = newCopy(keys);
+        copy.start(Objects.requireNonNull(listener));
+        return copy;
+    }
+
+    private PrefixCopy newCopy(Keys keys) {
+        return new PrefixCopy(rest, resources, keys, () -> list(keys));
     }
 
     public Leases leases() {
@@ -238,7 +263,10 @@ public final class PaxosKvClient implements AutoCloseable {
         return new Auth(rest);
     }
 
-    /** Closes the watches, held leases, locks and connections. Later requests throw an {@link IllegalStateException}. */
+    /**
+     * Closes the watches, copies, held leases, locks and connections, within 7 seconds. Owners of locks are told first. Later
+     * requests throw an {@link IllegalStateException}.
+     */
     @Override
     public void close() {
         resources.close();

@@ -41,8 +41,4 @@ public final class SearchOptions {
     Call call(String text) {
         return KeyCalls.search(text, prefix, in, ignoreCase ? true : null);
     }
-
-    Call addTo(Call call) {
-        return call.with("prefix", prefix).with("in", in).flag("ignore_case", ignoreCase);
-    }
 }

@@ -3,7 +3,9 @@ package dev.paxoskv.client;
 import dev.paxoskv.client.error.CompactedException;
 import dev.paxoskv.client.error.PaxosKvException;
 import dev.paxoskv.client.internal.http.Call;
+import dev.paxoskv.client.internal.http.Daemons;
 import dev.paxoskv.client.internal.http.EventStream;
+import dev.paxoskv.client.internal.http.KeyCalls;
 import dev.paxoskv.client.internal.http.RestClient;
 import dev.paxoskv.client.internal.http.WatchMonitor;
 import dev.paxoskv.client.model.WatchEvent;
@@ -20,8 +22,6 @@ import org.jspecify.annotations.Nullable;
  * consumer. It has one thread and one connection until it is closed. Thread-safe.
  */
 public final class Watch implements AutoCloseable {
-    private static final Duration CHECK_INTERVAL = Duration.ofSeconds(3);
-
     private final ReentrantLock lock = new ReentrantLock();
     private final java.util.concurrent.locks.Condition changed = lock.newCondition();
     private final Resources resources;
@@ -34,18 +34,25 @@ public final class Watch implements AutoCloseable {
 
     private Watch(RestClient rest, Resources resources, Keys keys, WatchOptions options) {
         this.resources = resources;
-        Call call = keys.addAsKeyOrPrefix(Call.get("/api/v1/watch")).flag("prev", options.previous);
-        long current = currentRevision(rest, keys); // the member of the stream may be lagging
+        Call call = keys.addAsKeyOrPrefix(KeyCalls.WATCH);
+        WatchMonitor monitor = WatchMonitor.of(rest, keys.keyOrPrefix());
+        long current = monitor.begin(); // the member of the stream may be lagging
         received = options.fromRevision == 0 ? current : options.fromRevision - 1;
-        Consumer<String> outages = options.outages;
-        EventStream events =
-                new EventStream(rest, call.with("from_revision", received + 1), outages != null ? outages : this::log);
+        Consumer<String> outages = options.outages != null ? options.outages : this::log;
+        EventStream events = new EventStream(rest, KeyCalls.changes(call, received + 1, options.previous), monitor, new EventStream.Listener() {
+            @Override
+            public void outage(String reasons) {
+                outages.accept(reasons);
+            }
+
+            @Override
+            public void progress(long revision) {
+                advance(revision);
+            }
+        });
         events.setMaxEventBytes(options.maxEventBytes);
-        events.setMonitor(new WatchMonitor(rest, CHECK_INTERVAL, client -> currentRevision(client, keys)));
-        events.onProgress(this::progress);
-        reader = new Thread(() -> events.read(data -> offer(data.as(WatchEvent.class))), "paxoskv-watch");
+        reader = Daemons.create("paxoskv-watch", () -> events.read(data -> offer(data.as(WatchEvent.class))));
         reader.setUncaughtExceptionHandler((thread, cause) -> fail(cause));
-        reader.setDaemon(true);
     }
 
     static Watch start(RestClient rest, Resources resources, Keys keys, WatchOptions options) {
@@ -53,11 +60,6 @@ public final class Watch implements AutoCloseable {
         resources.add(watch, watch::close);
         watch.reader.start();
         return watch;
-    }
-
-    /** Reads a watched key, because the user may have no other permission. */
-    private static long currentRevision(RestClient rest, Keys keys) {
-        return new Txn(rest).then(Op.get(keys.first()).withKeysOnly()).commit().revision();
     }
 
     /**
@@ -140,9 +142,9 @@ public final class Watch implements AutoCloseable {
         }
     }
 
-    private void progress(long revision) {
+    private void advance(long revision) {
         logged = "";
-        change(() -> received = revision);
+        change(() -> received = Math.max(received, revision));
     }
 
     private void fail(Throwable cause) {

@@ -8,23 +8,38 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.paxoskv.client.error.LeaseLostException;
+import dev.paxoskv.client.error.NotFoundException;
 import dev.paxoskv.client.internal.http.Http;
 import dev.paxoskv.client.internal.http.RestClient;
 import dev.paxoskv.client.internal.http.Terms;
 import dev.paxoskv.client.internal.lease.LeaseRenewal;
 import java.net.URI;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class LeaseTest extends TwoNodes {
     private static final String GRANTED = json("{'id':'1f','ttl':'6000'}");
     private static final String LOCKED = problem(409, "locked", "none");
     private static final String REVOCATION = "DELETE /api/v1/leases/1f ";
+
+    private static final String ACQUIRED = json("{'key':'job/1f','revision':'9'}");
+
+    LeaseTest() {
+        keyIs("{'create_revision':'9'}");
+    }
+
+    private void keyIs(String entry) {
+        List.of(first, second).forEach(node -> node.always("POST /api/v1/txn", json("{'results':[{'items':[" + entry + "]}]}")));
+    }
 
     private RestClient ofFirst() {
         return new RestClient(() -> new Http(null, PATIENCE), List.of(URI.create(first.url())), Terms.LIBRARY);
@@ -112,7 +127,7 @@ class LeaseTest extends TwoNodes {
         first.nextRequest();
         Thread closer = new Thread(kv::close);
         closer.start();
-        while (closer.isAlive() && closer.getState() != Thread.State.WAITING) {
+        while (closer.isAlive() && closer.getState() != Thread.State.TIMED_WAITING) {
             Thread.onSpinWait();
         }
 
@@ -120,5 +135,86 @@ class LeaseTest extends TwoNodes {
         closer.join();
 
         assertThat(second.requests()).singleElement().asString().startsWith(REVOCATION);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "{'create_revision':'12'}"})
+    void anOwnerLearnsThatItsKeyWasDeleted(String entry) throws InterruptedException {
+        first.answers(GRANTED, ACQUIRED);
+        FencedLock lock = kv.tryLock("job", PATIENCE).orElseThrow();
+        CountDownLatch lost = new CountDownLatch(1);
+        lock.onLoss(lost::countDown);
+        assertThat(lock.isHeld()).isTrue();
+
+        keyIs(entry);
+        lost.await();
+
+        assertThat(lock.isHeld()).isFalse();
+        assertThatThrownBy(lock.lease()::requireValid).hasMessageContaining("has lost its lock");
+    }
+
+    @Test
+    void aFailedCheckOfTheKeyIsNoLoss() throws Exception {
+        try (ScriptedNode node = new ScriptedNode(); PaxosKvClient client = PaxosKvClient.builder(node.url()).timeout(PATIENCE).build()) {
+            node.answers(GRANTED, ACQUIRED, problem(403, "permission_denied", "none"));
+            node.always(REVOCATION, json("{}"));
+            FencedLock lock = client.tryLock("job", PATIENCE).orElseThrow();
+            for (int i = 0; i < 4; i++) {
+                node.nextRequest();
+            }
+
+            assertThat(lock.isHeld()).isTrue();
+        }
+    }
+
+    @Test
+    void closingTheClientTellsAnOwnerBeforeItReleases() throws Exception {
+        first.answers(GRANTED, ACQUIRED, json("{}"));
+        FencedLock lock = kv.tryLock("job", PATIENCE).orElseThrow();
+        CompletableFuture<List<String>> before = new CompletableFuture<>();
+        lock.onLoss(() -> {
+            before.complete(first.requests());
+            lock.close();
+        });
+
+        kv.close();
+
+        assertThat(before.get()).hasSize(2);
+        assertThat(first.requests()).hasSize(3).last().asString().startsWith(REVOCATION);
+    }
+
+    @Test
+    void closingTheClientRevokesAllLeasesAtOnce() throws InterruptedException {
+        for (int i = 0; i < 6; i++) {
+            first.answers(GRANTED);
+            kv.leases().hold(PATIENCE);
+            first.nextRequest();
+        }
+        Thread closer = new Thread(kv::close);
+        closer.start();
+
+        for (int i = 0; i < 6; i++) {
+            assertThat(first.nextRequest()).startsWith(REVOCATION);
+        }
+        first.answers(Collections.nCopies(6, json("{}")).toArray(String[]::new));
+        closer.join();
+    }
+
+    @Test
+    void aContenderOutlastsAnExpiredToken() throws InterruptedException {
+        String expired = problem(401, "invalid_token", "none");
+        first.answers(GRANTED, expired, expired, ACQUIRED, json("{}"));
+        second.answers(expired, expired);
+
+        try (FencedLock lock = kv.tryLock("job", PATIENCE).orElseThrow()) {
+            assertThat(lock.key()).hasToString("job/1f");
+        }
+    }
+
+    @Test
+    void aContenderWithoutALeaseStopsWaiting() {
+        first.answers(GRANTED, LOCKED, problem(404, "lease_not_found", "none"), json("{}"));
+
+        assertThatThrownBy(() -> kv.tryLock("job", PATIENCE)).isInstanceOf(LeaseLostException.class).hasCauseInstanceOf(NotFoundException.class);
     }
 }

@@ -13,6 +13,7 @@ import dev.paxoskv.client.error.UnknownOutcomeException;
 import dev.paxoskv.client.internal.tls.TlsContexts;
 import dev.paxoskv.client.model.SearchPage;
 import java.io.IOException;
+import java.net.ConnectException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -97,6 +98,7 @@ class RetryTest extends TwoNodes {
         try (PaxosKvClient brief = builder().retryFor(Duration.ofMillis(100)).build()) {
             assertThatThrownBy(() -> brief.put("a", "1"))
                     .isInstanceOf(UnavailableException.class)
+                    .hasCauseInstanceOf(ConnectException.class)
                     .hasMessageContainingAll(first.url(), second.url());
         }
     }

@@ -10,8 +10,10 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -27,17 +29,23 @@ public final class ScriptedNode implements AutoCloseable {
 
     public static final String STREAM = "HTTP/1.1 200 OK\r\nContent-Type: text/event-stream\r\n\r\n";
 
+    private static final String READINESS = "GET /q/health/ready";
+
     private final ServerSocket server;
     private final BlockingQueue<String> responses = new LinkedBlockingQueue<>();
     private final BlockingQueue<String> requests = new LinkedBlockingQueue<>();
     private final List<Socket> sockets = new CopyOnWriteArrayList<>();
     private final ExecutorService threads = Executors.newCachedThreadPool();
     private final CompletableFuture<Void> accepting;
-    private volatile String readiness = json("{}");
+    private final Map<String, String> standing = new ConcurrentHashMap<>(Map.of(READINESS, json("{}")));
 
     public ScriptedNode() {
+        this(InetAddress.getLoopbackAddress(), 0);
+    }
+
+    public ScriptedNode(InetAddress address, int port) {
         try {
-            server = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
+            server = new ServerSocket(port, 50, address);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -79,7 +87,12 @@ public final class ScriptedNode implements AutoCloseable {
 
     /** Sets the response to all checks for readiness, which are not recorded. */
     public void readiness(String response) {
-        readiness = response;
+        always(READINESS, response);
+    }
+
+    /** Sets the response to all requests that start with a text. They are not recorded. */
+    public void always(String start, String response) {
+        standing.put(start, response);
     }
 
     /** Waits for a request, and removes it from the {@link #requests}. */
@@ -126,8 +139,10 @@ public final class ScriptedNode implements AutoCloseable {
     }
 
     private String respond(String request) throws InterruptedException {
-        if (request.startsWith("GET /q/health/ready")) {
-            return readiness;
+        for (Map.Entry<String, String> each : standing.entrySet()) {
+            if (request.startsWith(each.getKey())) {
+                return each.getValue();
+            }
         }
         String prepared = responses.poll(); // before the test can react to the request
         requests.add(request);

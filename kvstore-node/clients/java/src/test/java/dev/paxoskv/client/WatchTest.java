@@ -6,20 +6,27 @@ import static dev.paxoskv.client.ScriptedNode.change;
 import static dev.paxoskv.client.ScriptedNode.json;
 import static dev.paxoskv.client.ScriptedNode.problem;
 import static dev.paxoskv.client.ScriptedNode.progress;
+import static dev.paxoskv.client.ScriptedNode.response;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.paxoskv.client.error.CompactedException;
-import dev.paxoskv.client.internal.http.Call;
+import dev.paxoskv.client.error.UnavailableException;
 import dev.paxoskv.client.internal.http.EventStream;
 import dev.paxoskv.client.internal.http.Http;
+import dev.paxoskv.client.internal.http.KeyCalls;
 import dev.paxoskv.client.internal.http.RestClient;
 import dev.paxoskv.client.internal.http.Terms;
 import dev.paxoskv.client.internal.http.WatchMonitor;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.URI;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -121,29 +128,76 @@ class WatchTest extends TwoNodes {
     @ValueSource(strings = {"HTTP/1.1 503 X\r\nContent-Length: 0\r\n\r\n", CLOSE})
     void leavesASilentMemberThatIsNotReady(String readiness) {
         first.answers(STREAM + progress(4));
-        first.readiness(readiness);
 
-        assertMovesToSecond(Duration.ofMillis(10));
+        assertMovesToSecond(Duration.ofMillis(10), readiness);
     }
 
     @Test
     void leavesAMemberThatStaysBehindTheCluster() {
         first.answers(STREAM + progress(4).repeat(3));
 
-        assertMovesToSecond(PATIENCE);
+        assertMovesToSecond(PATIENCE, json("{}"));
     }
 
-    private void assertMovesToSecond(Duration interval) {
-        second.answers(problem(503, "not_serving", "none"));
-        List<URI> nodes = List.of(URI.create(first.url()), URI.create(second.url()));
-        try (RestClient rest = new RestClient(() -> new Http(null, PATIENCE), nodes, Terms.LIBRARY)) {
-            EventStream events = new EventStream(rest, Call.get("/api/v1/watch"), reasons -> {
-                throw new IllegalStateException(reasons);
-            });
-            events.setMonitor(new WatchMonitor(rest, interval, client -> 9));
-
-            assertThatThrownBy(() -> events.read(data -> true)).hasMessageContaining(first.url() + ": the node ");
-            assertThat(second.requests()).hasSize(1);
+    @Test
+    void outlastsAnExpiredAndAMissingToken() throws InterruptedException {
+        String expired = problem(401, "invalid_token", "none");
+        first.answers(AT_4, expired, expired, expired, STREAM + change(5));
+        AtomicInteger reads = new AtomicInteger();
+        Supplier<String> file = () -> {
+            if (reads.incrementAndGet() == 2) {
+                throw new UncheckedIOException(new IOException("no such file"));
+            }
+            return reads.get() == 3 ? "" : "t" + reads;
+        };
+        try (PaxosKvClient user = PaxosKvClient.builder(first.url()).token(file).build()) {
+            assertThat(next(user.watch(Keys.of("a"), new WatchOptions().onOutage(reasons -> {})))).isEqualTo(5);
         }
+        assertThat(first.requests().subList(0, 3)).allMatch(request -> request.contains("Bearer t1\r\n"));
+    }
+
+    @Test
+    void aFallenRevisionRevealsAnotherClusterWithoutAnId() {
+        first.answers(AT_4, STREAM.replace("OK", "OK\r\nX-KV-Revision: 1") + progress(4), json("{'revision':'1'}"));
+
+        assertThatThrownBy(() -> next(kv.watch(Keys.of("a")))).isInstanceOf(CompactedException.class).hasMessageContaining("from 4 to 1");
+    }
+
+    @Test
+    void endsWhenAnotherClusterHasTakenOverAllEndpoints() {
+        String foreign = problem(503, "wrong_cluster", "none");
+        first.answers(response(200, "X-KV-Cluster-Id: 0a", "{'revision':'4'}"), foreign, STREAM.replace("OK", "OK\r\nX-KV-Cluster-Id: 0b") + change(5));
+        second.answers(foreign);
+
+        assertThatThrownBy(() -> next(kv.watch(Keys.of("a")))).isInstanceOf(CompactedException.class);
+        assertThat(first.requests().get(2)).contains("X-KV-Cluster-Id: *");
+    }
+
+    private void assertMovesToSecond(Duration interval, String laterReadiness) {
+        second.answers(STREAM + change(5));
+        List<URI> nodes = List.of(URI.create(first.url()), URI.create(second.url()));
+        List<UnavailableException> breaks = new ArrayList<>();
+        EventStream.Listener listener = new EventStream.Listener() {
+            @Override
+            public void outage(String reasons) {
+                throw new AssertionError(reasons);
+            }
+
+            @Override
+            public void connected(long revision) {
+                first.readiness(laterReadiness);
+            }
+
+            @Override
+            public void broken(UnavailableException reason) {
+                breaks.add(reason);
+            }
+        };
+        try (RestClient rest = new RestClient(() -> new Http(null, PATIENCE), nodes, Terms.LIBRARY)) {
+            new EventStream(rest, KeyCalls.WATCH, new WatchMonitor(rest, interval, client -> 9), listener).read(data -> false);
+        }
+        assertThat(breaks).hasSize(1);
+        assertThat(breaks.get(0)).hasMessageContaining(first.url()).cause().hasMessageStartingWith("the node ");
+        assertThat(second.requests()).hasSize(1);
     }
 }

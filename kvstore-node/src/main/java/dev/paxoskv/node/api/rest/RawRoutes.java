@@ -54,10 +54,12 @@ public final class RawRoutes {
     private final List<Route> routes = new ArrayList<>();
     private final Exchanges exchanges;
     private final Recorder others;
+    private final ClusterHeader cluster;
 
     RawRoutes(Services services, Exchanges exchanges) {
         this.exchanges = exchanges;
         others = exchanges.recorder("other");
+        cluster = new ClusterHeader(services);
         KeyRoutes keys = new KeyRoutes(services);
         rest(KeyRoutes.PREFIX + KEY, "get", keys::get, "GET", "HEAD");
         rest(KeyRoutes.PREFIX + KEY, "put", keys::put, "PUT");
@@ -112,6 +114,10 @@ public final class RawRoutes {
         if (path.startsWith("/api/") || path.startsWith("/kvstore")) {
             // without it, a proxy may answer a linearizable read from its cache
             routing.response().putHeader(HttpHeaderNames.CACHE_CONTROL, "no-cache");
+        }
+        if (path.startsWith("/api/") && !cluster.admits(routing)) {
+            exchanges.of(routing).measuredBy(others).end(Problem.wrongCluster());
+            return;
         }
         String method = routing.request().method().name();
         for (Route route : routes) {

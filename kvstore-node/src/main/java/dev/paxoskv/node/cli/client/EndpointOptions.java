@@ -52,7 +52,7 @@ public final class EndpointOptions {
             names = "--timeout",
             paramLabel = "DURATION",
             converter = Quantities.Time.class,
-            description = "Timeout for the response of one endpoint. Default: $PAXOSKV_TIMEOUT, else 15s.")
+            description = "Timeout for a request, over all endpoints. Default: $PAXOSKV_TIMEOUT, else 15s.")
     private @Nullable Duration timeout;
 
     @Mixin

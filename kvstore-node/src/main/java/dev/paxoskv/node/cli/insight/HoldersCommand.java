@@ -3,7 +3,7 @@ package dev.paxoskv.node.cli.insight;
 import dev.paxoskv.client.internal.http.Call;
 import dev.paxoskv.client.internal.http.ClusterCalls;
 import dev.paxoskv.client.internal.http.RestClient;
-import dev.paxoskv.client.internal.lease.LockWait;
+import dev.paxoskv.client.internal.lease.LockCalls;
 import dev.paxoskv.client.internal.wire.LockWire;
 import dev.paxoskv.client.internal.wire.UsageWire;
 import dev.paxoskv.node.cli.client.ClientCommand;
@@ -63,7 +63,7 @@ public final class HoldersCommand extends ClientCommand {
     }
 
     private void printQueue(String lock) {
-        Received<LockWire.Queue> answer = read(LockWait.path(lock) + "/queue", LockWire.Queue.class);
+        Received<LockWire.Queue> answer = read(LockCalls.queue(lock), LockWire.Queue.class);
         List<LockWire.Waiter> queue = answer.value().queue();
         TextTable table = new TextTable("LEASE", "REMAINING", "REVISION", "KEY", "VALUE");
         for (LockWire.Waiter waiter : queue) {

@@ -4,14 +4,16 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.paxoskv.client.internal.http.Answer;
 import dev.paxoskv.client.internal.http.Call;
 import dev.paxoskv.client.internal.http.EventStream;
+import dev.paxoskv.client.internal.http.KeyCalls;
 import dev.paxoskv.client.internal.http.RestClient;
+import dev.paxoskv.client.internal.http.WatchMonitor;
 import dev.paxoskv.client.internal.wire.RevisionTime;
+import dev.paxoskv.client.model.Bytes;
 import dev.paxoskv.client.model.WatchEvent;
 import dev.paxoskv.node.cli.client.ClientCommand;
 import dev.paxoskv.node.cli.client.OneLine;
 import dev.paxoskv.node.cli.client.OutputJson;
 import dev.paxoskv.node.cli.client.Received;
-import dev.paxoskv.node.cli.client.RestPaths;
 import dev.paxoskv.node.cli.client.Waiting;
 import dev.paxoskv.node.cli.common.CommandFailure;
 import dev.paxoskv.node.cli.common.Console;
@@ -19,6 +21,7 @@ import dev.paxoskv.node.cli.common.ExitCode;
 import dev.paxoskv.node.cli.common.Output;
 import dev.paxoskv.node.cli.usage.PrefixOption;
 import java.time.Duration;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -31,7 +34,7 @@ import picocli.CommandLine.Parameters;
         description = "Print the changes of a key, or of all keys with a prefix, until Ctrl-C.",
         footer = {
             "",
-            "If a node stops, the command continues at the next endpoint and misses no change.",
+            "If a node stops or hangs, the command continues at the next endpoint and misses no change.",
             "",
             "Examples:",
             "  paxoskv watch greeting",
@@ -81,12 +84,12 @@ public final class WatchCommand extends ClientCommand {
         if (limit < 1) {
             throw new CommandFailure(ExitCode.USAGE, "--limit must be 1 or more (got " + limit + ")");
         }
-        Call call = Call.get(RestPaths.WATCH)
-                .with("key", single)
-                .with("prefix", start)
-                .with("from_revision", fromRevision);
+        Call call = KeyCalls.changes(KeyCalls.select(KeyCalls.WATCH, single, start, null, null), fromRevision, false);
         try (RestClient client = endpoints.connect()) {
-            new EventStream(client, call, new Waiting(console, FOR_EVER)::say).read(this::print);
+            WatchMonitor monitor = WatchMonitor.of(client, Bytes.of(Objects.requireNonNull(single != null ? single : start)));
+            EventStream events = new EventStream(client, call, monitor, new Waiting(console, FOR_EVER)::say);
+            events.requireStart();
+            events.read(this::print);
         }
         return ExitCode.OK;
     }

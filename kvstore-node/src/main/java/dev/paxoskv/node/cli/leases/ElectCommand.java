@@ -1,17 +1,17 @@
 package dev.paxoskv.node.cli.leases;
 
-import dev.paxoskv.client.internal.http.Call;
-import dev.paxoskv.client.internal.http.RestClient;
-import dev.paxoskv.client.internal.lease.LockWait;
+import dev.paxoskv.client.ElectionObserver;
+import dev.paxoskv.client.PaxosKvClient;
+import dev.paxoskv.client.error.PaxosKvException;
 import dev.paxoskv.client.model.Bytes;
 import dev.paxoskv.client.model.LockOwner;
 import dev.paxoskv.node.cli.client.ClientCommand;
+import dev.paxoskv.node.cli.client.OneLine;
 import dev.paxoskv.node.cli.common.CommandFailure;
 import dev.paxoskv.node.cli.common.Console;
 import dev.paxoskv.node.cli.common.ExitCode;
 import dev.paxoskv.node.cli.usage.Quantities;
 import java.util.Base64;
-import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -48,6 +48,8 @@ public final class ElectCommand extends ClientCommand {
     @Parameters(index = "1", arity = "0..1", paramLabel = "VALUE", description = "Campaign with this value.")
     private @Nullable String value;
 
+    private @Nullable LockOwner printed;
+
     public ElectCommand(Console console) {
         super(console);
     }
@@ -66,33 +68,42 @@ public final class ElectCommand extends ClientCommand {
     }
 
     private void campaign(String proclaimed) throws InterruptedException {
-        try (HeldLease lease = HeldLease.grant(endpoints, ttl)) {
+        try (HeldLease lease = HeldLease.grant(console, endpoints, ttl)) {
             print(lease.acquire(name, proclaimed).key().text());
             lease.awaitEnd();
         }
     }
 
     private void observe() throws InterruptedException {
-        Optional<LockOwner> last = Optional.empty();
-        try (RestClient client = endpoints.connect()) {
-            while (true) {
-                Optional<LockOwner> leader =
-                        client.find(Call.get(LockWait.path(name))).map(answer -> answer.as(LockOwner.class));
-                if (!leader.equals(last)) {
-                    last = leader;
-                    leader.ifPresent(owner -> print(text(owner.value())));
+        try (PaxosKvClient client = endpoints.client(); ElectionObserver election = client.observe(name, this::report)) {
+            while (!console.out().checkError()) {
+                if (election.failure().orElse(null) instanceof PaxosKvException denied && (denied.status() == 401 || denied.status() == 403)) {
+                    throw denied;
                 }
                 TimeUnit.MILLISECONDS.sleep(LOOK_MILLIS);
             }
         }
     }
 
+    private void report(ElectionObserver election) {
+        election.failure().ifPresent(failure -> console.err().println("warning: " + OneLine.of(String.valueOf(failure.getMessage())) + "; the leader may be outdated"));
+        LockOwner leader = election.leader().orElse(null);
+        if (leader != null && !leader.equals(printed)) {
+            print(text(leader.value()));
+        }
+        printed = leader;
+    }
+
+    /** A candidate must not fake a line, even in a pipe. Other values keep their backslashes. */
     private static String text(Bytes value) {
-        return value.isText() ? value.text() : Base64.getEncoder().encodeToString(value.toByteArray());
+        if (!value.isText()) {
+            return Base64.getEncoder().encodeToString(value.toByteArray());
+        }
+        return value.text().chars().anyMatch(c -> c != '\t' && Character.isISOControl(c)) ? OneLine.of(value) : value.text();
     }
 
     private void print(String line) {
-        console.out().println(line);
+        console.printStored(line);
         console.out().flush();
     }
 }

@@ -1,57 +1,64 @@
 package dev.paxoskv.node.cli.leases;
 
-import dev.paxoskv.client.error.PaxosKvException;
 import dev.paxoskv.client.internal.http.RestClient;
-import dev.paxoskv.client.internal.lease.LeaseCalls;
 import dev.paxoskv.client.internal.lease.LeaseRenewal;
 import dev.paxoskv.client.internal.lease.LockWait;
-import dev.paxoskv.client.internal.wire.LeaseWire;
 import dev.paxoskv.client.internal.wire.LockWire;
 import dev.paxoskv.node.cli.client.EndpointOptions;
+import dev.paxoskv.node.cli.client.OneLine;
 import dev.paxoskv.node.cli.common.CommandFailure;
+import dev.paxoskv.node.cli.common.Console;
 import dev.paxoskv.node.cli.common.ExitCode;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
+import java.util.Collections;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A lease that is renewed in the background. Closing it revokes it, also when a signal stops this process. A program that is
+ * A lease that is renewed in the background. Closing it revokes it, also when a signal stops this process. A job that is
  * started with it ends before the lease does.
  */
 final class HeldLease implements AutoCloseable {
-    private final EndpointOptions endpoints;
+    private static final Duration LONGEST_GRACE = Duration.ofSeconds(5);
+
+    private final Console console;
     private final RestClient client;
-    private final String id;
-    private final Duration ttl;
     private final LeaseRenewal renewal;
-    private final Thread atExit = new Thread(this::endAtExit);
-    private @Nullable Process program;
-    private boolean revoked;
+    /** Half of the time between the report of a loss and the expiry. */
+    private final Duration grace;
 
-    private HeldLease(EndpointOptions endpoints, LeaseWire.Granted granted, long sent) {
-        this.endpoints = endpoints;
-        client = endpoints.connect();
-        id = granted.id();
-        ttl = Duration.ofSeconds(granted.ttl());
-        renewal = LeaseRenewal.start(client, id, ttl, sent, _ -> {});
-        Runtime.getRuntime().addShutdownHook(atExit);
+    private final Thread atExit = new Thread(this::end);
+    private @Nullable Job job;
+    private boolean ended;
+
+    private HeldLease(Console console, RestClient client, long ttl) {
+        this.console = console;
+        this.client = client;
+        renewal = LeaseRenewal.hold(client, ttl, client.callLimit());
+        grace = Collections.min(List.of(Duration.ofSeconds(ttl).dividedBy(20), LONGEST_GRACE));
     }
 
-    static HeldLease grant(EndpointOptions endpoints, long ttl) {
-        long sent = System.nanoTime();
-        try (RestClient granting = endpoints.connect()) {
-            return new HeldLease(endpoints, granting.send(LeaseCalls.grant(ttl), LeaseWire.Granted.class), sent);
+    static HeldLease grant(Console console, EndpointOptions endpoints, long ttl) {
+        RestClient client = endpoints.connect();
+        try {
+            HeldLease lease = new HeldLease(console, client, ttl);
+            Runtime.getRuntime().addShutdownHook(lease.atExit);
+            return lease;
+        } catch (RuntimeException e) {
+            client.close();
+            throw e;
         }
     }
 
-    /** Waits until this lease owns a lock. The wait has its own client, because a signal closes that of the lease. */
+    /** Waits until this lease owns a lock. */
     LockWire.Acquired acquire(String name, String value) throws InterruptedException {
-        try (RestClient waiting = endpoints.connect()) {
-            LockWire.Contender contender = new LockWire.Contender(id, value);
-            return LockWait.acquire(waiting, name, contender, ChronoUnit.FOREVER.getDuration(), this::requireHeld)
-                    .orElseThrow();
-        }
+        return new LockWait(client, ChronoUnit.FOREVER.getDuration()).acquire(name, value, renewal, this::warn).orElseThrow();
+    }
+
+    private void warn(String text) {
+        console.err().println("warning: " + OneLine.of(text));
     }
 
     /** Throws if the lease has expired. */
@@ -64,49 +71,38 @@ final class HeldLease implements AutoCloseable {
         renewal.awaitExpiry();
     }
 
-    /** Starts a program. It is stopped when the lease expires, and when this process is stopped. */
-    synchronized Process start(ProcessBuilder builder) throws IOException {
-        if (revoked) {
+    /** Starts a job. It is stopped when the lock is lost, and when this process is stopped. */
+    synchronized Job start(ProcessBuilder builder) throws IOException {
+        if (ended) {
             throw new CommandFailure(ExitCode.ERROR, "stopped before the program was started");
         }
-        Process started = builder.start();
-        program = started;
-        renewal.onExpiry(started::destroy); // another owner may have the lock now
+        requireHeld();
+        Job started = new Job(builder, this::warn);
+        job = started;
+        renewal.onExpiry(() -> started.kill(grace));
         return started;
     }
 
-    /** The lease is renewed until the program has ended: without it, another owner could start beside the program. */
-    private synchronized void endAtExit() {
-        if (program != null) {
-            program.destroy();
-            program.onExit().join();
+    /** The lease is renewed until the job has ended: without it, another owner could start beside the job. */
+    private synchronized void end() {
+        if (ended) {
+            return;
         }
-        revoke();
-    }
-
-    private synchronized void revoke() {
-        revoked = true;
-        renewal.close();
-        boolean interrupted = Thread.interrupted(); // an interrupted thread cannot send
-        client.close();
-        try (RestClient revoking = endpoints.connect()) { // reads the certificate again, which may have been replaced
-            revoking.hurried(ttl.dividedBy(3)).send(LeaseCalls.revoke(id));
-        } catch (CommandFailure | PaxosKvException expiresByItself) {
-            // the renewal has stopped
-        } finally {
-            if (interrupted) {
-                Thread.currentThread().interrupt();
-            }
+        ended = true;
+        if (job != null) {
+            job.stop();
         }
+        renewal.revoke(client, LeaseRenewal.REVOKE_TIME);
     }
 
     @Override
     public void close() {
+        end();
+        client.close();
         try {
             Runtime.getRuntime().removeShutdownHook(atExit);
         } catch (IllegalStateException exiting) {
-            return; // the hook revokes the lease
+            // the hook has nothing left to do
         }
-        revoke();
     }
 }

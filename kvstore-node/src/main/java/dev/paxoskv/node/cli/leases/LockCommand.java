@@ -21,6 +21,7 @@ import picocli.CommandLine.Parameters;
             "",
             "The program finds the lock's key in PAXOSKV_LOCK_KEY. PAXOSKV_LOCK_REVISION is a fencing token: a number"
                     + " that grows with each owner.",
+            "The lock is released when the program and the processes that it has started have ended.",
             "Put a program with options after '--'.",
             "",
             "Examples:",
@@ -49,12 +50,12 @@ public final class LockCommand extends ClientCommand {
 
     @Override
     public Integer call() throws InterruptedException {
-        try (HeldLease lease = HeldLease.grant(endpoints, ttl)) {
+        try (HeldLease lease = HeldLease.grant(console, endpoints, ttl)) {
             LockWire.Acquired lock = lease.acquire(name, "");
             if (!program.isEmpty()) {
                 return run(lock, lease);
             }
-            console.out().println(lock.key().text());
+            console.printStored(lock.key().text());
             console.out().flush();
             lease.awaitEnd();
             return ExitCode.OK;
@@ -66,7 +67,7 @@ public final class LockCommand extends ClientCommand {
         builder.environment().put("PAXOSKV_LOCK_KEY", lock.key().text());
         builder.environment().put("PAXOSKV_LOCK_REVISION", Long.toString(lock.revision()));
         try {
-            int exitCode = lease.start(builder).waitFor();
+            int exitCode = lease.start(builder).await();
             lease.requireHeld();
             return exitCode;
         } catch (IOException failure) {

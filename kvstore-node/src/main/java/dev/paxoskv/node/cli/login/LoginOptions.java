@@ -1,6 +1,7 @@
 package dev.paxoskv.node.cli.login;
 
 import dev.paxoskv.client.internal.http.Login;
+import dev.paxoskv.client.internal.http.SuppliedToken;
 import dev.paxoskv.client.internal.http.UserPassword;
 import dev.paxoskv.node.cli.common.CommandFailure;
 import dev.paxoskv.node.cli.common.Console;
@@ -97,7 +98,7 @@ public final class LoginOptions {
         if (file != null) {
             TextInput input = new TextInput(console != null ? console : Console.ofProcess(), file);
             LoginOptions reader = tokenReader != null ? tokenReader : this;
-            return (sender, request) -> sender.send(request.authorized("Bearer " + reader.tokenIn(input)));
+            return new SuppliedToken(() -> reader.tokenIn(input));
         }
         UserPassword credentials = passwordLogin(settings);
         return credentials == null ? Login.NONE : credentials.login(settings::warn);

@@ -37,10 +37,11 @@ class EndpointsTest {
     }
 
     private CommandLineRun run(String... arguments) {
-        String[] all = new String[arguments.length + 2];
+        String[] all = new String[arguments.length + 3];
         System.arraycopy(arguments, 0, all, 0, arguments.length);
         all[arguments.length] = "--endpoints";
         all[arguments.length + 1] = first.url() + "," + second.url() + "/";
+        all[arguments.length + 2] = "--timeout=10m"; // a slow machine must not start a hedged request
         return CommandLineRun.of(all);
     }
 

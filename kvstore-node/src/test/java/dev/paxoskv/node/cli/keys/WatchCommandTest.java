@@ -36,8 +36,8 @@ class WatchCommandTest {
     private CommandLineRun watch(String... arguments) {
         String[] all = new String[arguments.length + 3];
         all[0] = "watch";
-        all[1] = "--endpoints";
-        all[2] = first.url() + "," + second.url();
+        all[1] = "--timeout=10m";
+        all[2] = "--endpoints=" + first.url() + "," + second.url();
         System.arraycopy(arguments, 0, all, 3, arguments.length);
         return CommandLineRun.of(all);
     }
@@ -58,11 +58,14 @@ class WatchCommandTest {
     /** The connection fails within the response: a chunk is announced, but does not arrive. */
     @Test
     void anotherNodeContinuesAfterABrokenConnection() throws Exception {
-        String broken = "HTTP/1.1 200 OK\r\nTransfer-Encoding: chunked\r\n\r\n%x\r\n%s\r\nff\r\n"
+        String broken = "HTTP/1.1 200 OK\r\nContent-Type: text/event-stream\r\nTransfer-Encoding: chunked\r\n\r\n%x\r\n%s\r\nff\r\n"
                 .formatted((START + PUT).length(), START + PUT);
         second.answering(200, STREAM, DELETE);
         try (ServerSocket server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            Thread.ofVirtual().start(() -> answerOnce(server, broken));
+            Thread.ofVirtual().start(() -> {
+ answerOnce(server, "HTTP/1.1 204 Ready\r\nConnection: close\r\n\r\n");
+ answerOnce(server, broken);
+});
 
             CommandLineRun run = CommandLineRun.of(
                     "watch",

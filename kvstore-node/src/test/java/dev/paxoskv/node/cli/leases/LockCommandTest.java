@@ -2,6 +2,7 @@ package dev.paxoskv.node.cli.leases;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.paxoskv.node.api.rest.request.Problem;
 import dev.paxoskv.node.cli.CommandLineProcess;
 import dev.paxoskv.node.cli.CommandLineRun;
 import dev.paxoskv.node.cli.FakeNode;
@@ -13,9 +14,13 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @Timeout(300)
 class LockCommandTest {
+    private static final String REVOKED = "{\"revision\":\"6\"}";
+
     private final FakeNode node = new FakeNode();
 
     @TempDir
@@ -34,23 +39,25 @@ class LockCommandTest {
     @Test
     void exitsWithTheCodeOfTheProgramAndReleasesTheLock() {
         grant(60);
+        node.answeringTo("DELETE /api/v1/leases/1", 200, REVOKED);
 
         CommandLineRun run = CommandLineRun.of(
                 "lock", "--endpoints", node.url(), "m", "--", "sh", "-c", "exit $PAXOSKV_LOCK_REVISION");
 
         assertThat(run.exitCode()).isEqualTo(5);
-        assertThat(node.requests()).last().isEqualTo("DELETE /api/v1/leases/1");
+        assertThat(node.requests()).contains("DELETE /api/v1/leases/1");
     }
 
     /** Otherwise the next owner of the lock would run at the same time. */
-    @Test
-    void aSignalEndsTheProgramBeforeTheLockIsReleased() throws Exception {
+    @ParameterizedTest
+    @ValueSource(strings = {"eval \"$0\"", "sh -c \"$0\"; echo next step"})
+    void aSignalEndsTheJobBeforeTheLockIsReleased(String script) throws Exception {
         Path ended = files.resolve("ended");
         CompletableFuture<Boolean> endedAtRelease = new CompletableFuture<>();
         grant(600);
-        node.answeringTo("DELETE /api/v1/leases/1", 200, "{}", () -> endedAtRelease.complete(Files.exists(ended)));
+        node.answeringTo("DELETE /api/v1/leases/1", 200, REVOKED, () -> endedAtRelease.complete(Files.exists(ended)));
         String program = "trap 'sleep 1; touch " + ended + "; exit' TERM; echo started; while :; do sleep 0.1; done";
-        Process command = CommandLineProcess.of("lock", "--endpoints", node.url(), "m", "--", "sh", "-c", program)
+        Process command = CommandLineProcess.of("lock", "--endpoints", node.url(), "m", "--", "sh", "-c", script, program)
                 .start();
         assertThat(command.inputReader().readLine()).isEqualTo("started");
 
@@ -73,5 +80,43 @@ class LockCommandTest {
 
         assertThat(run.exitCode()).isEqualTo(ExitCode.UNAVAILABLE);
         assertThat(run.errors()).contains("lease 1 expired");
+    }
+
+    @Test
+    void namesAnOrdinaryKeyThatBlocksTheLock() {
+        String blocked = "{\"code\":\"locked\",\"detail\":\"" + Problem.lockedByKey("m/a").detail() + "\"}";
+        node.answeringTo("POST /api/v1/locks/m", 409, blocked).answeringTo("POST /api/v1/locks/m", 409, blocked);
+        grant(600);
+        node.answeringTo("DELETE /api/v1/leases/1", 200, REVOKED);
+
+        CommandLineRun run = CommandLineRun.of("lock", "--endpoints", node.url(), "m", "true");
+
+        assertThat(run.errors()).containsOnlyOnce("warning: the key m/a blocks the lock");
+        assertThat(run.exitCode()).isZero();
+    }
+
+    @Test
+    void stopsTheProgramWhenTheKeyIsDeleted() {
+        grant(600);
+        node.answeringTo("POST /api/v1/txn", 200, "{\"revision\":\"6\",\"results\":[{\"items\":[]}]}");
+        node.answeringTo("DELETE /api/v1/leases/1", 200, REVOKED);
+
+        CommandLineRun run = CommandLineRun.of("lock", "--endpoints", node.url(), "m", "sleep", "1000");
+
+        assertThat(run.exitCode()).isEqualTo(ExitCode.UNAVAILABLE);
+        assertThat(run.errors()).contains("has lost its lock");
+    }
+
+    @Test
+    void aCandidateCannotFakeALine() {
+        node.answeringTo("GET /api/v1/kv", 200, "{\"revision\":\"6\",\"items\":[{\"key\":\"m/1\",\"value\":\"a\\nb\"}]}");
+        for (int i = 0; i < 100; i++) {
+            node.answeringTo("GET /api/v1/kv", 403, "{}").answeringTo("GET /api/v1/watch", 403, "{}");
+        }
+
+        CommandLineRun run = CommandLineRun.of("elect", "--endpoints", node.url(), "m", "--listen");
+
+        assertThat(run.text()).isEqualTo("a\\nb\n");
+        assertThat(run.exitCode()).isEqualTo(ExitCode.ERROR);
     }
 }

@@ -1,5 +1,7 @@
 package dev.paxoskv.client.error;
 
+import org.jspecify.annotations.Nullable;
+
 /** A request has failed. The subclasses are the failures that programs usually handle. */
 public class PaxosKvException extends RuntimeException {
     private final int status;
@@ -7,6 +9,12 @@ public class PaxosKvException extends RuntimeException {
 
     public PaxosKvException(String message, int status, String code) {
         super(message);
+        this.status = status;
+        this.code = code;
+    }
+
+    public PaxosKvException(String message, int status, String code, @Nullable Throwable cause) {
+        super(message, cause);
         this.status = status;
         this.code = code;
     }

@@ -106,6 +106,10 @@ public record Problem(int status, String code, String detail, Effect effect) {
         return none(404, "lease_not_found", "the lease does not exist");
     }
 
+    public static Problem wrongCluster() {
+        return none(503, "wrong_cluster", "this node belongs to another cluster; check the endpoints");
+    }
+
     public static Problem locked() {
         return none(409, "locked", "another lease owns the lock; wait for it with the parameter wait");
     }

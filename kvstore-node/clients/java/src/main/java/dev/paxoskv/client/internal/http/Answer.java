@@ -30,7 +30,7 @@ public record Answer(URI endpoint, int status, Map<String, String> headers, byte
         try {
             return Wire.read(body, type);
         } catch (IllegalArgumentException e) {
-            throw foreign();
+            throw foreign(e);
         }
     }
 
@@ -54,12 +54,12 @@ public record Answer(URI endpoint, int status, Map<String, String> headers, byte
         try {
             return Long.parseLong(number);
         } catch (NumberFormatException e) {
-            throw foreign();
+            throw foreign(e);
         }
     }
 
-    private PaxosKvException foreign() {
-        return new PaxosKvException(endpoint + " " + FOREIGN, status, "");
+    private PaxosKvException foreign(Throwable cause) {
+        return new PaxosKvException(endpoint + " " + FOREIGN, status, "", cause);
     }
 
     /** Whether a node has sent this error: all errors of nodes are problem details. A proxy sends others. */

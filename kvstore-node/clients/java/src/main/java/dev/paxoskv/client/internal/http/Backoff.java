@@ -13,11 +13,16 @@ public final class Backoff {
     public boolean pause(long mostNanos) {
         try {
             TimeUnit.NANOSECONDS.sleep(
-                    Math.min(mostNanos, ThreadLocalRandom.current().nextLong(nanos / 2, nanos)));
+                    Math.min(mostNanos, nextNanos()));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
-        nanos = Math.min(2 * nanos, LONGEST_NANOS);
         return !Thread.currentThread().isInterrupted();
+    }
+
+    long nextNanos() {
+        long pause = ThreadLocalRandom.current().nextLong(nanos / 2, nanos);
+        nanos = Math.min(2 * nanos, LONGEST_NANOS);
+        return pause;
     }
 }

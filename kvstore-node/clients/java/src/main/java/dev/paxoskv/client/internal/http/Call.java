@@ -21,6 +21,8 @@ public record Call(String method, String target, byte[] body, Map<String, String
     /** What a request does to the cluster. */
     public enum Effect {
         READ,
+        /** A change that is repeatable, and so cheap that several members may get it at once, like a read. */
+        HEDGED,
         /** A change that does no harm if it is executed twice, or late. */
         REPEATABLE,
         /** A change that is sent again only if it was certainly not executed. */
@@ -37,6 +39,10 @@ public record Call(String method, String target, byte[] body, Map<String, String
 
     public Call repeatable() {
         return new Call(method, target, body, headers, Effect.REPEATABLE);
+    }
+
+    public Call hedged() {
+        return new Call(method, target, body, headers, Effect.HEDGED);
     }
 
     public Call readOnly() {

@@ -6,10 +6,7 @@ import dev.paxoskv.client.error.UnavailableException;
 import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.function.Consumer;
-import java.util.function.LongConsumer;
+import java.util.Objects;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -21,109 +18,142 @@ public final class EventStream {
     /** A node sends something every 15 seconds. */
     private static final Duration LONGEST_SILENCE = Duration.ofSeconds(45);
 
+    /** The time for the source of a token to replace one that has expired. */
+    private static final Duration TOKEN_PATIENCE = Duration.ofSeconds(30);
+
     private static final int LONGEST_PROBLEM = 64 << 10;
 
     private final RestClient client;
     private final Call call;
-    private final Consumer<String> outages;
+    private final WatchMonitor monitor;
+    private final Listener listener;
     private int maxEventBytes = 1 << 30;
-    private LongConsumer progress = revision -> {};
-    private @Nullable WatchMonitor monitor;
     private Backoff backoff = new Backoff();
     private long last;
-    private String cluster = "";
+    private String cluster;
+    private boolean persistent = true;
+    private boolean served;
+    private @Nullable Long tokenRejected;
 
-    /**
-     * Creates a stream; {@link #read} opens it.
-     *
-     * @param outages gets the reasons each time that no endpoint continues the stream
-     */
-    public EventStream(RestClient client, Call call, Consumer<String> outages) {
-        this.client = client;
-        this.call = call;
-        this.outages = outages;
+    /** Learns how the stream is doing, in its thread. Each method can end it by throwing. */
+    public interface Listener {
+        /** Gets the reasons each time that no endpoint continues the stream. */
+        void outage(String reasons);
+
+        /** Gets the revision of the member at which the stream starts or continues. */
+        default void connected(long revision) {}
+
+        /** Gets, after each event, the revision up to which the receiver has all changes. */
+        default void progress(long revision) {}
+
+        /** Tells that the member is ready, and has nothing to send. */
+        default void idle() {}
+
+        /** Tells that the stream has left its member. */
+        default void broken(UnavailableException reason) {}
     }
 
-    /** Also leaves a member that is cut off or overloaded, and keeps trying if no endpoint serves the first request. */
-    public void setMonitor(WatchMonitor monitor) {
+    /** Creates a stream in the cluster that the client knows now; {@link #read} opens it. */
+    public EventStream(RestClient client, Call call, WatchMonitor monitor, Listener listener) {
+        this.client = client;
+        this.call = call;
         this.monitor = monitor;
+        this.listener = listener;
+        cluster = client.routes().cluster();
+    }
+
+    /** Gives up if no endpoint starts the stream. It is for callers that have not yet reached the cluster. */
+    public void requireStart() {
+        persistent = false;
     }
 
     public void setMaxEventBytes(int maxEventBytes) {
         this.maxEventBytes = maxEventBytes;
     }
 
-    /** Reports each revision up to which the receiver has all changes. The first report comes when the stream starts. */
-    public void onProgress(LongConsumer progress) {
-        this.progress = progress;
-    }
-
     /**
      * Passes on the data of each event with changes, until the receiver returns false.
      *
-     * @throws UnavailableException if no endpoint starts the stream, or the thread is interrupted
+     * @throws UnavailableException if a required start fails, or the thread is interrupted
      * @throws PaxosKvException if a node rejects the watch
      */
     public void read(Predicate<Answer> receiver) {
-        List<URI> endpoints = client.pool().endpoints();
         while (true) {
-            List<String> rejections = new ArrayList<>();
-            for (URI endpoint : endpoints) {
-                if (!follow(endpoint, receiver, rejections)) {
+            Rejections rejections = new Rejections(client);
+            Round round = new Round(client, rejections);
+            served = false;
+            for (Route route = next(round); route != null; route = served ? null : next(round)) {
+                if (!follow(route, receiver, rejections)) {
                     return;
                 }
+                listener.broken(new UnavailableException("the watch has left " + route.endpoint(), 0, rejections.code(), rejections.cause()));
             }
-            if (!rejections.isEmpty()) {
-                String text = "no endpoint serves the watch\n  " + String.join("\n  ", rejections);
-                if (last == 0 && monitor == null) {
-                    throw new UnavailableException(text, 0, "");
-                }
-                if (monitor == null || rejections.size() == endpoints.size()) {
-                    outages.accept(text + "\nretrying");
-                }
+            if (client.isStopped()) {
+                throw new UnavailableException("the watch has ended: " + client.stopReason(), 0, "");
+            }
+            if (!served) {
+                reportOutage(rejections);
             }
             backoff.pause(Long.MAX_VALUE);
         }
     }
 
-    /** Returns false if the receiver wants no more events, and true if the stream of this endpoint has ended. */
-    private boolean follow(URI endpoint, Predicate<Answer> receiver, List<String> rejections) {
+    private @Nullable Route next(Round round) {
+        return round.next(new Deadline(client.limits()), persistent);
+    }
+
+    private void reportOutage(Rejections rejections) {
+        String text = "no endpoint serves the watch" + rejections.lines();
+        if (!persistent) {
+            throw new UnavailableException(text, 0, "", rejections.cause());
+        }
+        if (rejections.showAnotherCluster()) {
+            client.routes().forgetCluster(client.routes().cluster()); // the next round finds its id
+        } else {
+            listener.outage(text + "\nretrying");
+        }
+    }
+
+    /** Returns false if the receiver wants no more events, and true if the stream of this member has ended. */
+    private boolean follow(Route route, Predicate<Answer> receiver, Rejections rejections) {
         Call resumed = last == 0 ? call : call.header("Last-Event-ID", Long.toString(last));
         try {
-            boolean more = client.stream(endpoint, resumed, (reply, http) -> {
+            return client.stream(route, client.routes().forCluster(resumed), (reply, http) -> {
                 try {
-                    start(endpoint, reply, http);
-                    return readEvents(endpoint, reply, receiver, rejections);
+                    if (reply.status() != 200) {
+                        byte[] problem = reply.body().readNBytes(LONGEST_PROBLEM);
+                        rejections.add(route, passing(new Answer(route.endpoint(), reply.status(), reply.headers(), problem)));
+                        return true;
+                    }
+                    start(route, reply, http);
+                    return readEvents(route, reply, receiver, rejections);
                 } finally {
                     http.close(); // the certificate of the connection may have expired
                 }
             });
-            rejections.clear();
-            return more;
         } catch (IOException e) {
-            if (client.isStopped()) {
-                throw new UnavailableException("the watch has ended: " + client.stopReason(), 0, "");
-            }
-            rejections.add(endpoint + ": " + client.reason(e));
+            rejections.add(route, e);
             return true;
         }
     }
 
-    private void start(URI endpoint, HttpReply reply, Http http) throws IOException {
-        if (reply.status() != 200) {
-            throw rejection(new Answer(
-                    endpoint, reply.status(), reply.headers(), reply.body().readNBytes(LONGEST_PROBLEM)));
-        }
-        requireSameCluster(endpoint, reply.headers().getOrDefault("X-KV-Cluster-Id", cluster));
-        WatchMonitor checks = monitor;
-        if (checks == null) {
-            http.allowSilence(LONGEST_SILENCE);
-        } else if (!reply.headers().getOrDefault("Content-Type", "").startsWith("text/event-stream")) {
+    private void start(Route route, HttpReply reply, Http http) throws IOException {
+        if (!reply.headers().getOrDefault("Content-Type", "").startsWith("text/event-stream")) {
             throw new IOException("it " + Answer.FOREIGN);
-        } else {
-            checks.connected();
-            http.allowSilence(LONGEST_SILENCE, checks.interval(), () -> checks.silent(endpoint));
         }
+        requireSameCluster(route.endpoint(), reply.headers().getOrDefault(Routes.CLUSTER_HEADER, cluster));
+        client.routes().learnCluster(cluster);
+        persistent = true;
+        String header = reply.headers().getOrDefault("X-KV-Revision", "");
+        long revision = header.matches("\\d{1,18}") ? Long.parseLong(header) : 0;
+        tokenRejected = null;
+        monitor.connected(revision);
+        listener.connected(revision);
+        http.allowSilence(LONGEST_SILENCE, monitor.interval(), () -> {
+            monitor.silent(route);
+            served = true;
+            listener.idle();
+        });
     }
 
     /** The revisions of another cluster do not continue the watch. As after a compaction, the caller must read again. */
@@ -139,23 +169,33 @@ public final class EventStream {
     }
 
     /** Returns the reason if another endpoint may be able to serve the request, and throws otherwise. */
-    private IOException rejection(Answer answer) {
+    private Problem passing(Answer answer) {
         Problem problem = Problem.of(answer);
-        if (answer.status() == 503 || answer.status() == 429 || (monitor != null && monitor.mayPass(problem))) {
-            return new IOException(problem.summary());
+        if (answer.status() >= 500 || answer.status() == 429 || problem.isPassing() || awaitsToken(problem)) {
+            return problem;
         }
         throw problem.asException(false);
     }
 
-    private boolean readEvents(URI endpoint, HttpReply reply, Predicate<Answer> receiver, List<String> rejections)
+    private boolean awaitsToken(Problem problem) {
+        if (!persistent || !problem.code().equals("invalid_token")) {
+            return false;
+        }
+        long since = Objects.requireNonNullElse(tokenRejected, System.nanoTime());
+        tokenRejected = since;
+        return System.nanoTime() - since < TOKEN_PATIENCE.toNanos();
+    }
+
+    private boolean readEvents(Route route, HttpReply reply, Predicate<Answer> receiver, Rejections rejections)
             throws IOException {
         EventReader events = new EventReader(reply.body(), maxEventBytes);
         boolean first = true;
         for (EventReader.Event event = events.next(); event != null; event = events.next()) {
-            Answer data = new Answer(endpoint, reply.status(), reply.headers(), event.data());
+            Answer data = new Answer(route.endpoint(), reply.status(), reply.headers(), event.data());
             // a problem in the middle of a large event continues its line, and so loses its type
             if (event.type().equals("problem") || (event.type().isEmpty() && event.id() == 0)) {
-                throw rejection(data);
+                rejections.add(route, passing(data));
+                return true;
             }
             if (event.id() > last) { // a lagging member can report less
                 if (event.type().isEmpty() && !receiver.test(data)) {
@@ -163,16 +203,18 @@ public final class EventStream {
                 }
                 last = event.id();
                 backoff = new Backoff();
-                progress.accept(last);
             }
-            if (monitor != null && event.type().equals("progress")) {
+            if (event.type().isEmpty()) {
+                monitor.saw(event.id());
+            } else if (event.type().equals("progress")) {
                 monitor.progressed(last);
             }
-            if (!first) { // a member that is cut off sends the first event too
-                rejections.clear();
-            }
+            listener.progress(last);
+            served |= !first; // a member that is cut off sends the first event too
             first = false;
         }
+        client.routes().avoid(route);
+        served = true;
         return true;
     }
 }

@@ -4,9 +4,7 @@ import dev.paxoskv.client.error.UnavailableException;
 import dev.paxoskv.client.error.UnknownOutcomeException;
 import java.io.IOException;
 import java.net.ConnectException;
-import java.net.URI;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import javax.net.ssl.SSLHandshakeException;
@@ -15,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Takes one request from endpoint to endpoint, and decides whether it may be sent again.
  *
- * <p>A read is retried when a connection fails, a response breaks off or the node cannot serve. A write is retried only if it
+ * <p>A read is hedged, and is retried when a connection fails, a response breaks off or the node cannot serve. A write is retried only if it
  * was certainly not executed: the node did not get all of it, or says so. Its conditions play no part, because a condition can
  * hold again after the write, and a retry that fails on its condition does not show whose write has won.
  */
@@ -24,106 +22,167 @@ final class Failover {
 
     private final RestClient client;
     private final Call call;
-    private final Terms terms;
     private final boolean retries;
-    private final long deadline;
-    private final List<String> rejections = new ArrayList<>();
+    private final Deadline deadline;
+    private final Rejections rejections;
+    private boolean followed;
     private boolean mayBeExecuted;
-    private String lastCode = "";
+    private long slowestRejection;
 
-    Failover(RestClient client, Call call, Terms terms, @Nullable Duration retryTime) {
+    Failover(RestClient client, Call call) {
         this.client = client;
         this.call = call;
-        this.terms = terms;
-        retries = retryTime != null;
-        deadline = System.nanoTime() + (retryTime == null ? 0 : retryTime.toNanos());
+        retries = client.limits().retryTime() != null;
+        deadline = new Deadline(client.limits());
+        rejections = new Rejections(client);
     }
 
-    /** The first round is always complete, so that an endpoint that hangs does not hide the others. */
     Answer run() {
-        Answer answer = round(true);
-        Backoff backoff = new Backoff();
-        while (answer == null && left() > 0 && !client.isStopped() && backoff.pause(left())) {
-            answer = round(false);
+        String cluster = client.routes().cluster();
+        Answer answer = send();
+        if (answer == null && isReplaced()) {
+            followed = true;
+            client.routes().forgetCluster(cluster);
+            answer = send();
         }
         if (answer != null) {
             return answer;
         }
         String message = client.isStopped()
                 ? "the request has ended early: " + client.stopReason()
-                : "no endpoint could serve the request\n  " + String.join("\n  ", rejections);
+                : "no endpoint could serve the request" + rejections.lines();
         throw mayBeExecuted && call.effect() != Call.Effect.READ
-                ? new UnknownOutcomeException(message, 0, lastCode)
-                : new UnavailableException(message, 0, lastCode);
+                ? new UnknownOutcomeException(message, 0, rejections.code(), rejections.cause())
+                : new UnavailableException(message, 0, rejections.code(), rejections.cause());
     }
 
-    private long left() {
-        return deadline - System.nanoTime();
+    private boolean isReplaced() {
+        return !followed && rejections.showAnotherCluster();
     }
 
-    private @Nullable Answer round(boolean first) {
-        for (URI endpoint : client.pool().endpoints()) {
-            if (client.isStopped() || (!first && left() <= 0)) {
+    private @Nullable Answer send() {
+        Call bound = client.routes().forCluster(call);
+        if (mayHedge() && !client.routes().isSingle()) {
+            return hedge(bound);
+        }
+        Backoff backoff = new Backoff();
+        Answer answer = round(bound, true);
+        while (answer == null && mayRetry() && backoff.pause(deadline.leftForRetries())) {
+            answer = round(bound, false);
+        }
+        return answer;
+    }
+
+    private boolean mayHedge() {
+        return call.effect() == Call.Effect.READ || call.effect() == Call.Effect.HEDGED;
+    }
+
+    private boolean mayRetry() {
+        return deadline.leftForRetries() > 0 && !client.isStopped() && !isReplaced();
+    }
+
+    private @Nullable Answer hedge(Call bound) {
+        try (Race race = new Race(client, bound, deadline, client.routes()::all)) {
+            race.repeat();
+            for (Attempt attempt = race.next(); attempt != null; attempt = race.next()) {
+                Answer answer = judge(attempt);
+                if (answer != null || isReplaced()) {
+                    return answer;
+                }
+            }
+            return null;
+        }
+    }
+
+    private @Nullable Answer round(Call bound, boolean first) {
+        Round round = new Round(client, rejections);
+        while (first ? !isReplaced() : mayRetry()) {
+            Route route = round.next(deadline, mayRetry());
+            if (route == null || isTooLate(round)) {
                 break;
             }
-            Answer answer = attempt(endpoint);
+            long start = System.nanoTime();
+            Attempt attempt = attempt(route, bound);
+            Answer answer = attempt == null ? null : judge(attempt);
             if (answer != null) {
                 return answer;
             }
-            if (!first) {
-                rejections.remove(0);
+            if (attempt != null && attempt.answer() != null) {
+                slowestRejection = Math.max(slowestRejection, System.nanoTime() - start);
+            }
+            if (first && isBulk()) {
+                deadline.extend();
             }
         }
         return null;
     }
 
-    private @Nullable Answer attempt(URI endpoint) {
+    /** A retry that the deadline cuts short would make a certain outcome unknown. */
+    private boolean isTooLate(Round round) {
+        return !mayHedge() && slowestRejection > 0 && deadline.left() < client.stepNanos() + (round.isReady() ? 0 : slowestRejection);
+    }
+
+    /** A large value, or a part of a revert or an import, has the whole timeout at each member. */
+    private boolean isBulk() {
+        return call.effect() == Call.Effect.REPEATABLE || call.body().length > PacedSocket.PART_BYTES;
+    }
+
+    /** The timeouts of a socket cannot keep a strict limit, so only that needs another thread. */
+    private @Nullable Attempt attempt(Route route, Call bound) {
+        if (client.limits().strict() == null) {
+            Duration left = Duration.ofNanos(deadline.left()).minus(client.limits().hold());
+            return (isBulk() ? client : client.hurried(left)).attempt(route, bound, deadline::extend);
+        }
+        try (Race race = new Race(client, bound, deadline, () -> List.of(route))) {
+            return race.next();
+        }
+    }
+
+    /** Returns the answer for the caller, or null if another attempt may follow. */
+    private @Nullable Answer judge(Attempt attempt) {
         try {
-            Answer answer = client.ask(endpoint, call);
-            if (retries && answer.status() == 401 && Problem.of(answer).code().equals("invalid_token")) {
-                answer = client.ask(endpoint, call); // the login may have a newer token
-            }
+            Answer answer = attempt.get();
             if (retries && answer.isForeignSuccess()) {
                 throw new IOException("it " + Answer.FOREIGN);
             }
-            return answer.isSuccess() || isFinal(answer) ? answer : null;
-        } catch (ConnectException e) {
-            leave(endpoint, "cannot connect: " + client.reason(e) + "; check that the node is running");
-        } catch (SSLHandshakeException e) {
-            leave(endpoint, "no TLS connection: " + client.reason(e) + "; check " + terms.tls());
+            Problem problem = answer.isSuccess() ? null : Problem.of(answer);
+            if (problem == null || !isUnavailable(problem)) {
+                remember(attempt, answer);
+                return answer;
+            }
+            mayBeExecuted |= problem.mayBeExecuted();
+            rejections.add(attempt.route(), problem);
+            return call.effect() == Call.Effect.WRITE && (mayBeExecuted || !problem.nothingDone()) ? answer : null;
+        } catch (ConnectException | SSLHandshakeException unsent) {
+            rejections.add(attempt.route(), unsent);
         } catch (IOException e) {
             mayBeExecuted = true;
-            leave(endpoint, client.reason(e));
+            rejections.add(attempt.route(), e);
             if (call.effect() == Call.Effect.WRITE) {
                 throw new UnknownOutcomeException(
-                        "no response from " + endpoint + ": " + client.reason(e)
+                        "no response from " + attempt.route().endpoint() + ": " + client.reason(e)
                                 + "; the outcome of a write is unknown: retry it only with a condition on the"
                                 + " revision of its key",
                         0,
-                        "");
+                        "",
+                        e);
             }
         }
         return null;
     }
 
-    private boolean isFinal(Answer answer) {
-        Problem problem = Problem.of(answer);
-        boolean unavailable = answer.status() == 503
+    private boolean isUnavailable(Problem problem) {
+        return problem.status() == 503
                 || problem.isUnknown()
-                || (retries && (answer.status() == 502 || OVERLOADED.contains(problem.code())));
-        if (!unavailable) {
-            return true;
-        }
-        mayBeExecuted |= problem.mayBeExecuted();
-        lastCode = problem.code();
-        leave(answer.endpoint(), problem.summary());
-        return call.effect() == Call.Effect.WRITE && (mayBeExecuted || !problem.nothingDone());
+                || (retries && (problem.status() == 502 || OVERLOADED.contains(problem.code())));
     }
 
-    private void leave(URI endpoint, String reason) {
-        rejections.add(endpoint + ": " + reason);
-        if (!client.isStopped()) {
-            client.pool().avoid(endpoint);
+    private void remember(Attempt attempt, Answer answer) {
+        if (answer.status() == 401) { // another member may be able to verify the login
+            client.routes().avoid(attempt.route());
+        } else {
+            client.routes().served(attempt.route(), attempt.startNanos());
+            client.routes().learnCluster(answer.header(Routes.CLUSTER_HEADER));
         }
     }
 }

@@ -25,6 +25,8 @@ public final class Http implements Closeable {
     private Duration timeout;
     private Duration connectTimeout = Duration.ofSeconds(2);
     private boolean direct;
+    private Routes.Resolver resolver = Routes.Resolver.SYSTEM;
+    private int address;
     private Login login = Login.NONE;
     private volatile @Nullable HttpConnection connection;
     private volatile boolean aborted;
@@ -54,13 +56,24 @@ public final class Http implements Closeable {
         return login.send(this::send, new Login.Request(endpoint, method, path, body, headers));
     }
 
+    /** Sends a request to one address of its endpoint. A check for readiness needs no login. */
+    HttpReply send(Routes routes, Route route, Call call) throws IOException {
+        if (address != route.address()) {
+            close();
+        }
+        address = route.address();
+        resolver = host -> routes.resolve(route, host);
+        Login used = call.target().equals(ClusterCalls.NODE_READY.target()) ? Login.NONE : login;
+        return used.send(this::send, new Login.Request(route.endpoint(), call.method(), call.target(), call.body(), call.headers()));
+    }
+
     private HttpReply send(Login.Request request) throws IOException {
         HttpConnection used = connection;
         if (used == null || !used.isReusableFor(request.endpoint())) {
             close();
             tls = first || tls == null ? tls : renewal.apply(tls);
             first = false;
-            used = HttpConnection.open(request.endpoint(), tls, timeout, connectTimeout, direct);
+            used = HttpConnection.open(request.endpoint(), tls, timeout, connectTimeout, direct, resolver);
             connection = used;
         }
         if (aborted) {
@@ -114,7 +127,7 @@ public final class Http implements Closeable {
 
     /** Opens a TCP connection to an endpoint. Its reads have the same timeout. */
     public static Socket connect(URI endpoint, int timeoutMillis) throws IOException {
-        return HttpConnection.connect(Endpoints.host(endpoint), Endpoints.port(endpoint), timeoutMillis, false);
+        return HttpConnection.connect(Routes.Resolver.SYSTEM, Endpoints.host(endpoint), Endpoints.port(endpoint), timeoutMillis, false);
     }
 
     /** Fails the current request and all later ones. Any thread may call this. */

@@ -15,7 +15,7 @@ final class HttpBody extends InputStream {
     private static final int HEXADECIMAL = 16;
 
     private final InputStream in;
-    private final HttpConnection connection;
+    private final Connection connection;
     private final boolean kept;
     private final boolean chunked;
     /** Bytes that remain of the body, or of the current chunk. */
@@ -24,13 +24,21 @@ final class HttpBody extends InputStream {
     private boolean first = true;
     private boolean ended;
 
+    /** What a body tells its connection. */
+    interface Connection {
+        /** The body was read to its end. */
+        void ended(boolean kept);
+
+        void close();
+    }
+
     /**
      * A body that was not read yet.
      *
      * @param headers describe how it ends
      * @param kept whether the server keeps the connection open after it
      */
-    HttpBody(InputStream in, Map<String, String> headers, HttpConnection connection, boolean kept) throws IOException {
+    HttpBody(InputStream in, Map<String, String> headers, Connection connection, boolean kept) throws IOException {
         this.in = in;
         this.connection = connection;
         this.kept = kept;
@@ -45,7 +53,7 @@ final class HttpBody extends InputStream {
     private static long number(String text, int radix) throws IOException {
         try {
             long number = Long.parseLong(text.strip(), radix);
-            if (number >= 0) {
+            if (number >= 0 && number != UNTIL_CLOSE) {
                 return number;
             }
         } catch (NumberFormatException e) {
@@ -87,8 +95,8 @@ final class HttpBody extends InputStream {
     }
 
     private void beginChunk() throws IOException {
-        if (!first) {
-            line(in); // the line end after the data of the previous chunk
+        if (!first && !line(in).isEmpty()) {
+            throw new IOException("a chunk of the answer is longer than its length");
         }
         first = false;
         left = number(line(in).replaceFirst(";.*", ""), HEXADECIMAL);

@@ -16,8 +16,8 @@ import java.net.Socket;
 import java.net.SocketException;
 import java.net.URI;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLHandshakeException;
@@ -27,7 +27,7 @@ import javax.net.ssl.SSLSocketFactory;
 import org.jspecify.annotations.Nullable;
 
 /** A connection to one endpoint. Used by one thread. */
-final class HttpConnection implements Closeable {
+final class HttpConnection implements Closeable, HttpBody.Connection {
     /** Well below the time after which servers close idle connections: a write on a closed one has an unknown outcome. */
     private static final long MAX_IDLE_NANOS = TimeUnit.SECONDS.toNanos(5);
 
@@ -36,13 +36,6 @@ final class HttpConnection implements Closeable {
 
     /** Socket buffers take this much at once, even if the server reads nothing. */
     private static final int PART_BYTES = 16 << 10;
-
-    private static final String VERSION = "HTTP/1.1";
-    private static final int STATUS_END = "HTTP/1.1 200".length();
-    private static final int CONTINUE = 100;
-    private static final int OK = 200;
-    private static final int NO_CONTENT = 204;
-    private static final int NOT_MODIFIED = 304;
 
     private final URI endpoint;
     private final Socket socket;
@@ -67,13 +60,13 @@ final class HttpConnection implements Closeable {
 
     /** Connects to the first address of the host that accepts a connection. */
     static HttpConnection open(
-            URI endpoint, @Nullable SSLSocketFactory tls, Duration timeout, Duration connectTimeout, boolean direct)
+            URI endpoint, @Nullable SSLSocketFactory tls, Duration timeout, Duration connectTimeout, boolean direct, Routes.Resolver resolver)
             throws IOException {
         boolean secure = Endpoints.isSecure(endpoint);
         String name = Endpoints.host(endpoint);
         String host = name.startsWith("[") ? name.substring(1, name.length() - 1) : name; // an IPv6 address
         int port = Endpoints.port(endpoint);
-        PacedSocket socket = connect(host, port, Math.min(millis(connectTimeout), millis(timeout)), direct);
+        PacedSocket socket = connect(resolver, host, port, Math.min(millis(connectTimeout), millis(timeout)), direct);
         try {
             socket.expect(PacedSocket.PART_BYTES, timeout);
             return new HttpConnection(endpoint, secure ? secured(socket, host, port, tls) : socket, socket);
@@ -92,9 +85,9 @@ final class HttpConnection implements Closeable {
         transport.whileSilent(interval, check);
     }
 
-    static PacedSocket connect(String host, int port, int timeoutMillis, boolean direct) throws IOException {
+    static PacedSocket connect(Routes.Resolver resolver, String host, int port, int timeoutMillis, boolean direct) throws IOException {
         IOException failure = null;
-        for (InetAddress address : addresses(host)) {
+        for (InetAddress address : addresses(resolver, host)) {
             try {
                 return PacedSocket.open(new InetSocketAddress(address, port), timeoutMillis, direct);
             } catch (IOException e) {
@@ -104,9 +97,9 @@ final class HttpConnection implements Closeable {
         throw failed(String.valueOf(failure == null ? "no address" : failure.getMessage()), failure);
     }
 
-    private static InetAddress[] addresses(String host) throws IOException {
+    private static List<InetAddress> addresses(Routes.Resolver resolver, String host) throws IOException {
         try {
-            return InetAddress.getAllByName(host);
+            return resolver.resolve(host);
         } catch (IOException e) {
             throw failed("unknown host " + host, e);
         }
@@ -216,18 +209,7 @@ final class HttpConnection implements Closeable {
     }
 
     private HttpReply reply(String method) throws IOException {
-        int status = CONTINUE;
-        Map<String, String> headers = Map.of();
-        boolean kept = false;
-        while (status < OK) { // skips interim responses
-            String line = statusLine();
-            status = status(line);
-            headers = headers();
-            kept = line.startsWith(VERSION) && !"close".equalsIgnoreCase(headers.get("Connection"));
-        }
-        boolean empty = status == NO_CONTENT || status == NOT_MODIFIED || method.equals("HEAD");
-        return new HttpReply(
-                status, headers, new HttpBody(in, empty ? Map.of("Content-Length", "0") : headers, this, kept));
+        return ReplyReader.read(method, statusLine(), in, this);
     }
 
     /** The port for peers, and a port with TLS, close the connection at the first bytes of plain HTTP. */
@@ -247,34 +229,8 @@ final class HttpConnection implements Closeable {
         }
     }
 
-    private static int status(String line) throws IOException {
-        try {
-            if (line.startsWith("HTTP/1.") && line.length() >= STATUS_END) {
-                return Integer.parseInt(line, VERSION.length() + 1, STATUS_END, 10);
-            }
-        } catch (NumberFormatException e) {
-            // reported below
-        }
-        throw new IOException("the answer is not HTTP/1.1; check the port, and whether the node needs https://");
-    }
-
-    private Map<String, String> headers() throws IOException {
-        Map<String, String> headers = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
-        int left = HttpBody.MAX_LINE;
-        for (String line = HttpBody.line(in); !line.isEmpty(); line = HttpBody.line(in)) {
-            left -= line.length();
-            int colon = line.indexOf(':');
-            if (colon < 0 || left < 0) {
-                throw new IOException("the answer has invalid headers");
-            }
-            headers.putIfAbsent(
-                    line.substring(0, colon), line.substring(colon + 1).strip());
-        }
-        return headers;
-    }
-
-    /** The body of the last response was read. */
-    void ended(boolean kept) {
+    @Override
+    public void ended(boolean kept) {
         reusable = kept;
         idleSince = System.nanoTime();
     }

@@ -1,7 +1,10 @@
 package dev.paxoskv.client.internal.http;
 
+import dev.paxoskv.client.internal.wire.TxnBody;
+import dev.paxoskv.client.internal.wire.Wire;
 import dev.paxoskv.client.model.Bytes;
 import java.util.Base64;
+import java.util.List;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -71,6 +74,12 @@ public final class KeyCalls {
 
     public static Call txn(byte[] json) {
         return Call.write("POST", "/api/v1/txn").json(json);
+    }
+
+    /** Reads a key without its value. The result has the revision of the store even if the key does not exist. */
+    public static Call peek(Bytes key) {
+        TxnBody.Get get = new TxnBody.Get(new TxnBody.Keys(key, null, null, null), null, true);
+        return txn(Wire.write(new TxnBody(List.of(), List.of(new TxnBody.Step(null, null, get)), List.of()))).readOnly();
     }
 
     /** Lets a watch start at a revision, and show the versions that its changes replaced. */

@@ -1,61 +1,40 @@
 package dev.paxoskv.client.internal.http;
 
-import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Deque;
 import java.util.HashSet;
 import java.util.Iterator;
-import java.util.List;
 import java.util.Set;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** The endpoints and the connections of a client. Each request in progress has a connection of its own. Thread-safe. */
+/** The connections of a client. Each request in progress has a connection of its own. Thread-safe. */
 final class Pool {
     private static final int MAX_IDLE = 64;
 
     private final Supplier<Http> factory;
-    private final List<URI> endpoints;
     private final Deque<Idle> idle = new ArrayDeque<>();
     private final Set<Http> busy = new HashSet<>();
     private final Duration timeout;
-    private int preferred;
     private boolean closed;
 
-    private record Idle(URI endpoint, Http http) {}
+    private record Idle(Route route, Http http) {}
 
-    Pool(Supplier<Http> factory, List<URI> endpoints) {
+    Pool(Supplier<Http> factory, Route preferred) {
         this.factory = factory;
-        this.endpoints = List.copyOf(endpoints);
         Http first = factory.get(); // reports invalid settings at once
         timeout = first.timeout();
-        idle.add(new Idle(endpoints.get(0), first));
+        idle.add(new Idle(preferred, first));
     }
 
     Duration timeout() {
         return timeout;
     }
 
-    /** Returns all endpoints, from the preferred one on. */
-    synchronized List<URI> endpoints() {
-        List<URI> order = new ArrayList<>(endpoints);
-        Collections.rotate(order, -preferred);
-        return order;
-    }
-
-    /** Prefers the next endpoint, unless another request has already left this one. */
-    synchronized void avoid(URI endpoint) {
-        if (endpoints.get(preferred).equals(endpoint)) {
-            preferred = (preferred + 1) % endpoints.size();
-        }
-    }
-
     /** Returns a client for one request. The caller must {@link #give} it back. */
-    Http take(URI endpoint) {
-        Http kept = takeIdle(endpoint);
+    Http take(Route route) {
+        Http kept = takeIdle(route);
         Http http = kept != null ? kept : factory.get();
         synchronized (this) {
             busy.add(http);
@@ -66,11 +45,11 @@ final class Pool {
         return http;
     }
 
-    /** Prefers the newest connection to this endpoint. Otherwise the oldest one is replaced. */
-    private synchronized @Nullable Http takeIdle(URI endpoint) {
+    /** Prefers the newest connection of this route. Otherwise the oldest one is replaced. */
+    private synchronized @Nullable Http takeIdle(Route route) {
         for (Iterator<Idle> all = idle.iterator(); all.hasNext(); ) {
             Idle each = all.next();
-            if (each.endpoint().equals(endpoint) || !all.hasNext()) {
+            if (each.route().equals(route) || !all.hasNext()) {
                 all.remove();
                 return each.http();
             }
@@ -78,9 +57,9 @@ final class Pool {
         return null;
     }
 
-    synchronized void give(URI endpoint, Http http) {
+    synchronized void give(Route route, Http http) {
         busy.remove(http);
-        idle.addFirst(new Idle(endpoint, http));
+        idle.addFirst(new Idle(route, http));
         if (closed || idle.size() > MAX_IDLE) {
             idle.removeLast().http().abort();
         }

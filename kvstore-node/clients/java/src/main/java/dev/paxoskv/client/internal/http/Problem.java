@@ -87,6 +87,10 @@ public record Problem(int status, String code, String text, String outcome, bool
         return code.equals("epoch_mismatch") || code.equals("epoch_moved");
     }
 
+    boolean isOfAnotherCluster() {
+        return code.equals("wrong_cluster");
+    }
+
     /** Whether the request was not executed, so that it is safe to send it to another endpoint. */
     boolean nothingDone() {
         return outcome.equals("none");

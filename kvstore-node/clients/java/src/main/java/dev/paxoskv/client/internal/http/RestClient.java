@@ -4,6 +4,7 @@ import dev.paxoskv.client.error.NotFoundException;
 import dev.paxoskv.client.error.PaxosKvException;
 import dev.paxoskv.client.error.UnavailableException;
 import dev.paxoskv.client.error.UnknownOutcomeException;
+import java.io.ByteArrayOutputStream;
 import java.io.EOFException;
 import java.io.IOException;
 import java.net.URI;
@@ -25,8 +26,8 @@ public final class RestClient implements AutoCloseable {
 
     private final Pool pool;
     private final Terms terms;
-    private final Duration timeout;
-    private final @Nullable Duration retryTime;
+    private final Routes routes;
+    private final Limits limits;
     private final Consumer<Answer> observer;
 
     /**
@@ -35,44 +36,61 @@ public final class RestClient implements AutoCloseable {
      * @param connections is called once now, and again only if requests overlap; it also sets the timeout
      */
     public RestClient(Supplier<Http> connections, List<URI> endpoints, Terms terms) {
-        this.pool = new Pool(connections, endpoints);
+        this(connections, new Routes(endpoints, Routes.Resolver.SYSTEM), terms);
+    }
+
+    RestClient(Supplier<Http> connections, Routes routes, Terms terms) {
+        this.pool = new Pool(connections, routes.all().get(0));
+        this.routes = routes;
         this.terms = terms;
-        this.timeout = pool.timeout();
-        this.retryTime = null;
+        this.limits = new Limits(pool.timeout(), null, null, Duration.ZERO);
         this.observer = answer -> {};
     }
 
-    private RestClient(RestClient base, Duration timeout, @Nullable Duration retryTime, Consumer<Answer> observer) {
+    private RestClient(RestClient base, Limits limits, Consumer<Answer> observer) {
         this.pool = base.pool;
+        this.routes = base.routes;
         this.terms = base.terms;
-        this.timeout = timeout;
-        this.retryTime = retryTime;
+        this.limits = limits;
         this.observer = observer;
     }
 
-    /** Sets the timeout for the response of one endpoint. */
-    public RestClient withTimeout(Duration changed) {
-        return new RestClient(this, changed, retryTime, observer);
+    private RestClient with(Duration timeout, @Nullable Duration retryTime, @Nullable Duration strict, Duration hold) {
+        return new RestClient(this, new Limits(timeout, retryTime, strict, hold), observer);
     }
 
     /** Shortens the timeout, and tries each endpoint once. It is for callers that have a deadline and repeat requests. */
     public RestClient hurried(Duration longest) {
-        Duration shorter = longest.compareTo(timeout) < 0 ? longest : timeout;
-        return new RestClient(this, shorter, retryTime == null ? null : Duration.ZERO, observer);
+        return with(Limits.shorter(timeout(), longest), limits.retryTime() == null ? null : Duration.ZERO, limits.strict(), limits.hold());
     }
 
     /** Tries the endpoints again for this time, and also passes over those that are overloaded, or are no nodes. */
     public RestClient retrying(Duration time) {
-        return new RestClient(this, timeout, time, observer);
+        return with(timeout(), time, limits.strict(), limits.hold());
+    }
+
+    /** Ends each call after this time at the latest, whatever it is doing. */
+    public RestClient within(Duration time) {
+        return with(timeout(), limits.retryTime(), Limits.shorter(time, limits.strict()), limits.hold());
+    }
+
+    /** Adds time to all limits, for a request that asks its member to wait. */
+    public RestClient heldFor(Duration time) {
+        return with(timeout(), limits.retryTime(), limits.strict(), time);
     }
 
     /** Shows the final response to each request to an observer, in the thread of the request. */
     public RestClient observed(Consumer<Answer> changed) {
-        return new RestClient(this, timeout, retryTime, changed);
+        return new RestClient(this, limits, changed);
     }
 
     public Duration timeout() {
-        return timeout;
+        return limits.timeout();
+    }
+
+    /** Returns the limit for a call with all its retries. */
+    public Duration callLimit() {
+        return limits.whole();
     }
 
     /** Returns the body of a successful response; throws a {@link PaxosKvException} for any other outcome. */
@@ -106,21 +124,47 @@ public final class RestClient implements AutoCloseable {
      */
     public Answer answer(Call call) {
         requireOpen();
-        Answer answer = new Failover(this, call, terms, retryTime).run();
+        Answer answer = new Failover(this, call).run();
         observer.accept(answer);
         return answer;
     }
 
     /** Sends a request once to one node, which need not be an endpoint. Returns the response, regardless of its status. */
     public Answer ask(URI node, Call call) throws IOException {
-        return stream(node, call, (reply, http) -> {
-            byte[] received = reply.body().readNBytes(MAX_ANSWER_BYTES);
-            if (reply.body().read() >= 0) {
-                throw new PaxosKvException(
-                        "the answer of " + node + " is larger than " + MAX_ANSWER_BYTES + " bytes", reply.status(), "");
+        return ask(new Route(node, 0), call, () -> {});
+    }
+
+    /** The same, and reports each 16 KiB of the response. */
+    Answer ask(Route route, Call call, Runnable progress) throws IOException {
+        return stream(route, call, (reply, http) -> {
+            ByteArrayOutputStream received = new ByteArrayOutputStream();
+            while (true) {
+                byte[] part = reply.body().readNBytes(PacedSocket.PART_BYTES);
+                if (part.length > MAX_ANSWER_BYTES - received.size()) {
+                    throw new PaxosKvException(
+                        "the answer of " + route.endpoint() + " is larger than " + MAX_ANSWER_BYTES + " bytes", reply.status(), "");
+                }
+                received.writeBytes(part);
+                if (part.length < PacedSocket.PART_BYTES) {
+                    return new Answer(route.endpoint(), reply.status(), reply.headers(), received.toByteArray());
+                }
+                progress.run();
             }
-            return new Answer(node, reply.status(), reply.headers(), received);
         });
+    }
+
+    /** Asks one member, in any thread. A rejected token gets a second try, because the login may have a newer one. */
+    Attempt attempt(Route route, Call call, Runnable progress) {
+        long start = System.nanoTime();
+        try {
+            Answer answer = ask(route, call, progress);
+            if (limits.retryTime() != null && answer.status() == 401 && Problem.of(answer).code().equals("invalid_token")) {
+                answer = ask(route, call, progress);
+            }
+            return new Attempt(route, start, answer, null);
+        } catch (IOException | RuntimeException | Error e) {
+            return new Attempt(route, start, null, e);
+        }
     }
 
     /** Reads a response while it arrives. */
@@ -128,11 +172,11 @@ public final class RestClient implements AutoCloseable {
         T read(HttpReply reply, Http http) throws IOException;
     }
 
-    <T> T stream(URI node, Call call, Reader<T> reader) throws IOException {
-        Http http = pool.take(node);
+    <T> T stream(Route route, Call call, Reader<T> reader) throws IOException {
+        Http http = pool.take(route);
         try {
-            http.setTimeout(timeout);
-            HttpReply reply = http.send(node, call.method(), call.target(), call.body(), call.headers());
+            http.setTimeout(timeout().plus(limits.hold()));
+            HttpReply reply = http.send(routes, route, call);
             try {
                 return reader.read(reply, http);
             } finally {
@@ -142,12 +186,24 @@ public final class RestClient implements AutoCloseable {
             http.close(); // tells the node that nobody waits for the response
             throw e;
         } finally {
-            pool.give(node, http);
+            pool.give(route, http);
         }
     }
 
-    Pool pool() {
-        return pool;
+    Routes routes() {
+        return routes;
+    }
+
+    Limits limits() {
+        return limits;
+    }
+
+    Terms terms() {
+        return terms;
+    }
+
+    long stepNanos() {
+        return limits.stepNanos(routes.all().size());
     }
 
     /** Whether the current thread must make no further attempt. */

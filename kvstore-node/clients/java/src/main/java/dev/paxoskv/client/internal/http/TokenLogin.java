@@ -16,7 +16,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Exchanges a password for a token, and replaces the token long before it expires. Used by one thread. */
 final class TokenLogin implements Login {
-    private static final String PATH = "/api/v1/auth/login";
     /** A token is valid for five minutes. */
     private static final long USE_NANOS = TimeUnit.MINUTES.toNanos(1);
 
@@ -41,7 +40,7 @@ final class TokenLogin implements Login {
 
     @Override
     public HttpReply send(Sender sender, Request request) throws IOException {
-        if (request.path().equals(PATH)) {
+        if (request.path().equals(AuthCalls.LOGIN_PATH)) {
             return logIn(sender, request).asResponse();
         }
         if (token == null || nanoTime.getAsLong() - requested >= USE_NANOS) {
@@ -81,11 +80,11 @@ final class TokenLogin implements Login {
 
     /** Whatever goes wrong here, the request itself was not sent, so that even a write may go to another endpoint. */
     private static Reply logInAs(UserPassword credentials, Sender sender, Request request) throws IOException {
-        byte[] body = Wire.write(new AuthWire.Login(credentials.user(), credentials.password()));
+        Call call = AuthCalls.login(credentials.user(), credentials.password());
         Reply reply;
         try {
             HttpReply response = sender.send(
-                    new Request(request.endpoint(), "POST", PATH, body, Map.of("Content-Type", "application/json")));
+                    new Request(request.endpoint(), call.method(), call.target(), call.body(), call.headers()));
             try (InputStream in = response.body()) {
                 reply = new Reply(response.status(), response.headers(), in.readNBytes(LONGEST_REPLY));
             }

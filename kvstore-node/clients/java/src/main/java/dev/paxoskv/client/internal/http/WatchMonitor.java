@@ -1,8 +1,10 @@
 package dev.paxoskv.client.internal.http;
 
+import dev.paxoskv.client.error.CompactedException;
 import dev.paxoskv.client.error.PaxosKvException;
+import dev.paxoskv.client.model.Bytes;
+import dev.paxoskv.client.model.TxnResult;
 import java.io.IOException;
-import java.net.URI;
 import java.time.Duration;
 import java.util.function.ToLongFunction;
 
@@ -11,13 +13,14 @@ import java.util.function.ToLongFunction;
  * seem not to change. Used by the thread of the watch.
  */
 public final class WatchMonitor {
+    private static final Duration CHECK_INTERVAL = Duration.ofSeconds(3);
     private static final Duration CHECK_TIMEOUT = Duration.ofSeconds(3);
 
     private final RestClient client;
     private final Duration interval;
     private final ToLongFunction<RestClient> revision;
     private boolean started;
-    private boolean tokenRejected;
+    private long highest;
     private long expected;
 
     /**
@@ -27,26 +30,67 @@ public final class WatchMonitor {
      * @param revision returns the revision of the cluster with a linearizable read
      */
     public WatchMonitor(RestClient client, Duration interval, ToLongFunction<RestClient> revision) {
-        this.client = client.hurried(CHECK_TIMEOUT);
+        this.client = client;
         this.interval = interval;
         this.revision = revision;
+    }
+
+    /** Creates the usual checks. They read the first watched key, because the user may have no other permission. */
+    public static WatchMonitor of(RestClient client, Bytes keyOrPrefix) {
+        Call read = KeyCalls.peek(keyOrPrefix.size() == 0 ? Bytes.of(new byte[1]) : keyOrPrefix);
+        return new WatchMonitor(client, CHECK_INTERVAL, used -> used.send(read, TxnResult.class).revision());
+    }
+
+    /** Returns the revision of the cluster before the watch starts. Fails like any read. */
+    public long begin() {
+        saw(revision.applyAsLong(client));
+        return highest;
+    }
+
+    /** Notes that the cluster has reached a revision. */
+    public void saw(long reached) {
+        highest = Math.max(highest, reached);
+    }
+
+    /**
+     * Returns the revision of the cluster, or 0 if it is unavailable.
+     *
+     * @throws CompactedException if it has fallen, which reveals another cluster even if the nodes send no id
+     */
+    public long sample() {
+        long current;
+        try {
+            current = revision.applyAsLong(client.hurried(CHECK_TIMEOUT));
+        } catch (PaxosKvException e) {
+            return 0; // without a quorum, no other member has newer changes
+        }
+        if (current < highest) {
+            throw new CompactedException("the revision has fallen from " + highest + " to " + current
+                    + ", so this is another cluster; check the endpoints, and read the keys again", 0, "compacted");
+        }
+        saw(current);
+        return current;
     }
 
     Duration interval() {
         return interval;
     }
 
-    void connected() {
+    /** Notes the start of a stream at a member with this revision, or 0 if that is unknown. */
+    void connected(long ofMember) {
         started = false;
-        tokenRejected = false;
         expected = 0;
+        if (ofMember != 0 && ofMember < highest) {
+            var unused = sample();
+        }
+        saw(ofMember);
     }
 
     /** Throws if the member does not answer, or has no leader. Any other status can be that of a proxy without this path. */
-    void silent(URI endpoint) throws IOException {
+    void silent(Route route) throws IOException {
         int status;
         try {
-            status = client.ask(endpoint, Call.get("/q/health/ready")).status();
+            status = client.hurried(CHECK_TIMEOUT).ask(route, ClusterCalls.NODE_READY, () -> {}).status();
         } catch (IOException e) {
             throw new IOException("the node does not answer: " + client.reason(e), e);
         }
@@ -63,18 +107,7 @@ public final class WatchMonitor {
         if (reached < expected) {
             throw new IOException("the node is lagging: it has revision " + reached + " of " + expected);
         }
-        try {
-            expected = started ? revision.applyAsLong(client) : 0;
-        } catch (PaxosKvException e) {
-            // without a quorum, no other member has newer changes
-        }
+        expected = started ? sample() : 0;
         started = true;
-    }
-
-    /** Whether the watch should try again. It does so once for a token, because the login may have a newer one. */
-    boolean mayPass(Problem problem) {
-        boolean rejectedBefore = tokenRejected;
-        tokenRejected = problem.code().equals("invalid_token");
-        return problem.status() >= 500 || problem.isPassing() || (tokenRejected && !rejectedBefore);
     }
 }

@@ -22,7 +22,7 @@ public final class LeaseCalls {
     }
 
     public static Call renew(String id) {
-        return Call.write("POST", path(id) + "/keepalive").repeatable();
+        return Call.write("POST", path(id) + "/keepalive").hedged();
     }
 
     public static Call revoke(String id) {

@@ -3,11 +3,17 @@ package dev.paxoskv.client.internal.lease;
 import dev.paxoskv.client.error.LeaseLostException;
 import dev.paxoskv.client.error.NotFoundException;
 import dev.paxoskv.client.internal.http.Backoff;
+import dev.paxoskv.client.internal.http.Daemons;
+import dev.paxoskv.client.internal.http.KeyCalls;
 import dev.paxoskv.client.internal.http.RestClient;
 import dev.paxoskv.client.internal.wire.LeaseWire;
+import dev.paxoskv.client.internal.wire.LockWire;
+import dev.paxoskv.client.model.TxnResult;
 import java.time.Duration;
+import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
@@ -23,17 +29,23 @@ public final class LeaseRenewal implements AutoCloseable {
     /** Runs no requests and no code of callers, so that neither can delay the report of an expiry. */
     private static final ScheduledThreadPoolExecutor TIMER = timer();
 
+    /** The longest time for a revocation. It includes the election of a leader. */
+    public static final Duration REVOKE_TIME = Duration.ofSeconds(5);
+
+    private static final Duration KEY_CHECK_INTERVAL = Duration.ofSeconds(1);
+
     private final RestClient client;
     private final String id;
     private final Duration ttl;
     private final LongConsumer renewed;
     private final CompletableFuture<Void> end = new CompletableFuture<>();
-    private volatile String failure = "no node has renewed it in time";
+    private final List<Thread> actions = new CopyOnWriteArrayList<>();
+    private volatile @Nullable RuntimeException failure;
     private long renewedNanos;
     private @Nullable Future<?> expiry;
 
     private LeaseRenewal(RestClient client, String id, Duration ttl, long renewedNanos, LongConsumer renewed) {
-        this.client = client.hurried(ttl.dividedBy(3));
+        this.client = client.hurried(ttl.dividedBy(3)).retrying(ttl.dividedBy(3));
         this.id = id;
         this.ttl = ttl;
         this.renewedNanos = renewedNanos;
@@ -42,17 +54,29 @@ public final class LeaseRenewal implements AutoCloseable {
 
     private static ScheduledThreadPoolExecutor timer() {
         ScheduledThreadPoolExecutor timer =
-                new ScheduledThreadPoolExecutor(1, task -> daemon("paxoskv-lease-timer", task));
+                new ScheduledThreadPoolExecutor(1, task -> Daemons.create("paxoskv-lease-timer", task));
         timer.setRemoveOnCancelPolicy(true);
         timer.setKeepAliveTime(10, TimeUnit.SECONDS);
         timer.allowCoreThreadTimeOut(true);
         return timer;
     }
 
-    private static Thread daemon(String name, Runnable task) {
-        Thread thread = new Thread(task, name);
-        thread.setDaemon(true);
-        return thread;
+    /**
+     * Grants a lease and renews it. It counts as lost after nine tenths of its TTL, which leaves its owner time to stop.
+     *
+     * @param patience the limit for the grant
+     */
+    public static LeaseRenewal hold(RestClient client, long seconds, Duration patience) {
+        long since = System.nanoTime();
+        // fails like a read, because a lease whose id was lost has no keys, and expires
+        LeaseWire.Granted granted = client.within(patience).send(LeaseCalls.grant(seconds).readOnly(), LeaseWire.Granted.class);
+        Duration ttl = Duration.ofSeconds(granted.ttl());
+        long spent = System.nanoTime() - since;
+        if (spent > ttl.toNanos() / 3) { // a failover has delayed the grant
+            since += spent;
+            client.within(patience.minusNanos(spent)).send(LeaseCalls.renew(granted.id()).readOnly());
+        }
+        return start(client, granted.id(), ttl.minus(ttl.dividedBy(10)), since, renewed -> {});
     }
 
     /**
@@ -70,11 +94,41 @@ public final class LeaseRenewal implements AutoCloseable {
             RestClient client, String id, Duration ttl, Duration interval, long granted, LongConsumer renewed) {
         LeaseRenewal renewal = new LeaseRenewal(client, id, ttl, granted, renewed);
         renewal.extend(granted);
-        Thread thread = daemon("paxoskv-lease-" + id, () -> renewal.run(granted, interval.toNanos()));
-        thread.start();
-        // also ends a request that waits for a node
-        var unused = renewal.end.whenComplete((nothing, lost) -> thread.interrupt());
+        renewal.runUntilEnd("paxoskv-lease-" + id, () -> renewal.run(granted, interval.toNanos()));
         return renewal;
+    }
+
+    public String id() {
+        return id;
+    }
+
+    /** The interrupt also ends a request that waits for a node. */
+    private void runUntilEnd(String name, Runnable task) {
+        Thread thread = Daemons.start(name, task);
+        var unused = end.whenComplete((nothing, lost) -> thread.interrupt());
+    }
+
+    /** Also counts the lease as lost when the key of its lock is gone. The checks cannot delay a renewal. */
+    void guard(LockWire.Acquired lock) {
+        runUntilEnd("paxoskv-lock-" + id, () -> {
+            try {
+                do {
+                    Thread.sleep(KEY_CHECK_INTERVAL.toMillis());
+                } while (isValid() && !isGone(lock));
+                lose("lease " + id + " has lost its lock: the key was deleted, or the lease was revoked or has expired", null);
+            } catch (InterruptedException e) {
+                // the end
+            }
+        });
+    }
+
+    private boolean isGone(LockWire.Acquired lock) {
+        try {
+            List<TxnResult.Result> results = client.send(KeyCalls.peek(lock.key()), TxnResult.class).results();
+            return !results.isEmpty() && results.get(0).items().stream().noneMatch(entry -> entry.createRevision() == lock.revision());
+        } catch (RuntimeException e) {
+            return false; // during an outage, the TTL decides
+        }
     }
 
     private void run(long granted, long intervalNanos) {
@@ -99,11 +153,12 @@ public final class LeaseRenewal implements AutoCloseable {
             if (seconds <= 0) {
                 return false; // not the response of a node
             }
+            failure = null;
             extend(sent);
             renewed.accept(seconds);
             return true;
         } catch (RuntimeException e) { // the source of a token can fail too
-            failure = String.valueOf(e.getMessage());
+            failure = e;
             if (e instanceof NotFoundException) {
                 expire();
             }
@@ -136,7 +191,22 @@ public final class LeaseRenewal implements AutoCloseable {
     }
 
     private void expire() {
-        end.completeExceptionally(new LeaseLostException("lease " + id + " expired: " + failure, 0, ""));
+        RuntimeException cause = failure;
+        lose("lease " + id + " expired: " + (cause == null ? "no node has renewed it in time" : cause.getMessage()), cause);
+    }
+
+    /** Reports a loss now, and waits at most this time for the actions of {@link #onExpiry}. */
+    public void giveUp(String reason, Duration patience) {
+        if (isValid()) {
+            lose(reason, null);
+            Daemons.await(actions, patience);
+        }
+    }
+
+    private synchronized void lose(String reason, @Nullable Throwable cause) {
+        if (end.completeExceptionally(new LeaseLostException(reason, 0, "", cause))) {
+            actions.forEach(Thread::start);
+        }
         cancelTimer();
     }
 
@@ -153,6 +223,14 @@ public final class LeaseRenewal implements AutoCloseable {
         }
     }
 
+    /** The same, also if this is closed. */
+    public void requireOpen() {
+        if (!isValid()) {
+            awaitExpiry();
+            throw new LeaseLostException("lease " + id + " is closed", 0, "");
+        }
+    }
+
     /** Waits until the lease has expired, and throws then. Returns only if this is closed, or the thread is interrupted. */
     public void awaitExpiry() {
         try {
@@ -165,12 +243,31 @@ public final class LeaseRenewal implements AutoCloseable {
     }
 
     /** Runs an action in a new thread if the lease expires, or has expired. */
-    public void onExpiry(Runnable action) {
-        var unused = end.whenComplete((nothing, lost) -> {
-            if (lost != null) {
-                daemon("paxoskv-lease-lost", action).start();
+    public synchronized void onExpiry(Runnable action) {
+        Thread thread = Daemons.create("paxoskv-lease-lost", action);
+        if (end.isCompletedExceptionally()) {
+            thread.start();
+        } else {
+            actions.add(thread);
+        }
+    }
+
+    /**
+     * Ends the renewal, and revokes the lease, also in an interrupted thread. If that fails in this time, the lease expires. It
+     * retries only briefly, so that a cluster that is down does not hold up the end of a program.
+     */
+    public void revoke(RestClient through, Duration time) {
+        close();
+        boolean interrupted = Thread.interrupted();
+        try {
+            through.hurried(time).retrying(time.dividedBy(5)).within(time).send(LeaseCalls.revoke(id).hedged());
+        } catch (RuntimeException e) {
+            // the renewal has stopped
+        } finally {
+            if (interrupted) {
+                Thread.currentThread().interrupt();
             }
-        });
+        }
     }
 
     /** Ends the renewal. The lease remains until its TTL is over. */

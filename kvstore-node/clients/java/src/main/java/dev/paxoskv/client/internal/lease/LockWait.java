@@ -1,80 +1,97 @@
 package dev.paxoskv.client.internal.lease;
 
+import dev.paxoskv.client.error.LeaseLostException;
+import dev.paxoskv.client.error.NotFoundException;
 import dev.paxoskv.client.error.PaxosKvException;
 import dev.paxoskv.client.error.UnavailableException;
 import dev.paxoskv.client.internal.http.Backoff;
-import dev.paxoskv.client.internal.http.Call;
 import dev.paxoskv.client.internal.http.RestClient;
 import dev.paxoskv.client.internal.wire.LockWire;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
-import java.util.function.LongSupplier;
+import java.util.function.Consumer;
 
 /** Waits for a lock. A repeated request is safe, because a lease has one place in the queue. */
 public final class LockWait {
-    private LockWait() {}
+    /** A contender notices a member that hangs only after this time. */
+    private static final long POLL_SECONDS = 3;
 
-    public static String path(String name) {
-        return "/api/v1/locks/" + Call.escape(name);
+    private static final Duration LEAST_GRACE = Duration.ofSeconds(2);
+    private static final Duration LONGEST = Duration.ofDays(36_500);
+
+    private final RestClient client;
+    private final long end;
+    private final long graceNanos;
+
+    /** Starts the time of a wait. Its requests get a third of the limit for a call on top, so that a wait of zero works. */
+    public LockWait(RestClient client, Duration patience) {
+        this.client = client;
+        end = System.nanoTime() + Math.max(0, Math.min(TimeUnit.NANOSECONDS.convert(patience), LONGEST.toNanos()));
+        long limit = client.callLimit().toNanos();
+        graceNanos = Math.min(limit, Math.max(limit / 3, LEAST_GRACE.toNanos()));
+    }
+
+    /** Returns the time that is left for requests. */
+    public Duration limit() {
+        return Duration.ofNanos(left() + graceNanos);
+    }
+
+    private long left() {
+        return end - System.nanoTime();
     }
 
     /**
-     * Returns the lock, or empty if another lease still owns it after the time. The lease then stays in the queue.
+     * Returns the lock, whose loss from now on is one of the lease. Returns empty if another lease still owns it after the
+     * time. The lease then stays in the queue.
      *
-     * @param requireLease throws if the lease has expired
+     * @param warnings is told once if an ordinary key blocks the lock
      * @throws UnavailableException if the cluster is unavailable at the end of the time
+     * @throws LeaseLostException if the lease has ended
      */
-    public static Optional<LockWire.Acquired> acquire(
-            RestClient client, String name, LockWire.Contender contender, Duration patience, Runnable requireLease)
+    public Optional<LockWire.Acquired> acquire(String name, String value, LeaseRenewal lease, Consumer<String> warnings)
             throws InterruptedException {
-        long start = System.nanoTime();
-        LongSupplier left = () -> TimeUnit.NANOSECONDS.convert(patience) - (System.nanoTime() - start);
         Backoff backoff = new Backoff();
-        String previous = "";
+        boolean warned = false;
         while (!Thread.interrupted()) {
-            requireLease.run();
-            long seconds = Math.min(
-                    Math.max(1, client.timeout().toSeconds() / 2),
-                    TimeUnit.NANOSECONDS.toSeconds(Math.max(0, left.getAsLong())));
+            lease.requireOpen();
+            long seconds = Math.min(POLL_SECONDS, TimeUnit.NANOSECONDS.toSeconds(Math.max(0, left())));
             try {
-                LockWire.Acquired lock = request(client, name, contender, seconds);
-                requireLease.run();
+                LockWire.Acquired lock = request(name, new LockWire.Contender(lease.id(), value), seconds);
+                lease.requireOpen();
+                lease.guard(lock);
                 return Optional.of(lock);
+            } catch (NotFoundException e) {
+                throw new LeaseLostException(e.getMessage(), e.status(), e.code(), e);
             } catch (PaxosKvException e) {
                 boolean locked = e.code().equals("locked");
-                boolean over = left.getAsLong() <= 0 && !Thread.currentThread().isInterrupted();
+                if (locked && !warned && e.getMessage().contains(" blocks the lock")) {
+                    warned = true;
+                    warnings.accept(e.getMessage());
+                }
+                boolean over = left() <= 0 && !Thread.currentThread().isInterrupted();
                 if (locked && over) {
                     return Optional.empty();
                 }
-                if (!locked && (over || !mayPass(e, previous))) {
+                if (!locked && (over || !mayPass(e))) {
                     throw e;
                 }
                 if (!locked || seconds == 0) {
-                    backoff.pause(left.getAsLong());
+                    backoff.pause(left());
                 }
-                previous = e.code();
             }
         }
         throw new InterruptedException("interrupted while waiting for the lock " + name);
     }
 
-    /** Fails like a read, because a place in the queue that the caller does not know of ends with the lease. */
-    private static LockWire.Acquired request(
-            RestClient client, String name, LockWire.Contender contender, long seconds) {
-        Duration least = Duration.ofSeconds(2 * seconds);
-        return (client.timeout().compareTo(least) < 0 ? client.withTimeout(least) : client)
-                .send(
-                        Call.write("POST", path(name))
-                                .with("wait", seconds)
-                                .json(contender)
-                                .readOnly(),
-                        LockWire.Acquired.class);
+    private LockWire.Acquired request(String name, LockWire.Contender contender, long seconds) {
+        return client.heldFor(Duration.ofSeconds(seconds))
+                .within(limit().minusSeconds(seconds))
+                .send(LockCalls.acquire(name, contender, seconds), LockWire.Acquired.class);
     }
 
-    /** A wait ends with its token, and the login may have a new one. */
-    private static boolean mayPass(PaxosKvException failure, String previousCode) {
-        return failure instanceof UnavailableException
-                || (failure.code().equals("invalid_token") && !failure.code().equals(previousCode));
+    /** A token that is not replaced in time ends the lease, and so the wait. */
+    private static boolean mayPass(PaxosKvException failure) {
+        return failure instanceof UnavailableException || failure.code().equals("invalid_token");
     }
 }

@@ -1,0 +1,255 @@
+package dev.paxoskv.client;
+
+import dev.paxoskv.client.error.UnavailableException;
+import dev.paxoskv.client.internal.http.Backoff;
+import dev.paxoskv.client.internal.http.Call;
+import dev.paxoskv.client.internal.http.Daemons;
+import dev.paxoskv.client.internal.http.EventStream;
+import dev.paxoskv.client.internal.http.KeyCalls;
+import dev.paxoskv.client.internal.http.RestClient;
+import dev.paxoskv.client.internal.http.WatchMonitor;
+import dev.paxoskv.client.model.Bytes;
+import dev.paxoskv.client.model.Entry;
+import dev.paxoskv.client.model.WatchEvent;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Keys in memory that a watch keeps current. They always show one revision of the store. After a compaction or any other
+ * failure, the copy lists them again, until it is closed. Its methods send no request. Thread-safe.
+ */
+public final class PrefixCopy implements AutoCloseable {
+    private static final long TRUST_NANOS = TimeUnit.SECONDS.toNanos(10);
+    private static final long SAMPLE_NANOS = TimeUnit.SECONDS.toNanos(5);
+
+    private final Object lock = new Object();
+    private final RestClient rest;
+    private final Resources resources;
+    private final Keys keys;
+    private final Call watch;
+    private final Supplier<Pages<Entry>> list;
+    private Consumer<PrefixCopy> listener = copy -> {};
+    private volatile @Nullable Thread thread;
+    private Map<Bytes, Entry> entries = new TreeMap<>();
+    private long revision;
+    private volatile long confirmed;
+    private volatile @Nullable RuntimeException failure;
+    private volatile boolean closed;
+    private boolean reportedStale;
+
+    PrefixCopy(RestClient rest, Resources resources, Keys keys, Supplier<Pages<Entry>> list) {
+        this.rest = rest;
+        this.resources = resources;
+        this.keys = keys;
+        this.list = list;
+        watch = keys.addAsKeyOrPrefix(KeyCalls.WATCH);
+    }
+
+    /** Reads the first list in this thread, so that the caller gets its failure. */
+    void start(Consumer<PrefixCopy> changed) {
+        listener = changed;
+        EventStream first = load();
+        Thread follower = Daemons.create("paxoskv-copy", () -> follow(first));
+        thread = follower;
+        resources.add(this, this::close);
+        follower.start();
+    }
+
+    public Optional<Entry> get(String key) {
+        return get(Bytes.of(key));
+    }
+
+    public Optional<Entry> get(Bytes key) {
+        synchronized (lock) {
+            return Optional.ofNullable(entries.get(key));
+        }
+    }
+
+    /** Returns all keys of one revision, in ascending order. Later changes do not alter the list. */
+    public List<Entry> entries() {
+        synchronized (lock) {
+            return List.copyOf(entries.values());
+        }
+    }
+
+    /** Returns the revision that the keys show. It falls only if another cluster has taken over. */
+    public long revision() {
+        synchronized (lock) {
+            return revision;
+        }
+    }
+
+    /** Waits until the copy shows the revision of a write to one of its keys. Returns false after the time, or once closed. */
+    public boolean awaitRevision(long wanted, Duration timeout) throws InterruptedException {
+        long start = System.nanoTime();
+        long nanos = Math.max(0, TimeUnit.NANOSECONDS.convert(timeout));
+        synchronized (lock) {
+            while (revision < wanted && !closed && System.nanoTime() - start < nanos) {
+                TimeUnit.NANOSECONDS.timedWait(lock, nanos - (System.nanoTime() - start));
+            }
+            return revision >= wanted;
+        }
+    }
+
+    /**
+     * Whether changes may be missing: from a failure until the copy has caught up, after 10 seconds without a sign that it is
+     * current, and once it is closed. Even a current copy lags a little, so base writes on it only with a condition.
+     */
+    public boolean isStale() {
+        return closed || failure != null || System.nanoTime() - confirmed > TRUST_NANOS;
+    }
+
+    /** Returns the last failure, until the copy has caught up. */
+    public Optional<RuntimeException> failure() {
+        return Optional.ofNullable(failure);
+    }
+
+    /** Replaces the keys, and returns the stream of their changes. */
+    private EventStream load() {
+        Pages<Entry> pages = list.get();
+        long listed = System.nanoTime();
+        WatchMonitor monitor = WatchMonitor.of(rest, keys.keyOrPrefix());
+        monitor.saw(pages.revision());
+        EventStream changes = new EventStream(rest, KeyCalls.changes(watch, pages.revision() + 1, false), monitor, new Freshness(monitor));
+        changes.setMaxEventBytes(new WatchOptions().maxEventBytes);
+        Map<Bytes, Entry> all = new TreeMap<>();
+        pages.forEach(entry -> all.put(entry.key(), entry));
+        synchronized (lock) {
+            entries = all;
+            confirmed = listed;
+            failure = null;
+            moveTo(pages.revision());
+        }
+        return changes;
+    }
+
+    private void follow(EventStream first) {
+        Backoff backoff = new Backoff();
+        for (boolean again = false; !closed; again = true) {
+            try {
+                EventStream changes = again ? load() : first;
+                report();
+                changes.read(data -> apply(data.as(WatchEvent.class)));
+            } catch (RuntimeException e) {
+                fail(e);
+            }
+            if (!backoff.pause(Long.MAX_VALUE)) {
+                close();
+            }
+        }
+    }
+
+    private boolean apply(WatchEvent event) {
+        synchronized (lock) {
+            for (WatchEvent.Change change : event.changes()) {
+                if (change.deleted()) {
+                    entries.remove(change.key());
+                } else {
+                    entries.put(change.key(), new Entry(change.key(), change.value(), change.createRevision(), change.modRevision(), change.version(), change.lease()));
+                }
+            }
+            moveTo(event.revision());
+        }
+        report();
+        return !closed;
+    }
+
+    private void moveTo(long reached) {
+        synchronized (lock) {
+            revision = reached;
+            lock.notifyAll();
+        }
+    }
+
+    private void fail(RuntimeException cause) {
+        if (!closed) {
+            failure = cause;
+            reportStaleness();
+        }
+    }
+
+    private void reportStaleness() {
+        if (reportedStale != isStale()) {
+            report();
+        }
+    }
+
+    private void report() {
+        reportedStale = isStale();
+        try {
+            if (!closed) {
+                listener.accept(this);
+            }
+        } catch (RuntimeException e) {
+            System.getLogger(PrefixCopy.class.getName()).log(System.Logger.Level.WARNING, "a listener has failed", e);
+        }
+    }
+
+    /** Ends the updates. The last keys stay readable. */
+    @Override
+    public void close() {
+        synchronized (lock) {
+            closed = true;
+            lock.notifyAll();
+        }
+        Thread follower = thread;
+        if (follower != null) {
+            follower.interrupt();
+        }
+        resources.remove(this);
+    }
+
+    /** Confirms the copy when its member is idle, or its events have reached a revision that the cluster had lately. */
+    private final class Freshness implements EventStream.Listener {
+        private final WatchMonitor monitor;
+        private long target;
+        private long sample;
+        private long sampled = System.nanoTime();
+
+        Freshness(WatchMonitor monitor) {
+            this.monitor = monitor;
+        }
+
+        @Override
+        public void connected(long ofMember) {
+            target = Math.max(ofMember, revision());
+        }
+
+        @Override
+        public void progress(long reached) {
+            moveTo(Math.max(reached, revision()));
+            if (System.nanoTime() - sampled > SAMPLE_NANOS) { // a busy stream can be far behind
+                target = Math.max(target, sample);
+                sample = monitor.sample();
+                sampled = System.nanoTime();
+            }
+            if (reached >= target) {
+                idle();
+            }
+        }
+
+        @Override
+        public void idle() {
+            confirmed = System.nanoTime();
+            failure = null;
+            reportStaleness();
+        }
+
+        @Override
+        public void broken(UnavailableException reason) {
+            fail(reason);
+        }
+
+        @Override
+        public void outage(String reasons) {
+            fail(new UnavailableException(reasons, 0, ""));
+        }
+    }
+}

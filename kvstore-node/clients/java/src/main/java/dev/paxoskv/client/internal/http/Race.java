@@ -1,0 +1,131 @@
+package dev.paxoskv.client.internal.http;
+
+import java.net.SocketTimeoutException;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Future;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.SynchronousQueue;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Hedges a request: asks one member, and the next one too when that has failed, or has been silent for a step. Earlier
+ * attempts stay open, so a member that hangs costs a step, and one that is only slow can still win. Each route has at most one
+ * attempt at a time. Used by one thread.
+ */
+final class Race implements AutoCloseable {
+    /** Has at most one thread for each route and waiting caller. */
+    private static final ExecutorService THREADS = new ThreadPoolExecutor(0, Integer.MAX_VALUE, 10, TimeUnit.SECONDS, new SynchronousQueue<>(), task -> Daemons.create("paxoskv-request", task));
+
+    private final RestClient client;
+    private final Call call;
+    private final Deadline deadline;
+    private final Supplier<List<Route>> routes;
+    private final Map<Route, Future<?>> running = new LinkedHashMap<>();
+    private final BlockingQueue<Attempt> finished = new LinkedBlockingQueue<>();
+    private final Set<Route> round = new HashSet<>();
+    private final Backoff backoff = new Backoff();
+    private volatile long nextStart;
+    private long lastStart;
+    private boolean repeats;
+    private boolean repeating;
+    private boolean impatient;
+
+    Race(RestClient client, Call call, Deadline deadline, Supplier<List<Route>> routes) {
+        this.client = client;
+        this.call = call;
+        this.deadline = deadline;
+        this.routes = routes;
+    }
+
+    /** Asks a member that has failed again during the time for retries, also while others hang. */
+    void repeat() {
+        repeats = true;
+    }
+
+    /** Gives up one step after the last member was asked. */
+    void hurry() {
+        impatient = true;
+    }
+
+    /** Returns the next attempt that ends, or null if there is none. At the deadline, all open attempts fail. */
+    @Nullable Attempt next() {
+        nextStart = System.nanoTime();
+        try {
+            while (!client.isStopped() && deadline.left() > 0 && advance()) {
+                Attempt ended = finished.poll(Math.min(deadline.left(), nextStart - System.nanoTime()), TimeUnit.NANOSECONDS);
+                if (ended != null && running.remove(ended.route()) != null) {
+                    return ended;
+                }
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+        return abandon();
+    }
+
+    /** Starts the attempt that is due. Returns whether there is anything to wait for. */
+    private boolean advance() {
+        if (nextStart - System.nanoTime() > 0 || !finished.isEmpty()) {
+            return true;
+        }
+        List<Route> idle = routes.get().stream().filter(route -> !running.containsKey(route)).toList();
+        Optional<Route> due = idle.stream().filter(route -> !round.contains(route)).findFirst();
+        boolean mayRepeat = repeats && deadline.leftForRetries() > 0;
+        if (due.isPresent() && (mayRepeat || !repeating)) {
+            start(due.get());
+            return true;
+        }
+        if (mayRepeat && !idle.isEmpty()) {
+            round.clear();
+            repeating = true;
+            nextStart = System.nanoTime() + Math.min(backoff.nextNanos(), deadline.leftForRetries());
+            return true;
+        }
+        nextStart = System.nanoTime() + client.stepNanos();
+        return !running.isEmpty() && !(impatient && System.nanoTime() - lastStart >= client.stepNanos());
+    }
+
+    private void start(Route route) {
+        long hold = running.isEmpty() ? client.limits().hold().toNanos() : 0;
+        lastStart = System.nanoTime();
+        nextStart = lastStart + hold + client.stepNanos();
+        round.add(route);
+        running.put(route, THREADS.submit(() -> finished.add(client.attempt(route, call, this::progressed))));
+    }
+
+    private void progressed() {
+        deadline.extend();
+        nextStart = System.nanoTime() + client.stepNanos();
+    }
+
+    private @Nullable Attempt abandon() {
+        close();
+        for (Attempt ended = finished.poll(); ended != null; ended = finished.poll()) {
+            if (ended.answer() != null && running.remove(ended.route()) != null) {
+                return ended; // this process may have been paused
+            }
+        }
+        if (running.isEmpty()) {
+            return null;
+        }
+        Route route = running.keySet().iterator().next();
+        var unused = running.remove(route);
+        return new Attempt(route, lastStart, null, new SocketTimeoutException("the request timed out"));
+    }
+
+    /** Ends the open attempts, which closes their connections. */
+    @Override
+    public void close() {
+        running.values().forEach(attempt -> attempt.cancel(true));
+    }
+}
