@@ -34,7 +34,7 @@ class LeaseTest extends TwoNodes {
     private static final String ACQUIRED = json("{'key':'job/1f','revision':'9'}");
 
     LeaseTest() {
-        keyIs("{'create_revision':'9'}");
+        keyIs("{'create_revision':'9','lease':'1f'}");
     }
 
     private void keyIs(String entry) {
@@ -138,8 +138,8 @@ class LeaseTest extends TwoNodes {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"", "{'create_revision':'12'}"})
-    void anOwnerLearnsThatItsKeyWasDeleted(String entry) throws InterruptedException {
+    @ValueSource(strings = {"", "{'create_revision':'12','lease':'1f'}", "{'create_revision':'9'}"})
+    void anOwnerLearnsThatItsKeyIsGone(String entry) throws InterruptedException {
         first.answers(GRANTED, ACQUIRED);
         FencedLock lock = kv.tryLock("job", PATIENCE).orElseThrow();
         CountDownLatch lost = new CountDownLatch(1);
@@ -201,14 +201,15 @@ class LeaseTest extends TwoNodes {
     }
 
     @Test
-    void aContenderOutlastsAnExpiredToken() throws InterruptedException {
+    void aWaitAndAReleaseOutlastAnExpiredToken() throws InterruptedException {
         String expired = problem(401, "invalid_token", "none");
-        first.answers(GRANTED, expired, expired, ACQUIRED, json("{}"));
-        second.answers(expired, expired);
+        first.answers(GRANTED, expired, expired, ACQUIRED, expired, expired);
+        second.answers(expired, expired, json("{}"));
 
         try (FencedLock lock = kv.tryLock("job", PATIENCE).orElseThrow()) {
             assertThat(lock.key()).hasToString("job/1f");
         }
+        assertThat(second.requests()).last().asString().startsWith(REVOCATION);
     }
 
     @Test

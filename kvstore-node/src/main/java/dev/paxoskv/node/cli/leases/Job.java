@@ -61,25 +61,24 @@ final class Job {
         return processes.program().onExit().join().exitValue();
     }
 
+    /** After a normal exit, a signal could cut off output that another process is still writing. */
     private void end() {
         long start = System.nanoTime();
         Set<ProcessHandle> signaled = new HashSet<>();
         Set<String> said = new HashSet<>();
         for (List<ProcessHandle> left = remaining(); !left.isEmpty(); left = remaining()) {
+            boolean slow = System.nanoTime() - start > SILENT_WAIT.toNanos();
             Long deadline = killAt;
             if (deadline != null && System.nanoTime() - deadline >= 0) {
                 left.forEach(ProcessHandle::destroyForcibly);
                 warnOnce(said, "the lock is lost; killed the processes", left);
-            } else if (Collections.disjoint(signaled, left)) { // spares what a handler of the signal starts to clean up
+            } else if (stopped && Collections.disjoint(signaled, left)) { // spares what a handler of the signal starts to clean up
                 left.forEach(ProcessHandle::destroy);
                 signaled.addAll(left);
-                if (!stopped) {
-                    warnOnce(said, "the program has ended; stopping its remaining processes", left);
-                }
-            } else if (deadline == null && System.nanoTime() - start > SILENT_WAIT.toNanos()) {
-                warnOnce(said, "holding the lock until the end of the processes", left);
+            } else if (deadline == null && slow) {
+                warnOnce(said, (stopped ? "" : "the program has ended; start a daemon with setsid; ") + "holding the lock until the end of the processes", left);
             }
-            pause(ENDING_LOOK);
+            pause(slow && !stopped ? RUNNING_LOOK : ENDING_LOOK);
         }
     }
 

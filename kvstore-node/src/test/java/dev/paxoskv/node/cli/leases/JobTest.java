@@ -62,8 +62,9 @@ class JobTest {
     }
 
     @Test
-    void backgroundWorkEndsWithItsProgram() throws Exception {
-        assertThat(start(WORKER + THEN_EXIT).await()).isEqualTo(7);
+    void waitsForBackgroundWork() throws Exception {
+        assertThat(start(WORKER.replace("exec sleep 300", "while [ -d /proc/$PPID ]; do :; done; sleep 0.3; touch done") + THEN_EXIT).await()).isEqualTo(7);
+        assertThat(directory.resolve("done")).exists();
         assertThat(worker()).isEmpty();
     }
 

@@ -2,6 +2,7 @@ package dev.paxoskv.client.internal.lease;
 
 import dev.paxoskv.client.error.LeaseLostException;
 import dev.paxoskv.client.error.NotFoundException;
+import dev.paxoskv.client.error.PaxosKvException;
 import dev.paxoskv.client.internal.http.Backoff;
 import dev.paxoskv.client.internal.http.Daemons;
 import dev.paxoskv.client.internal.http.KeyCalls;
@@ -19,6 +20,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongConsumer;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,6 +34,7 @@ public final class LeaseRenewal implements AutoCloseable {
     /** The longest time for a revocation. It includes the election of a leader. */
     public static final Duration REVOKE_TIME = Duration.ofSeconds(5);
 
+    private static final Duration REVOKE_RETRY = Duration.ofMillis(500);
     private static final Duration KEY_CHECK_INTERVAL = Duration.ofSeconds(1);
 
     private final RestClient client;
@@ -115,7 +118,7 @@ public final class LeaseRenewal implements AutoCloseable {
                 do {
                     Thread.sleep(KEY_CHECK_INTERVAL.toMillis());
                 } while (isValid() && !isGone(lock));
-                lose("lease " + id + " has lost its lock: the key was deleted, or the lease was revoked or has expired", null);
+                lose("lease " + id + " has lost its lock: the key was deleted or replaced, or the lease has ended", null);
             } catch (InterruptedException e) {
                 // the end
             }
@@ -125,7 +128,7 @@ public final class LeaseRenewal implements AutoCloseable {
     private boolean isGone(LockWire.Acquired lock) {
         try {
             List<TxnResult.Result> results = client.send(KeyCalls.peek(lock.key()), TxnResult.class).results();
-            return !results.isEmpty() && results.get(0).items().stream().noneMatch(entry -> entry.createRevision() == lock.revision());
+            return !results.isEmpty() && results.get(0).items().stream().noneMatch(entry -> entry.createRevision() == lock.revision() && id.equals(entry.lease()));
         } catch (RuntimeException e) {
             return false; // during an outage, the TTL decides
         }
@@ -254,19 +257,34 @@ public final class LeaseRenewal implements AutoCloseable {
 
     /**
      * Ends the renewal, and revokes the lease, also in an interrupted thread. If that fails in this time, the lease expires. It
-     * retries only briefly, so that a cluster that is down does not hold up the end of a program.
+     * retries only while a node answers, so that a cluster that is down does not hold up the end of a program.
      */
     public void revoke(RestClient through, Duration time) {
         close();
         boolean interrupted = Thread.interrupted();
+        long start = System.nanoTime();
+        LongSupplier left = () -> time.toNanos() - (System.nanoTime() - start);
         try {
-            through.hurried(time).retrying(time.dividedBy(5)).within(time).send(LeaseCalls.revoke(id).hedged());
+            Backoff backoff = new Backoff();
+            boolean again = true;
+            while (again && left.getAsLong() > 0) {
+                again = mustRevokeAgain(through.hurried(time).within(Duration.ofNanos(left.getAsLong()))) && backoff.pause(left.getAsLong());
+            }
         } catch (RuntimeException e) {
             // the renewal has stopped
         } finally {
             if (interrupted) {
                 Thread.currentThread().interrupt();
             }
+        }
+    }
+
+    private boolean mustRevokeAgain(RestClient through) {
+        try {
+            through.retrying(REVOKE_RETRY).send(LeaseCalls.revoke(id).hedged());
+            return false;
+        } catch (PaxosKvException e) {
+            return e.code().equals("invalid_token") || (e.status() == 0 && !e.code().isEmpty());
         }
     }
 
