@@ -1,5 +1,6 @@
 package dev.paxoskv.node.fuzzing;
 
+import dev.paxoskv.client.internal.http.ClientTargets;
 import dev.paxoskv.node.api.rest.v1.RestTargets;
 import dev.paxoskv.node.archive.ArchiveTargets;
 import dev.paxoskv.node.archive.encryption.EncryptionTargets;
@@ -37,7 +38,8 @@ final class FuzzTargets {
                         GatewayTargets.all(),
                         AuthTargets.all(),
                         ConfigTargets.all(),
-                        TlsTargets.all())
+                        TlsTargets.all(),
+                        ClientTargets.all())
                 .flatMap(List::stream)
                 .filter(target -> target.name().contains(text))
                 .toList();
