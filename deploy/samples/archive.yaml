@@ -18,6 +18,8 @@ spec:
   version: 0.2.0
   storage:
     size: 10Gi
+  config:
+    compaction.retention: 1h # how far back undo reaches without an archive
   archive:
     destination:
       claimName: archive

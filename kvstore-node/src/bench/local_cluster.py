@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import json
+import os
 import pathlib
 import shutil
 import subprocess
@@ -21,7 +22,8 @@ class LocalCluster:
         self.data.mkdir(parents=True)
 
     def __enter__(self) -> "LocalCluster":
-        subprocess.run([ROOT / "deploy/local/up", "--detach", "--data", self.data], check=True)
+        variables = {"PAXOSKV_COMPACTION_RETENTION": "5m", **os.environ}  # measure the default of nodes
+        subprocess.run([ROOT / "deploy/local/up", "--detach", "--data", self.data], check=True, env=variables)
         return self
 
     def __exit__(self, *_: object) -> None:

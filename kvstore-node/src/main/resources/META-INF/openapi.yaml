@@ -768,7 +768,8 @@ paths:
         Undoes the differences between `to` and `plan_revision` with new writes, and leaves keys alone that changed after
         `plan_revision`. Each request executes a part, and is safe to repeat. Continue while the answer has a cursor.
 
-        The parameter `key` selects one key instead of a prefix, and `only_deleted=true` only the missing keys.
+        The parameter `key` selects one key instead of a prefix, and `only_deleted=true` only the keys that were deleted and are
+        still missing. Each gets its last value. A plan of up to 128 keys and 1.5 MiB is written in one transaction.
         `undo=REVISION` replaces `to`, selects what this revision changed, and keeps later changes. It needs no other parameter.
       x-described-parameters: [key, only_deleted, undo]
       parameters:
@@ -3370,6 +3371,9 @@ components:
         revision:
           type: string
           description: The newer revision of all pages
+        atomic:
+          type: boolean
+          description: On the last page, whether a revert of all pages is one transaction
         items:
           type: array
           items:

@@ -9,6 +9,7 @@ import { keyName } from '../widgets/names.js';
 import { empty } from '../widgets/states.js';
 import { tabs } from '../widgets/table.js';
 import './feed.js';
+import './reach.js';
 import './revert.js';
 
 /** Parameters: `prefix`; the `view`, which is `deleted` or `revert`; for a revert, the point `to` and `only_deleted`, or the revision to `undo`. */
@@ -50,7 +51,8 @@ class ChangesPage extends Page {
     const { undo, only_deleted } = this.params;
     if (to || undo) return html`<kv-revert .path=${prefix} .point=${to && pointOf(to)} .undo=${undo} .onlyDeleted=${Boolean(only_deleted)}></kv-revert>`;
     return empty('Go back to an earlier state', html`Enter <code>-2m</code>, a revision, or a time such as
-      <code>${time(Date.now() - (Date.now() % 60_000))}</code>. You see every difference before anything is written.`);
+      <code>${time(Date.now() - (Date.now() % 60_000))}</code>. You see every difference before anything is written.
+      <kv-reach .path=${prefix}></kv-reach>`);
   }
 }
 

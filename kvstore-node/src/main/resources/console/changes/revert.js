@@ -10,6 +10,7 @@ import { ask } from '../widgets/dialog.js';
 import { Element } from '../widgets/element.js';
 import { keyLink, keyName } from '../widgets/names.js';
 import { empty, failure, notice } from '../widgets/states.js';
+import './reach.js';
 /** @import { Bytes } from '../core/bytes.js' */
 /** @import { Entry } from '../core/store.js' */
 
@@ -39,6 +40,7 @@ class Revert extends Element {
   #counts = { restore: 0, reset: 0, delete: 0, skip: 0, keep: 0 };
   /** @type {{ to: string, plan_revision: string } | undefined} set when the comparison is complete */
   #plan;
+  #isAtomic = false;
   /** When the revision was written, if the node knows that. */
   #when = '';
   /** @type {{ reverted: number, leftCount: number, left: Bytes[], cursor?: string, isDone: boolean } | undefined} */
@@ -88,6 +90,7 @@ class Revert extends Element {
       if (!page.cursor) break;
       page = await get('diff', { cursor: page.cursor }, this.#left.signal);
     }
+    this.#isAtomic = page.atomic === true;
     this.#plan = plan;
   }
 
@@ -121,7 +124,9 @@ class Revert extends Element {
       title: `Revert ${plural(this.#writes, 'key')}?`,
       body: () => html`<p>This ${this.#summary}${this.path ? html` below ${keyName(this.path)}` : ' in the whole store'}.</p>
         <p class="muted">The old values are written as new revisions, so you can revert this too. A key that has changed since
-          the preview stays as it is. A large revert takes several transactions.</p>`,
+          the preview stays as it is.</p>
+        ${this.#isAtomic ? html`<p class="muted">The revert fits one transaction.</p>`
+          : notice('warning', html`<strong>This revert is not atomic.</strong> It takes several transactions, so clients can see a part of it.`)}`,
       action: () => (this.#result ? 'Continue' : 'Revert'),
       isDangerous: this.#counts.delete > 0,
       run: () => this.#apply(),
@@ -146,12 +151,13 @@ class Revert extends Element {
 
   render() {
     if (hasCode(this.#error, 'compacted')) {
-      return notice('warning', html`The history of that time is compacted. If you have an archive, run <code>${this.#command}</code>.`);
+      return notice('warning', html`The history of that time is compacted. If you have an archive, run <code>${this.#command}</code>.
+        <kv-reach .path=${this.path}></kv-reach>`);
     }
     if (this.#error) return failure(this.#error);
     if (this.#result?.isDone) return this.#outcome(this.#result);
     const total = this.#writes + this.#counts.skip + this.#counts.keep;
-    if (this.#plan && total === 0) return empty('Nothing to revert', `These keys are as they were in revision ${this.#plan.to}.`);
+    if (this.#plan && total === 0) return empty('Nothing to revert', this.onlyDeleted ? 'No deleted key is still missing.' : `These keys are as they were in revision ${this.#plan.to}.`);
     const mayApply = this.#plan && this.#writes > 0 && may('write', ofPrefix(this.path));
     return html`
       ${this.#result ? notice('warning', `The revert is not complete: ${count(this.#result.reverted)} of ${plural(this.#writes, 'key')} so far.`) : nothing}

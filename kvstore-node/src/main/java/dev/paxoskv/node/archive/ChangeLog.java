@@ -9,7 +9,9 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /**
  * Finds who changed which keys, by a replay: only the state tells which branch a transaction took, and which keys a range or
@@ -46,6 +48,12 @@ public final class ChangeLog {
     public interface Reader {
         /** Returns whether it wants more. */
         boolean changed(Change change);
+
+        /** Precedes the change that deletes a key. During this call, the supplier reads the last version of the key. */
+        default void deleting(byte[] key, Supplier<Optional<Version>> last) {}
+
+        /** All changes up to this revision were reported, except those in gaps. */
+        default void reached(long revision) {}
 
         /** Receives these whatever the prefix is. */
         default void administered(Administration change) {}
@@ -91,6 +99,7 @@ public final class ChangeLog {
                 replay.advanceTo(from.slot());
             }
             revision = Math.max(replay.view().revision(), from.revision() == Target.ANY ? 0 : from.revision());
+            reader.reached(revision);
             try {
                 return replay.advanceTo(to.slot(), (operation, outcome) -> {
                             reportAdministration(replay, operation, outcome, from);
@@ -143,11 +152,15 @@ public final class ChangeLog {
             empty = false;
             byte[] key = changes.key();
             boolean wanted = Arrays.equals(key, 0, Math.min(key.length, prefix.length), prefix, 0, prefix.length);
+            if (wanted && changes.info().version() == 0) {
+                reader.deleting(key, () -> replay.before(key, changes.info().modRevision()));
+            }
             if (wanted
                     && !reader.changed(new Change(replay.millis(), user, request(operation), key, changes.version()))) {
                 return false;
             }
         }
+        reader.reached(Math.min(revision, lastRevision));
         return revision <= lastRevision;
     }
 

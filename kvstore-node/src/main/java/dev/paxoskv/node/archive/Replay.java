@@ -18,10 +18,12 @@ import dev.paxoskv.node.statemachine.StateMachine;
 import dev.paxoskv.node.statemachine.command.Limits;
 import dev.paxoskv.node.statemachine.command.Operation;
 import dev.paxoskv.node.statemachine.command.Outcome;
+import dev.paxoskv.node.statemachine.store.Version;
 import dev.paxoskv.node.statemachine.store.VersionCursor;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletionException;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -218,6 +220,11 @@ public final class Replay implements AutoCloseable {
     /** For an observer: the changes from a revision on, with those of the command that it sees. */
     VersionCursor changes(long fromRevision) {
         return scratch.storage().state().changes(fromRevision, 0);
+    }
+
+    /** For an observer: the version of a key that a change of its command has replaced. */
+    Optional<Version> before(byte[] key, long revision) {
+        return Optional.ofNullable(scratch.storage().state().at(revision - 1).get(key));
     }
 
     /** Passes the state on as a snapshot. */

@@ -69,14 +69,18 @@ public final class Timeline {
         add(Event.of(start, deletion));
     }
 
-    /** Notices if many keys have disappeared since the last call, beyond the known deletions. */
-    public void count(long millis, long revision, long keys) {
+    /**
+     * Notices if many keys have disappeared since the last call, beyond the known deletions.
+     *
+     * @param deleted the keys that requests have deleted since then; the end of a lease is nothing to undo
+     */
+    public void count(long millis, long revision, long keys, long deleted) {
         long known = deletions.tailMap(countedRevision, false).values().stream()
                 .map(Event::deletion)
                 .filter(Objects::nonNull)
                 .mapToLong(Deletion::keys)
                 .sum();
-        long lost = countedKeys - keys;
+        long lost = Math.min(deleted, countedKeys - keys);
         if (lost - known >= Math.max(LEAST_LOSS, countedKeys / 10)) {
             add(Event.of(millis, new Deletion(countedRevision + 1, revision, lost, new byte[0], null)));
         }

@@ -1,26 +1,27 @@
 package dev.paxoskv.node.revert;
 
 import dev.paxoskv.node.statemachine.command.KeyValue;
-import dev.paxoskv.node.statemachine.command.Limits;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Executes the steps of a revert in their order, in transactions of many keys. Used by one thread.
  *
  * <ul>
- *   <li>Each write is conditional on the revision that the plan saw. A transaction that fails is halved, until the keys
- *       that changed are found. Those are left alone.
+ *   <li>Each write is conditional on the revision that the plan saw. A transaction that fails is repeated without the keys
+ *       that changed. Those are left alone.
+ *   <li>Only a transaction that the cluster rejects for its size is divided.
  *   <li>A key that already has its old value counts as reverted. So a transaction can be repeated if its answer is lost.
  * </ul>
  *
  * <p>Callers add the steps that {@linkplain Step#grows grow} last. So a quota that admits the result admits each step.
  */
 public final class Batches {
-    private static final int MAX_KEYS = Limits.DEFAULT.maxTxnOperations();
-    /** Of a transaction. A larger step gets one of its own. */
-    private static final int MAX_BYTES = 1 << 20;
+    /** A key that comes and goes can fail a transaction, and look unchanged afterwards. */
+    private static final int UNEXPLAINED_FAILURES = 8;
 
     /** The store to revert. An exception ends the revert, which can then be resumed. */
     public interface Store {
@@ -55,12 +56,15 @@ public final class Batches {
         void reverted(int keys);
 
         void left(byte[] key, Reason reason);
+
+        /** A transaction is about to be divided, because the cluster admits less than the default. */
+        default void divides() {}
     }
 
     private final Store store;
     private final Listener listener;
     private final List<Step> batch = new ArrayList<>();
-    private int bytes;
+    private PlanSize size = PlanSize.EMPTY;
 
     Batches(Store store, Listener listener) {
         this.store = store;
@@ -68,11 +72,11 @@ public final class Batches {
     }
 
     void add(Step step) {
-        if (batch.size() == MAX_KEYS || bytes + step.size() > MAX_BYTES) {
+        if (!size.plus(step).isOneTransaction()) {
             flush();
         }
         batch.add(step);
-        bytes += step.size();
+        size = size.plus(step);
     }
 
     void flush() {
@@ -80,29 +84,67 @@ public final class Batches {
             write(List.copyOf(batch));
         }
         batch.clear();
-        bytes = 0;
+        size = PlanSize.EMPTY;
     }
 
     private void write(List<Step> steps) {
-        Step first = steps.getFirst();
-        Reason rejection = attempt(steps);
-        if (rejection == null) {
-            listener.reverted(steps.size());
-        } else if (steps.size() > 1) {
+        if (writeAtOnce(steps)) {
+            return;
+        }
+        if (steps.size() == 1) {
+            listener.left(steps.getFirst().key(), Reason.TOO_LARGE);
+        } else {
+            listener.divides();
             write(steps.subList(0, steps.size() / 2));
             write(steps.subList(steps.size() / 2, steps.size()));
-        } else if (rejection == Reason.CHANGED && first.isReachedBy(store.read(first.key()))) {
-            listener.reverted(1);
-        } else {
-            listener.left(first.key(), rejection);
         }
     }
 
-    private @Nullable Reason attempt(List<Step> steps) {
+    /** Executes steps in at most one revision. Returns false, and has written nothing, if they are too large for that. */
+    boolean writeAtOnce(List<Step> steps) {
+        Set<Step> changed = new HashSet<>();
+        List<Step> open = steps;
         try {
-            return store.write(steps) ? null : Reason.CHANGED;
+            for (int unexplained = 0; !open.isEmpty() && !store.write(open); ) {
+                List<Step> possible = stillPossible(open, changed);
+                if (possible.size() == open.size() && ++unexplained == UNEXPLAINED_FAILURES) {
+                    changed.addAll(open);
+                    break;
+                }
+                open = possible;
+            }
         } catch (TooLargeException _) {
-            return Reason.TOO_LARGE;
+            return false;
+        }
+        report(steps, changed);
+        return true;
+    }
+
+    /** Of the other steps, it collects those whose key does not have its old value. */
+    private List<Step> stillPossible(List<Step> steps, Set<Step> changed) {
+        List<Step> possible = new ArrayList<>();
+        for (Step step : steps) {
+            KeyValue current = store.read(step.key());
+            if (step.isPossibleFrom(current)) {
+                possible.add(step);
+            } else if (!step.isReachedBy(current)) {
+                changed.add(step);
+            }
+        }
+        return possible;
+    }
+
+    private void report(List<Step> steps, Set<Step> changed) {
+        if (changed.isEmpty() && !steps.isEmpty()) {
+            listener.reverted(steps.size());
+            return;
+        }
+        for (Step step : steps) {
+            if (changed.contains(step)) {
+                listener.left(step.key(), Reason.CHANGED);
+            } else {
+                listener.reverted(1);
+            }
         }
     }
 }

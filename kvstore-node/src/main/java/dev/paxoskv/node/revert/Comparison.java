@@ -4,8 +4,8 @@ import dev.paxoskv.node.statemachine.ReadView;
 import dev.paxoskv.node.statemachine.command.KeyValue;
 import dev.paxoskv.node.statemachine.command.Operation.Range;
 import dev.paxoskv.node.statemachine.command.Reply.RangeReply;
+import dev.paxoskv.node.statemachine.store.KeyRange;
 import dev.paxoskv.node.statemachine.store.Keys;
-import dev.paxoskv.node.statemachine.store.VersionCursor;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -72,27 +72,45 @@ public final class Comparison {
     public record Page(
             List<Difference> differences, @Nullable Comparison rest) {}
 
-    /** The history of keys. */
-    public interface History {
-        /** Returns the revision that last wrote or deleted a key, up to this revision; 0 if none is known. */
-        long lastChange(byte[] key, long revision);
-
-        /** Reads a view, which the caller holds. */
-        static History of(ReadView view) {
-            return (key, revision) -> {
-                VersionCursor versions = view.history(key, revision);
-                return versions.next() ? versions.info().modRevision() : 0;
-            };
-        }
+    /** The same comparison for one of its keys. */
+    Comparison ofKey(byte[] key) {
+        return of(older, newer, new Selection(key, true, selection.onlyDeleted(), selection.oneRevision()));
     }
 
     /**
      * Compares the next keys.
      *
-     * @param store answers reads, or throws
      * @param limit the most keys to read of each state
      */
-    public Page page(Function<Range, RangeReply> store, History history, int limit) {
+    public Page page(History history, int limit) {
+        try (ReadView.Hold _ = history.view().hold()) {
+            return selection.followsDeletions() ? deletions(history, limit) : states(history, limit);
+        }
+    }
+
+    /** Visits all stored keys, because one that was created and deleted in between is in neither state. */
+    private Page deletions(History history, int limit) {
+        byte[] to = KeyRange.of(start, end).to();
+        byte[] key = history.view().firstStoredKey(start, to);
+        for (long revision : new long[] {older, newer}) { // fails unless both can be read
+            var _ = history.ranges().apply(Range.of(start, Keys.successor(start)).withKeysOnly().withRevision(revision));
+        }
+        List<Difference> differences = new ArrayList<>();
+        long bytes = 0;
+        for (int visited = 0; key != null && visited < limit && bytes < ENOUGH_BYTES; visited++) {
+            KeyValue last = history.beforeDeletion(key, older, newer);
+            if (last != null) {
+                differences.add(new Difference(last, null, false));
+                bytes += (long) key.length + last.value().length;
+            }
+            byte[] next = Keys.successor(key);
+            key = Keys.isBefore(next, to) ? history.view().firstStoredKey(next, to) : null;
+        }
+        return new Page(differences, key == null ? null : from(key));
+    }
+
+    private Page states(History history, int limit) {
+        Function<Range, RangeReply> store = history.ranges();
         // A read of an old state passes over all keys that it lacks. So the current keys, which are cheap, limit the
         // page.
         RangeReply current = store.apply(Range.of(start, end).withKeysOnly().withLimit(limit));

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A key whose value or lease differs between two states.
  *
- * @param before the key in the older state; null if it did not exist
+ * @param before the key in the older state, or {@linkplain Selection#followsDeletions before its deletion}; null if it did not exist
  * @param after the key in the newer state; null if it does not exist
  * @param superseded whether one revision is undone, and a later one has written or deleted this key again
  */

@@ -44,7 +44,7 @@ public final class PlanFile implements Closeable {
 
     private final FileChannel file;
     private String cluster = "";
-    private long steps;
+    private PlanSize size = PlanSize.EMPTY;
     private Progress progress = new Progress(0, 0);
 
     private PlanFile(FileChannel file) {
@@ -126,8 +126,8 @@ public final class PlanFile implements Closeable {
             throw damaged();
         }
         Reader reader = new Reader();
-        while (reader.next() != null) {
-            steps++;
+        for (Step step = reader.next(); step != null; step = reader.next()) {
+            size = size.plus(step);
         }
     }
 
@@ -187,6 +187,13 @@ public final class PlanFile implements Closeable {
                 advance(1, 1);
                 listener.left(key, reason);
             }
+
+            @Override
+            public void divides() {
+                if (size.isOneTransaction()) {
+                    listener.divides();
+                }
+            }
         });
         long toSkip = progress.done();
         for (boolean growing : new boolean[] {false, true}) {
@@ -196,7 +203,9 @@ public final class PlanFile implements Closeable {
                     batches.add(step);
                 }
             }
-            batches.flush();
+            if (growing || !size.isOneTransaction()) {
+                batches.flush();
+            }
         }
     }
 
@@ -206,7 +215,7 @@ public final class PlanFile implements Closeable {
     }
 
     public long steps() {
-        return steps;
+        return size.steps();
     }
 
     public Progress progress() {

@@ -26,6 +26,11 @@ public record Selection(byte[] prefix, boolean oneKey, boolean onlyDeleted, bool
         return oneKey ? Keys.successor(prefix) : Keys.prefixEnd(prefix);
     }
 
+    /** Whether all deletions between the states are undone, each with the last value of its key. Two states do not show that. */
+    public boolean followsDeletions() {
+        return onlyDeleted && !oneRevision;
+    }
+
     /** Whether a difference in the range is of a selected kind. */
     public boolean admits(Difference difference) {
         return !onlyDeleted || difference.kind() == Difference.Kind.DELETED;

@@ -19,6 +19,7 @@ import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
 
 /** Keeps the {@link Timeline} of a node: collects the status of all members regularly, and soon after an election. Thread-safe. */
 public final class Chronicle {
@@ -36,6 +37,7 @@ public final class Chronicle {
     private final Queue<Applied> undated = new ArrayBlockingQueue<>(Timeline.MAX_EVENTS);
     private final Timeline timeline = new Timeline();
     private final DeletionSeries series = new DeletionSeries();
+    private final AtomicLong deletedKeys = new AtomicLong();
     private volatile boolean hasBegun;
 
     /** A deletion, with the time at which this node applied it, unless it was catching up. */
@@ -61,7 +63,7 @@ public final class Chronicle {
         grown.forEach(each ->
                 timeline.deleted(view.times().timeOf(each.firstRevision()).orElseGet(System::currentTimeMillis), each));
         if (node.status().isReady()) {
-            timeline.count(System.currentTimeMillis(), view.revision(), view.size());
+            timeline.count(System.currentTimeMillis(), view.revision(), view.size(), deletedKeys.getAndSet(0));
         }
     }
 
@@ -84,6 +86,7 @@ public final class Chronicle {
         if (deletion == null) {
             return;
         }
+        deletedKeys.addAndGet(deletion.keys());
         if (deletion.isLarge()) {
             Applied applied = new Applied(
                     deletion,

@@ -5,6 +5,7 @@ import dev.paxoskv.node.replica.ReplicatedStore.Consistency;
 import dev.paxoskv.node.replica.request.StoreException;
 import dev.paxoskv.node.revert.Batches;
 import dev.paxoskv.node.revert.Comparison;
+import dev.paxoskv.node.revert.History;
 import dev.paxoskv.node.revert.PagedRevert;
 import dev.paxoskv.node.revert.Selection;
 import dev.paxoskv.node.revert.Step;
@@ -80,7 +81,7 @@ public final class Reverts {
             RequestContext request, Comparison comparison, int limit, Function<Comparison.Page, T> encoder) {
         countAsRead(request, comparison);
         return access.readLong(request, Consistency.LINEARIZABLE, view -> {
-            Comparison.Page page = page(view, comparison, limit);
+            Comparison.Page page = comparison.page(history(view), limit);
             page.differences().stream()
                     .flatMap(each -> Stream.of(each.before(), each.after()))
                     .filter(Objects::nonNull)
@@ -94,7 +95,7 @@ public final class Reverts {
         countAsRead(request, revert.plan()); // until it writes
         return threads.run(request, () -> {
             Target target = new Target(request);
-            return revert.next(plan -> page(target.view(), plan, MAX_KEYS), target);
+            return revert.next(() -> history(target.view()), MAX_KEYS, target);
         });
     }
 
@@ -104,13 +105,8 @@ public final class Reverts {
                 Range.of(comparison.selection().prefix(), comparison.selection().end()));
     }
 
-    private static Comparison.Page page(ReadView view, Comparison comparison, int limit) {
-        try (ReadView.Hold _ = view.hold()) {
-            return comparison.page(
-                    range -> StoreException.unlessFailed(view.page(range), RangeReply.class),
-                    Comparison.History.of(view),
-                    limit);
-        }
+    private static History history(ReadView view) {
+        return new History(view, range -> StoreException.unlessFailed(view.page(range), RangeReply.class));
     }
 
     /** The store for one request. Its calls block. */

@@ -313,6 +313,7 @@ class ConsolePagesIT extends ConsoleTestBase {
         api.fill("singly/", 13);
         api.put("unwanted/key", "");
         for (int i = 0; i < 12; i++) {
+            api.put("singly/000011", "written " + i);
             api.send("DELETE", "kv/singly/%06d".formatted(i), "");
         }
         api.send("DELETE", "kv/unwanted/key", "");
@@ -327,8 +328,10 @@ class ConsolePagesIT extends ConsoleTestBase {
             browser.awaitText("kv-revert", plan);
         }
         browser.click("kv-revert button", "Revert");
+        browser.awaitText("dialog", "fits one transaction");
         confirm("Revert");
 
+        assertThat(api.bytes("singly/000011")).asString().isEqualTo("written 11");
         assertThat(api.send("GET", "kv?prefix=singly/&count_only", "")).contains("\"count\":13");
         assertThat(api.send("GET", "kv?prefix=unwanted/&count_only", "")).contains("\"count\":0");
         assertThat(api.bytes("singly/000012")).asString().isEqualTo("good");
@@ -392,6 +395,7 @@ class ConsolePagesIT extends ConsoleTestBase {
 
         open("changes?view=revert&undo=2");
         browser.awaitText("kv-revert", "--undo 2 --archive");
+        browser.awaitText("kv-reach", "Undo reaches back to revision");
         open("changes?view=revert&prefix=space/&to=1&only_deleted=true");
         browser.awaitText("kv-revert", "--prefix space/ --to 1 --only-deleted --archive");
         open("cluster");

@@ -84,10 +84,10 @@ class TimelineTest {
 
     @Test
     void manySmallDeletionsAreOneEvent() {
-        timeline.count(0, 10, 1000);
+        timeline.count(0, 10, 1000, 0);
         timeline.deleted(1, new Deletion(11, 11, 300, null, null));
-        timeline.count(2, 20, 695);
-        timeline.count(3, 220, 495);
+        timeline.count(2, 20, 695, 305);
+        timeline.count(3, 220, 495, 200);
 
         assertThat(events(timeline))
                 .containsExactly(
@@ -123,5 +123,13 @@ class TimelineTest {
         later.adopt(timeline.since(0));
 
         assertThat(events(later)).containsExactly("1 deletion Revisions 11 to 40 deleted at least 30 keys.");
+    }
+
+    @Test
+    void keysThatEndWithTheirLeasesAreNoEvent() {
+        timeline.count(0, 10, 1000, 0);
+        timeline.count(1, 900, 100, 3);
+
+        assertThat(events(timeline)).isEmpty();
     }
 }

@@ -121,7 +121,7 @@ class RevertModelTest {
             List<PagedRevert.Left> alone = new ArrayList<>();
             for (PagedRevert rest = first; rest != null; ) {
                 try {
-                    PagedRevert.Result part = rest.next(plan -> page(plan, limit), this);
+                    PagedRevert.Result part = rest.next(this::unreliableHistory, limit, this);
                     reverted += part.reverted();
                     skipped += part.skipped();
                     alone.addAll(part.left());
@@ -133,16 +133,14 @@ class RevertModelTest {
             return new PagedRevert.Result(reverted, skipped, alone, null);
         }
 
-        Comparison.Page page(Comparison plan, int limit) {
+        History unreliableHistory() {
             mayBreak();
-            return compare(plan, limit);
+            return history();
         }
 
-        private Comparison.Page compare(Comparison plan, int limit) {
+        History history() {
             ReadView view = machine.view();
-            try (ReadView.Hold _ = view.hold()) {
-                return plan.page(range -> (Reply.RangeReply) view.page(range), Comparison.History.of(view), limit);
-            }
+            return new History(view, range -> (Reply.RangeReply) view.page(range));
         }
 
         @Override
@@ -236,7 +234,7 @@ class RevertModelTest {
             }
             conflicts.retainAll(steps);
 
-            PagedRevert.Result all = cluster.inParts(new PagedRevert(plan, false, false), 1 + seed * seed);
+            PagedRevert.Result all = cluster.inParts(PagedRevert.of(plan, false), 1 + seed * seed);
 
             assertThat(cluster.contents()).as("seed %d", seed).isEqualTo(expected);
             assertThat(all.left().stream().map(each -> new String(each.key(), ISO_8859_1)))
@@ -262,7 +260,7 @@ class RevertModelTest {
                     Comparison.of(older, newer, Selection.below(seed % 2 == 0 ? new byte[0] : new byte[] {'k'}));
             while (rest != null) {
                 cluster.change(3);
-                Comparison.Page page = cluster.compare(rest, 1 + seed);
+                Comparison.Page page = rest.page(cluster.history(), 1 + seed);
                 paged.addAll(page.differences());
                 rest = page.rest();
             }
@@ -352,9 +350,44 @@ class RevertModelTest {
 
             Comparison plan = Comparison.of(
                     older, cluster.machine.view().revision(), new Selection(new byte[0], false, onlyDeleted, true));
-            cluster.inParts(new PagedRevert(plan, false, false), 1 + seed * seed);
+            cluster.inParts(PagedRevert.of(plan, false), 1 + seed * seed);
 
             assertThat(cluster.contents()).as("seed %d", seed).isEqualTo(expected);
+        }
+    }
+
+    @Test
+    void everyModeAgreesWithTheModelInOneRevision() {
+        for (int seed = 0; seed < 1200; seed++) {
+            Mistakes model = new Mistakes(seed);
+            Cluster cluster = new Cluster(seed);
+            model.operations().forEach(cluster::apply);
+            cluster.apply(new Operation.Compact(model.plan().older() - cluster.random.nextInt(3)));
+
+            cluster.inParts(PagedRevert.of(model.plan(), model.includeLeased()), 1 + seed % 11);
+
+            assertThat(cluster.contents()).as("seed %d", seed).isEqualTo(model.expected());
+            assertThat(cluster.machine.view().revision()).as("seed %d", seed).isEqualTo(model.expectedRevision());
+        }
+    }
+
+    @Test
+    void aKeyThatChangesAfterThePlanDoesNotDivideTheOthers() throws IOException {
+        for (boolean paged : new boolean[] {false, true}) {
+            Cluster cluster = new Cluster(1);
+            cluster.put("a", "old");
+            List.of("a", "b", "c", "d", "e").forEach(key -> cluster.put(key, ""));
+            Path file = cluster.plan(directory, 2);
+            cluster.put("c", "later");
+
+            if (paged) {
+                cluster.inParts(PagedRevert.of(Comparison.of(2, 7, Selection.below(new byte[0])), false), 2);
+            } else {
+                cluster.resumeUntilDone(file);
+            }
+
+            assertThat(cluster.contents()).isEqualTo(Map.of("a", "old", "c", "later"));
+            assertThat(cluster.machine.view().revision()).isEqualTo(9);
         }
     }
 }

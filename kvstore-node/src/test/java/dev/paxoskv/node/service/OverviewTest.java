@@ -116,7 +116,7 @@ class OverviewTest {
         Comparison plan = Comparison.of(before, before + 1, Selection.below("undo/".getBytes(UTF_8)));
 
         serve(request -> peer.reverts().diff(request, plan, 10, Comparison.Page::differences));
-        serve(request -> peer.reverts().revert(request, new PagedRevert(plan, false, false)));
+        serve(request -> peer.reverts().revert(request, PagedRevert.of(plan, false)));
 
         Usage usage = load(Principal.ANONYMOUS).usage();
         assertThat(usage.total().reads()).isPositive();

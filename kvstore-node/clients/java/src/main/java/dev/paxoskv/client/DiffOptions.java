@@ -39,7 +39,7 @@ public final class DiffOptions {
         return this;
     }
 
-    /** Selects only the keys that are missing in the newer state. */
+    /** Selects only the keys that were deleted and are still missing, each with its last value before that. */
     public DiffOptions onlyDeleted() {
         onlyDeleted = true;
         return this;

@@ -20,6 +20,7 @@ import dev.paxoskv.node.statemachine.store.VersionCursor;
 import java.util.Collection;
 import java.util.List;
 import java.util.OptionalLong;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -346,6 +347,30 @@ public final class ReadView {
     public VersionCursor changes(long fromRevision, int fromSubRevision) {
         authorization().requireAdministrator();
         return view.changes(fromRevision, fromSubRevision);
+    }
+
+    /**
+     * Returns the first key in {@code [from, to)} that may have a {@link #history}, also if it is deleted; null if there is
+     * none. Requires an open {@link #hold()}.
+     */
+    public byte @Nullable [] firstStoredKey(byte[] from, byte @Nullable [] to) {
+        authorization().requireRead(from, to);
+        VersionCursor versions = view.versions(from, Long.MAX_VALUE, to);
+        return versions.next() ? versions.key() : null;
+    }
+
+    /**
+     * Passes on the keys in {@code [from, to)} that a readable revision has written or deleted. Requires an open
+     * {@link #hold()}.
+     */
+    public void keysChangedBy(long changeRevision, byte[] from, byte @Nullable [] to, Consumer<byte[]> receiver) {
+        authorization().requireRead(from, to);
+        VersionCursor changes = view.changes(changeRevision, 0);
+        while (changes.next() && changes.info().modRevision() == changeRevision) {
+            if (Keys.compare(changes.key(), from) >= 0 && Keys.isBefore(changes.key(), to)) {
+                receiver.accept(changes.key());
+            }
+        }
     }
 
     /** Returns the version of a key that a change replaced; null if the key did not exist, or if that version was compacted. */

@@ -25,7 +25,7 @@ import picocli.CommandLine.Parameters;
                 "Print the versions of a key, the newest first: revision, tab, value. A deletion is printed as \\deleted.",
         footer = {
             "",
-            "Versions below the compacted revision are gone.",
+            "Versions below the compacted revision are gone; 'paxoskv archive log' finds them in an archive.",
             "",
             "Examples:",
             "  paxoskv history greeting",
@@ -75,8 +75,18 @@ public final class HistoryCommand extends ClientCommand {
                 print(version.value(), version.json());
                 left--;
             }
+            if (left == limit) {
+                console.err().println(whyEmpty(page.value().compactRevision()));
+            }
             cursor = Objects.requireNonNullElse(page.value().cursor(), "");
         } while (!cursor.isEmpty() && left > 0 && !console.out().checkError());
+    }
+
+    private static String whyEmpty(long compacted) {
+        return compacted <= 1
+                ? "the key was never written"
+                : "the key has no versions since the compaction at revision " + compacted
+                        + ". If you have an archive, 'paxoskv archive log LOCATION --prefix KEY' shows earlier ones";
     }
 
     private void print(HistoryPage.Version version, JsonNode json) {

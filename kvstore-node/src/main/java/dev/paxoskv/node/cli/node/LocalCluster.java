@@ -9,6 +9,7 @@ import dev.paxoskv.node.cli.common.Console;
 import dev.paxoskv.node.cli.common.ExitCode;
 import dev.paxoskv.node.storage.PrivateFiles;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.net.URI;
@@ -19,6 +20,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Properties;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -38,6 +40,9 @@ final class LocalCluster {
     private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
     private static final int LAST_LINES = 8;
     private static final int MAX_FILE_CHARS = 1 << 20;
+
+    /** Has the history to keep. A cluster that was created without this file has the default of nodes. */
+    private static final String RETENTION_FILE = "retention";
 
     private final Path data;
     private final Supplier<Path> launcher;
@@ -118,6 +123,7 @@ final class LocalCluster {
         Path file = data.resolve("cluster.json");
         String wanted = clusterJson(nodes);
         if (!Files.exists(file)) {
+            Files.writeString(data.resolve(RETENTION_FILE), "1h\n");
             Files.writeString(file, wanted);
         } else if (!TextReader.readString(file, MAX_FILE_CHARS).equals(wanted)) {
             throw new CommandFailure(
@@ -151,12 +157,29 @@ final class LocalCluster {
         if (tls != null) {
             command.addAll(tls.nodeOptions());
         }
-        Process process = new ProcessBuilder(command)
+        ProcessBuilder builder = new ProcessBuilder(command);
+        Path retention = data.resolve(RETENTION_FILE);
+        if (Files.exists(retention) && !isRetentionInProperties()) {
+            builder.environment().putIfAbsent("PAXOSKV_COMPACTION_RETENTION", TextReader.readString(retention, MAX_FILE_CHARS).strip());
+        }
+        Process process = builder
                 .redirectErrorStream(true)
                 .redirectOutput(ProcessBuilder.Redirect.appendTo(log(index).toFile()))
                 .start();
         process.getOutputStream().close();
         return new LocalNode(index, process.toHandle(), process, log(index));
+    }
+
+    /** A variable would override the user's file. */
+    private static boolean isRetentionInProperties() throws IOException {
+        Path file = Path.of("config", "application.properties");
+        Properties settings = new Properties();
+        if (Files.isRegularFile(file)) {
+            try (InputStream in = Files.newInputStream(file)) {
+                settings.load(in);
+            }
+        }
+        return settings.containsKey("paxoskv.compaction.retention");
     }
 
     /**

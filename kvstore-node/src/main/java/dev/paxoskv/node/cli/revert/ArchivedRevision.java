@@ -25,6 +25,7 @@ final class ArchivedRevision implements ChangeLog.Reader {
     private final Consumer<String> warnings;
     private final Map<byte[], Fate> keys = new TreeMap<>(Keys::compare);
     private long millis;
+    private long knownUpTo;
     private boolean deleted;
 
     ArchivedRevision(long revision, Consumer<String> warnings) {
@@ -40,7 +41,7 @@ final class ArchivedRevision implements ChangeLog.Reader {
             millis = change.millis();
             return true;
         }
-        keys.replace(change.key(), Fate.CHANGED_LATER);
+        changedLater(change.key());
         return deleted;
     }
 
@@ -48,6 +49,24 @@ final class ArchivedRevision implements ChangeLog.Reader {
     public void skipped(Gap gap) {
         warnings.accept(
                 "the archive has a gap " + gap.text() + "; a key that was written and deleted again there is restored");
+    }
+
+    @Override
+    public void reached(long reached) {
+        knownUpTo = reached;
+    }
+
+    /** The last revision that the archive has shown. */
+    long knownUpTo() {
+        return knownUpTo;
+    }
+
+    boolean hasDeleted() {
+        return deleted;
+    }
+
+    void changedLater(byte[] key) {
+        keys.replace(key, Fate.CHANGED_LATER);
     }
 
     boolean isEmpty() {

@@ -2,6 +2,7 @@ package dev.paxoskv.node.cli.revert;
 
 import dev.paxoskv.client.DiffOptions;
 import dev.paxoskv.client.Keys;
+import dev.paxoskv.client.Pages;
 import dev.paxoskv.client.PaxosKvClient;
 import dev.paxoskv.client.ReadOptions;
 import dev.paxoskv.client.error.UnavailableException;
@@ -15,6 +16,7 @@ import dev.paxoskv.client.model.Bytes;
 import dev.paxoskv.client.model.Cluster;
 import dev.paxoskv.client.model.DiffPage;
 import dev.paxoskv.client.model.Entry;
+import dev.paxoskv.client.model.HistoryPage;
 import dev.paxoskv.client.model.TxnResult;
 import dev.paxoskv.node.cli.client.BulkWrites;
 import dev.paxoskv.node.cli.client.EndpointOptions;
@@ -30,6 +32,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Objects;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -98,6 +101,22 @@ final class ClusterKeys implements Batches.Store, AutoCloseable {
                     entry(item.key(), item.after()),
                     Difference.Action.KEEP.text().equals(item.action())));
         }
+    }
+
+    /**
+     * Reports the last state of each key that was deleted after a revision and is still missing, or throws a {@link
+     * NoHistoryException}. Returns the revision at which they are missing.
+     */
+    long deletedSince(long revision, Selection selection, Consumer<KeyValue> receiver) {
+        Pages<DiffPage.Item> items = PaxosKvClient.over(history).diff(selected(selection), DiffOptions.since(revision).onlyDeleted()).items();
+        items.forEach(item -> receiver.accept(Objects.requireNonNull(entry(item.key(), item.before()))));
+        return items.revision();
+    }
+
+    /** Returns the oldest revision that can be read. The history of a key tells it without further permissions. */
+    long oldestRevision(Selection selection) {
+        Call call = Call.get(RestPaths.HISTORY).with("key", Bytes.of(selection.start())).with("limit", 1);
+        return Math.max(1, client.send(call, HistoryPage.class).compactRevision());
     }
 
     /**

@@ -19,13 +19,16 @@ import dev.paxoskv.node.statemachine.command.Operation.Range;
 import dev.paxoskv.node.statemachine.command.Reply.RangeReply;
 import dev.paxoskv.node.statemachine.store.Keys;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /** Compares the selected keys at a point with the current ones, in key order. */
 final class Differences {
@@ -80,19 +83,36 @@ final class Differences {
         OptionalLong written = client.timeOf(selection.oneRevision() ? revision + 1 : revision);
         if (selection.oneRevision()) {
             client.changesOf(revision + 1, selection, this::pass);
+        } else if (selection.followsDeletions()) {
+            client.deletedSince(revision, selection, last -> pass(new Difference(last, null, false)));
         } else {
             compare(client.keys(selection, revision), this::pass);
         }
         finish(written);
     }
 
-    /** Reads the older state from an archive, or throws an {@link ArchiveException}. */
-    void fromArchive(Archive archive, Path work) throws IOException {
+    /** Says how far back the cluster can go. */
+    String reach() {
+        long oldest = client.oldestRevision(selection);
+        OptionalLong written = client.timeOf(oldest);
+        return "revision " + oldest + (written.isPresent() ? ", written at " + Times.withAge(written.getAsLong()) : "");
+    }
+
+    /**
+     * Reads the older state from an archive, or throws an {@link ArchiveException}.
+     *
+     * @param isOwn whether it is of this cluster, whose history then continues it
+     */
+    void fromArchive(Archive archive, boolean isOwn, Path work) throws IOException {
         console.err().println("reading the archive of cluster " + archive.cluster());
         Clock clock = Clock.systemUTC();
+        if (selection.followsDeletions()) {
+            deletionsFrom(archive, isOwn, clock, work);
+            return;
+        }
         ArchivedRevision undone = null;
         if (selection.oneRevision() && point instanceof PointInTime.Revision(long before)) {
-            undone = changesOf(before + 1, archive, clock, work);
+            undone = changesOf(before + 1, archive, isOwn, clock, work);
         }
         try (Replay state = archive.keysAt(point, clock, work)) {
             revision = state.view().revision();
@@ -101,8 +121,49 @@ final class Differences {
         }
     }
 
+    /** Follows the keys from the point through the log of the archive, and then through the history of the cluster. */
+    private void deletionsFrom(Archive archive, boolean isOwn, Clock clock, Path work) throws IOException {
+        try (LastValues last = new LastValues(selection, work, this::warn)) {
+            OptionalLong written;
+            try (Replay state = archive.keysAt(point, clock, work)) {
+                revision = state.view().revision();
+                written = state.view().times().timeOf(revision);
+                Difference.between(keys(state.view()), client.keys(selection, null), each -> {
+                    if (each.after() == null) {
+                        last.add(Objects.requireNonNull(each.before()));
+                    }
+                });
+            }
+            try {
+                archive.changes(selection.prefix(), Optional.of(new PointInTime.Revision(revision)), Optional.empty(), clock, work, last);
+            } catch (DamagedFileException damage) {
+                warn(damage.getMessage() + "; the archive shows no writes from there on");
+            }
+            Long now = isOwn ? continueInCluster(Math.max(revision, last.knownUpTo()), last::add) : null;
+            Difference.between(last.keys(), client.keys(selection, now), this::pass);
+            finish(written);
+        } catch (UncheckedIOException e) {
+            throw new IOException("cannot use a temporary file in " + work + "; choose another --work-dir", e);
+        }
+    }
+
+    /** Reports the deletions after the end of the archive. Returns the revision up to which it has read them, or null. */
+    private @Nullable Long continueInCluster(long archived, Consumer<KeyValue> deleted) {
+        String risk = "; a key that was written and deleted there gets an older value, or stays missing";
+        long oldest = client.oldestRevision(selection);
+        if (archived < oldest) {
+            warn("neither the archive nor the cluster has the changes of revisions " + (archived + 1) + " to " + oldest + risk);
+        }
+        try {
+            return client.deletedSince(Math.max(archived, oldest), selection, deleted);
+        } catch (NoHistoryException _) { // a retry could lose the same race forever
+            warn("the cluster has just compacted changes after revision " + archived + ", where the archive ends" + risk);
+            return null;
+        }
+    }
+
     /** Damage after the revision hides only later changes, like a gap. */
-    private ArchivedRevision changesOf(long undone, Archive archive, Clock clock, Path work) throws IOException {
+    private ArchivedRevision changesOf(long undone, Archive archive, boolean isOwn, Clock clock, Path work) throws IOException {
         ArchivedRevision changes = new ArchivedRevision(undone, this::warn);
         try {
             archive.changes(selection.prefix(), Optional.of(point), Optional.empty(), clock, work, changes);
@@ -115,6 +176,9 @@ final class Differences {
         if (changes.isEmpty()) {
             throw new ArchiveException("the archive has no change of " + selected() + " at revision " + undone
                     + "; 'paxoskv archive log' lists the changes");
+        }
+        if (isOwn && changes.hasDeleted()) {
+            var _ = continueInCluster(changes.knownUpTo(), last -> changes.changedLater(last.key()));
         }
         return changes;
     }
@@ -147,6 +211,9 @@ final class Differences {
         } else {
             description = PointArguments.describe(point, revision)
                     + (point instanceof PointInTime.Revision ? ", " + when : "");
+            if (selection.followsDeletions() && !begun) {
+                warn("there is no deletion of " + selected() + " to undo; check the spelling and the point" + (selection.oneKey() ? ", or use --prefix" : ""));
+            }
         }
     }
 

@@ -72,7 +72,7 @@ final class Past {
                 });
             }
         } catch (NoHistoryException missing) {
-            throw explained(missing, differences.revision());
+            throw explained(missing, differences);
         }
     }
 
@@ -84,7 +84,7 @@ final class Past {
         }
         try {
             console.err().println(ArchiveInput.end(archive));
-            differences.fromArchive(archive, work.path());
+            differences.fromArchive(archive, otherCluster == null, work.path());
         } catch (ArchiveException missing) {
             if (!exact || differences.hasBegun() || !isDoneByCluster(differences)) {
                 throw missing;
@@ -110,7 +110,7 @@ final class Past {
         }
     }
 
-    private CommandFailure explained(NoHistoryException missing, long revision) {
+    private CommandFailure explained(NoHistoryException missing, Differences differences) {
         if (!missing.problem().code().equals("compacted")) {
             return CommandFailure.of(missing.problem().asException(false));
         }
@@ -118,10 +118,13 @@ final class Past {
             return new CommandFailure(
                     ExitCode.ERROR, "the cluster compacted its history during the comparison; run the command again");
         }
-        String reason = revision == 0 ? missing.problem().text() : "revision " + revision + " is compacted";
+        long revision = differences.revision();
+        String reason = revision == 0 ? differences.point().text() + " is before the history" : "revision " + revision + " is compacted";
         return new CommandFailure(
                 ExitCode.ERROR,
-                reason + ". Add --archive LOCATION to read it from the archive that 'paxoskv archive run' writes, or"
-                        + " choose a later point");
+                reason + ": the cluster reaches back to " + differences.reach()
+                        + ". Add --archive LOCATION to read it from the archive that 'paxoskv archive run' writes, or"
+                        + " choose a later point. To keep more history from now on, raise compaction.retention and"
+                        + " compaction.max-revisions on all members");
     }
 }

@@ -15,6 +15,7 @@ import dev.paxoskv.node.revert.Difference;
 import dev.paxoskv.node.revert.Difference.Action;
 import dev.paxoskv.node.revert.PlanFile;
 import dev.paxoskv.node.revert.PlanFile.Progress;
+import dev.paxoskv.node.revert.PlanSize;
 import dev.paxoskv.node.revert.Selection;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -81,6 +82,7 @@ public final class RevertCommand extends ClientCommand {
 
     private final Map<Action, Long> planned = new EnumMap<>(Action.class);
     private long seen;
+    private PlanSize size = PlanSize.EMPTY;
 
     public RevertCommand(Console console) {
         super(console);
@@ -118,7 +120,12 @@ public final class RevertCommand extends ClientCommand {
         try {
             String point = plan(client, file);
             console.err().println("the plan goes back to " + point);
-            confirmed = !dryRun && writes() > 0 && confirm();
+            if (!size.isOneTransaction()) {
+                console.err().println("warning: this revert is not atomic: it exceeds one transaction (128 keys, 1.5 MiB), so clients can see a part of it");
+            } else if (size.steps() > 1) {
+                console.err().println("the plan fits one transaction");
+            }
+            confirmed = !dryRun && size.steps() > 0 && confirm();
         } finally {
             if (!confirmed) {
                 Files.deleteIfExists(file);
@@ -165,16 +172,13 @@ public final class RevertCommand extends ClientCommand {
         return planned(action) == 0 ? "" : ", " + planned(action) + text;
     }
 
-    private long writes() {
-        return seen - planned(Action.KEEP) - planned(Action.SKIP);
-    }
-
     private void add(PlanFile.Writer plan, Difference difference) {
         Action action = difference.action(includeLeased);
         if (++seen <= SHOWN_KEYS || dryRun) {
             console.out().println(action.text() + "\t" + OneLine.of(difference.key()));
         }
         planned.merge(action, 1L, Long::sum);
+        size = action.writes() ? size.plus(difference.undo()) : size;
         try {
             if (action.writes() && !dryRun) {
                 plan.add(difference.undo());
@@ -189,7 +193,7 @@ public final class RevertCommand extends ClientCommand {
         if (yes) {
             return true;
         }
-        console.err().print("Revert " + writes() + " keys? [y/N] ");
+        console.err().print("Revert " + size.steps() + " keys? [y/N] ");
         console.err().flush();
         StringBuilder answer = new StringBuilder();
         // byte by byte, because the rest of the input may belong to the shell
@@ -225,6 +229,16 @@ public final class RevertCommand extends ClientCommand {
     private void run(ClusterKeys client, PlanFile plan, Path file) throws IOException {
         try (ProgressBar bar = new ProgressBar(console, "keys", plan.steps())) {
             plan.execute(client, new Batches.Listener() {
+                private boolean warned;
+
+                @Override
+                public void divides() {
+                    if (!warned) {
+                        console.err().println("warning: this revert is not atomic: the cluster admits only smaller transactions than the default");
+                    }
+                    warned = true;
+                }
+
                 @Override
                 public void left(byte[] key, Batches.Reason reason) {
                     String why = switch (reason) {

@@ -93,6 +93,7 @@ class RevertCommandTest extends HttpTestBase {
         }
         String before = done("export");
         done("del --prefix b");
+        assertThat(answering("n\n", "revert --prefix b --to 1101").errors()).containsSubsequence("is not atomic", "[y/N]");
 
         assertThat(done("revert --prefix b --to 1101 --yes")).contains("... and 1080 more", "reverted 1100 keys");
         assertThat(done("export")).isEqualTo(before);
@@ -226,7 +227,7 @@ class RevertCommandTest extends HttpTestBase {
         makeMistakes();
         done("compact 4");
 
-        assertThat(paxoskv("revert --prefix app/ --to 3 --yes").errors()).contains("compacted", "Add --archive");
+        assertThat(paxoskv("revert --prefix app/ --to 3 --yes").errors()).contains("compacted", "reaches back to revision 4", "Add --archive", "compaction.retention");
         assertThat(paxoskv("revert --prefix app/ --to 99 --yes").errors()).contains("HTTP 400");
         for (String options : List.of(
                 "--undo 1",
@@ -335,5 +336,37 @@ class RevertCommandTest extends HttpTestBase {
                 .contains("\tarchived\twrong");
         assertThat(done("diff app/a -o wide --from 2026-03-01T10:30:00Z" + archive))
                 .contains("\t1\twrong");
+    }
+
+    @Test
+    void anEmptyHistoryNamesTheCompaction() {
+        makeMistakes();
+        assertThat(paxoskv("history none").errors()).contains("never written");
+        done("compact 6");
+
+        assertThat(paxoskv("history app/b").errors()).contains("compaction at revision 6", "paxoskv archive log");
+    }
+
+    @Test
+    void findsALastValueFromAGapAndWarnsOfWhatNobodyKnows() throws IOException {
+        Path location = directory.resolve("archive");
+        try (ArchiveStore files = new ArchiveLocation.InDirectory(location).open()) {
+            ArchivedCluster cluster = ArchivedCluster.withId(LocalKeyValueService.CLUSTER.value());
+            Archiving archiving = new Archiving(cluster, files);
+            archiving.step();
+            archiving.write(ArchivedCluster.put("a", "old"));
+            cluster.write(ArchivedCluster.put("a", "last"));
+            cluster.dropLog();
+            archiving.step();
+            archiving.step();
+            archiving.write(Operation.DeleteRange.of(new byte[] {'a'}));
+        }
+        List.of("put a old", "put a last", "del a", "put b 1", "put b 2", "compact 6").forEach(RevertCommandTest::done);
+
+        CommandLineRun run = paxoskv("revert a --to 2 --only-deleted --yes --archive " + location + " --work-dir " + directory);
+
+        assertThat(run.errors()).contains("has a gap", "revisions 5 to 6");
+        assertThat(done("get a")).isEqualTo("last");
+        assertThat(directory.toFile().list()).containsExactly("archive");
     }
 }

@@ -49,7 +49,7 @@ class RevertResourcesTest extends HttpTestBase {
         makeMistakes();
 
         assertThat(json(diff("prefix=app/&from=3"))).isEqualTo(new JsonObject("""
-                {"from_revision": "3", "revision": "6", "items": [
+                {"from_revision": "3", "revision": "6", "atomic": true, "items": [
                   {"change": "changed", "action": "reset", "key": "app/a",
                    "before": {"value": "1", "create_revision": "2", "mod_revision": "2", "version": "1"},
                    "after": {"value": "wrong", "create_revision": "2", "mod_revision": "4", "version": "2"}},
@@ -129,16 +129,53 @@ class RevertResourcesTest extends HttpTestBase {
     @Test
     void anErrorNeverHidesWrites() {
         makeMistakes();
+        for (int i = 0; i < 128; i++) {
+            put("app/more" + i, "");
+        }
         store.write(new Operation.SetQuota("app/".getBytes(UTF_8), 1, 0)).join();
+        assertThat(json(diff("prefix=app/&from=3")).getBoolean("atomic")).isFalse();
 
-        JsonObject first = json(revert(ALL));
-        assertThat(first.getInteger("reverted")).isEqualTo(2);
+        JsonObject first = json(revert("prefix=app/&to=3&plan_revision=134"));
+        assertThat(first.getInteger("reverted")).isEqualTo(130);
         String rest = "cursor=" + first.getString("cursor");
         assertThat(revert(rest).asString()).contains("quota", "\"outcome\":\"none\"");
 
         store.write(new Operation.SetQuota("app/".getBytes(UTF_8), 2, 0)).join();
         assertThat(json(revert(rest)).getInteger("reverted")).isEqualTo(1);
         assertThat(value("app/b")).isEqualTo("2");
+    }
+
+    @Test
+    void aSmallPlanThatExceedsAQuotaWritesNothing() {
+        makeMistakes();
+        store.write(new Operation.SetQuota("app/".getBytes(UTF_8), 1, 0)).join();
+
+        assertThat(revert(ALL).asString()).contains("quota", "\"outcome\":\"none\"");
+        assertThat(json(request().get("/api/v1/kv")).getString("revision")).isEqualTo("6");
+    }
+
+    @Test
+    void aSmallPlanAmongSeveralPagesIsOneRevision() {
+        for (int i = 0; i < 1100; i++) {
+            put("k" + (1000 + i), "old");
+        }
+        delete("k10");
+        delete("k110");
+        delete("k111");
+        for (int i = 0; i < 8; i++) {
+            put("z" + i, "new");
+        }
+        JsonObject page = json(diff("from=1101"));
+        assertThat(page.containsKey("atomic")).isFalse();
+        assertThat(json(diff("cursor=" + page.getString("cursor"))).getBoolean("atomic")).isTrue();
+        page = json(diff("from=1100"));
+        assertThat(json(diff("cursor=" + page.getString("cursor"))).getBoolean("atomic")).isFalse();
+
+        JsonObject first = json(revert("prefix=&to=1101&plan_revision=1112"));
+
+        assertThat(first.getInteger("reverted")).isZero();
+        assertThat(json(revert("cursor=" + first.getString("cursor"))).getMap()).containsEntry("reverted", 128).doesNotContainKey("cursor");
+        assertThat(json(request().get("/api/v1/kv")).getString("revision")).isEqualTo("1113");
     }
 
     @Test
@@ -159,6 +196,8 @@ class RevertResourcesTest extends HttpTestBase {
         assertProblem(revert(ALL), 401, "login_required");
         assertProblem(as("write").get("/api/v1/diff?prefix=app/&from=3"), 403, "permission_denied");
         assertProblem(as("read").get("/api/v1/diff?from=3"), 403, "permission_denied");
+        assertProblem(as("read").get("/api/v1/diff?from=3&only_deleted"), 403, "permission_denied");
+        assertThat(json(as("read").get("/api/v1/diff?prefix=app/&from=3&only_deleted")).getJsonArray("items")).hasSize(1);
         assertProblem(as("write").post("/api/v1/revert?" + ALL), 403, "permission_denied");
         assertProblem(as("read").post("/api/v1/revert?" + ALL), 403, "permission_denied");
         assertThat(json(as("read").get("/api/v1/diff?prefix=app/&from=3")).getJsonArray("items"))
@@ -197,7 +236,8 @@ class RevertResourcesTest extends HttpTestBase {
         assertProblem(diff("from=2999-01-01T00:00:00Z"), 400, "future_time");
         store.write(new Operation.Compact(4)).join();
         assertProblem(diff("cursor=" + ofDiff), 410, "compacted");
-        assertProblem(revert(ALL), 410, "compacted");
+        assertProblem(revert(ALL + "&only_deleted"), 410, "compacted");
+        assertThat(assertProblem(revert(ALL), 410, "compacted").getString("detail")).contains("compaction.retention");
         assertThat(json(request().get("/api/v1/kv")).getString("revision")).isEqualTo("6");
     }
 

@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -115,5 +116,18 @@ class LocalClusterTest {
         LocalTls tls = cluster.tls(true);
 
         assertThat(cluster.tls(false)).isEqualTo(tls).isNotNull();
+    }
+
+    @Test
+    void onlyANewClusterGetsAnHourOfHistoryAndKeepsIt() throws IOException {
+        Files.writeString(directory.resolve("launcher"), "#!/bin/sh\necho ${PAXOSKV_COMPACTION_RETENTION:-default}\n");
+        Runnable run = () -> cluster.start(1, null).getFirst().handle().onExit().orTimeout(1, TimeUnit.MINUTES).join();
+
+        run.run();
+        run.run();
+        Files.delete(directory.resolve("data/retention"));
+        run.run();
+
+        assertThat(Files.readAllLines(directory.resolve("data/n1.log"))).containsExactly("1h", "1h", "default");
     }
 }

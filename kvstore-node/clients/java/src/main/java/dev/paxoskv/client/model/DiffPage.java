@@ -9,12 +9,19 @@ import org.jspecify.annotations.Nullable;
  * @param fromRevision the older revision
  * @param revision the newer revision
  * @param cursor requests the next page; null on the last one
+ * @param atomic whether a revert of all pages is one transaction; null before the last page, and from an older server
  */
 public record DiffPage(
         long fromRevision,
         long revision,
         List<Item> items,
-        @Nullable String cursor) {
+        @Nullable String cursor,
+        @Nullable Boolean atomic) {
+    /** Creates a page that does not say whether its revert is atomic. */
+    public DiffPage(long fromRevision, long revision, List<Item> items, @Nullable String cursor) {
+        this(fromRevision, revision, items, cursor, null);
+    }
+
     /**
      * A key whose value or lease differs.
      *

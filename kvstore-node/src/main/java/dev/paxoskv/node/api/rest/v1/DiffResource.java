@@ -67,15 +67,15 @@ public class DiffResource {
     }
 
     private static DiffPage encode(PagedRevert revert, Comparison.Page page) {
+        PagedRevert rest = revert.previewed(page);
         return new DiffPage(
                 revert.plan().older(),
                 revert.plan().newer(),
                 page.differences().stream()
                         .map(each -> item(each, revert.includeLeased()))
                         .toList(),
-                page.rest() == null
-                        ? null
-                        : RevertCursor.ofDiff(new PagedRevert(page.rest(), false, revert.includeLeased())));
+                page.rest() == null ? null : RevertCursor.ofDiff(rest),
+                page.rest() == null ? Boolean.valueOf(rest.isAtomic()) : null);
     }
 
     private static Item item(Difference difference, boolean includeLeased) {

@@ -2,12 +2,17 @@ package dev.paxoskv.node.api.rest.v1;
 
 import dev.paxoskv.node.api.rest.request.Problem;
 import dev.paxoskv.node.revert.Comparison;
+import dev.paxoskv.node.revert.Gathered;
 import dev.paxoskv.node.revert.PagedRevert;
+import dev.paxoskv.node.revert.PagedRevert.Pass;
+import dev.paxoskv.node.revert.PlanSize;
 import dev.paxoskv.node.revert.Selection;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Base64;
+import java.util.List;
 
 /**
  * The rest of a diff or of a revert as text. Like a {@link ListCursor}, it is neither secret nor trusted. Its first byte differs
@@ -18,12 +23,18 @@ final class RevertCursor {
     private static final byte REVERT = 3;
     /** Added to the kind of a narrowed selection. A member of a release that would ignore its flags rejects the cursor. */
     private static final byte NARROWED = 16;
+    /** The same for a cursor that has gathered steps, or has written them. Without steps, such a member can go on. */
+    private static final byte WITH_STEPS = 32;
+
+    private static final int MARK_BYTES = Long.BYTES + Integer.BYTES;
 
     private static final int GROWING = 1;
     private static final int LEASED = 2;
     private static final int ONE_KEY = 4;
     private static final int ONLY_DELETED = 8;
     private static final int ONE_REVISION = 16;
+    private static final int GATHERING = 32;
+    private static final int OTHERS = 64;
 
     private RevertCursor() {}
 
@@ -50,26 +61,67 @@ final class RevertCursor {
         int narrowing = (keys.oneKey() ? ONE_KEY : 0)
                 | (keys.onlyDeleted() ? ONLY_DELETED : 0)
                 | (keys.oneRevision() ? ONE_REVISION : 0);
-        int flags = narrowing | (revert.growing() ? GROWING : 0) | (revert.includeLeased() ? LEASED : 0);
-        byte[] bytes = ByteBuffer.allocate(2 + 2 * Long.BYTES + Integer.BYTES + rest.start().length)
-                .put((byte) (narrowing == 0 ? kind : kind | NARROWED))
+        Gathered gathered = revert.gathered();
+        int pass = switch (revert.pass()) {
+            case GATHER -> GATHERING;
+            case REPORT -> GATHERING | GROWING;
+            case FREE -> 0;
+            case GROW -> GROWING;
+        };
+        int flags = narrowing | pass | (revert.includeLeased() ? LEASED : 0) | (gathered.hasOthers() ? OTHERS : 0);
+        boolean withSteps = gathered.size().steps() > 0 || revert.pass() == Pass.REPORT;
+        byte[] steps = withSteps ? bytesOf(gathered) : new byte[0];
+        byte[] bytes = ByteBuffer.allocate(2 + 2 * Long.BYTES + Integer.BYTES + steps.length + rest.start().length)
+                .put((byte) (kind | (narrowing == 0 ? 0 : NARROWED) | (withSteps ? WITH_STEPS : 0)))
                 .put((byte) flags)
                 .putLong(rest.older())
                 .putLong(rest.newer())
                 .putInt(keys.prefix().length)
+                .put(steps)
                 .put(rest.start())
                 .array();
         return Base64.getUrlEncoder().withoutPadding().encodeToString(bytes);
     }
 
+    private static byte[] bytesOf(Gathered gathered) {
+        ByteBuffer out = ByteBuffer.allocate(2 + Integer.BYTES + MARK_BYTES * gathered.marks().size())
+                .put((byte) gathered.size().steps())
+                .putInt((int) gathered.size().bytes())
+                .put((byte) gathered.marks().size());
+        gathered.marks().forEach(mark -> out.putLong(mark.revision()).putInt(mark.keyHash()));
+        return out.array();
+    }
+
+    private static Gathered gathered(ByteBuffer in, long older, long newer, boolean hasOthers) {
+        PlanSize size = new PlanSize(Byte.toUnsignedInt(in.get()), Integer.toUnsignedLong(in.getInt()));
+        List<Gathered.Mark> marks = new ArrayList<>();
+        for (int left = Byte.toUnsignedInt(in.get()); left > 0; left--) {
+            marks.add(new Gathered.Mark(in.getLong(), in.getInt()));
+        }
+        if (marks.size() > size.steps() || marks.stream().anyMatch(mark -> mark.revision() <= older || mark.revision() > newer)) {
+            throw new IllegalArgumentException("the marks are not of this plan");
+        }
+        return new Gathered(size, marks, hasOthers);
+    }
+
+    private static Pass pass(byte flags) {
+        if ((flags & GATHERING) != 0) {
+            return (flags & GROWING) != 0 ? Pass.REPORT : Pass.GATHER;
+        }
+        return (flags & GROWING) != 0 ? Pass.GROW : Pass.FREE;
+    }
+
     private static PagedRevert decode(byte kind, String cursor) {
         try {
             ByteBuffer in = ByteBuffer.wrap(Base64.getUrlDecoder().decode(cursor));
-            int found = in.get() & ~NARROWED;
+            byte first = in.get();
+            int found = first & ~(NARROWED | WITH_STEPS);
             byte flags = in.get();
             long older = in.getLong();
             long newer = in.getLong();
             int prefix = in.getInt();
+            boolean hasOthers = (flags & OTHERS) != 0;
+            Gathered gathered = (first & WITH_STEPS) != 0 ? gathered(in, older, newer, hasOthers) : new Gathered(PlanSize.EMPTY, List.of(), hasOthers);
             byte[] next = new byte[in.remaining()];
             in.get(next);
             if (found == kind && older >= 1 && newer >= older && prefix >= 0 && prefix <= next.length) {
@@ -79,7 +131,7 @@ final class RevertCursor {
                         (flags & ONLY_DELETED) != 0,
                         (flags & ONE_REVISION) != 0);
                 Comparison rest = Comparison.of(older, newer, keys).from(next);
-                return new PagedRevert(rest, (flags & GROWING) != 0, (flags & LEASED) != 0);
+                return new PagedRevert(rest, pass(flags), (flags & LEASED) != 0, gathered);
             }
         } catch (IllegalArgumentException | BufferUnderflowException _) {
             // reported below

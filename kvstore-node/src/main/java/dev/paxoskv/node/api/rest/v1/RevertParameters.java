@@ -35,7 +35,7 @@ final class RevertParameters {
         PointInTime older = undo == 0 ? RevisionResource.point(olderName, target) : new PointInTime.Revision(undo - 1);
         boolean includeLeased = target.flag("include_leased");
         return reverts.compare(exchange.context(), selection(target, undo != 0), older, newer)
-                .thenApply(plan -> new PagedRevert(plan, false, includeLeased));
+                .thenApply(plan -> PagedRevert.of(plan, includeLeased));
     }
 
     private static Selection selection(RequestTarget target, boolean oneRevision) {
