@@ -1,4 +1,4 @@
-package dev.paxoskv.node.cli....archive.encryption;
+package dev.paxoskv.node.archive.encryption;
 
 import org.jspecify.annotations.Nullable;
 
