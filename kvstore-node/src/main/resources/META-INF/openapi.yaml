@@ -13,6 +13,9 @@ info:
     strings if the bytes are UTF-8; otherwise `key_base64` and `value_base64` replace them. Revisions, log indexes and ids
     are strings, because JSON numbers cannot represent all of them.
 
+    A request below `/api/v1` may have the header `X-KV-Cluster-Id`, with `*` or the id of a cluster. Its response then has
+    the id in the same header. A node of another cluster answers with 503 `wrong_cluster`.
+
     Limits: 64 KiB for a key (4 KiB in a URI), 1.5 MiB for a value by default.
 servers:
   - url: /
@@ -768,7 +771,8 @@ paths:
         Undoes the differences between `to` and `plan_revision` with new writes, and leaves keys alone that changed after
         `plan_revision`. Each request executes a part, and is safe to repeat. Continue while the answer has a cursor.
 
-        The parameter `key` selects one key instead of a prefix, and `only_deleted=true` only the missing keys.
+        The parameter `key` selects one key instead of a prefix, and `only_deleted=true` only the keys that were deleted and are
+        still missing. Each gets its last value. A plan of up to 128 keys and 1.5 MiB is written in one transaction.
         `undo=REVISION` replaces `to`, selects what this revision changed, and keeps later changes. It needs no other parameter.
       x-described-parameters: [key, only_deleted, undo]
       parameters:
@@ -3370,6 +3374,9 @@ components:
         revision:
           type: string
           description: The newer revision of all pages
+        atomic:
+          type: boolean
+          description: On the last page, whether a revert of all pages is one transaction
         items:
           type: array
           items:

@@ -1,6 +1,7 @@
 package dev.paxoskv.client;
 
 import dev.paxoskv.client.internal.http.Call;
+import dev.paxoskv.client.internal.http.KeyCalls;
 import dev.paxoskv.client.internal.wire.TxnBody;
 import dev.paxoskv.client.model.Bytes;
 import java.util.Arrays;
@@ -48,17 +49,12 @@ public final class Keys {
         return wire;
     }
 
-    /** Returns the first possible key of a key or a prefix. */
-    Keys first() {
-        Bytes prefix = wire.prefix();
-        return prefix == null ? this : of(prefix.size() == 0 ? FIRST : prefix);
+    Bytes keyOrPrefix() {
+        return Objects.requireNonNull(wire.prefix() != null ? wire.prefix() : wire.key());
     }
 
     Call addTo(Call call) {
-        return call.with("key", wire.key())
-                .with("prefix", wire.prefix())
-                .with("start", wire.start())
-                .with("end", wire.end());
+        return KeyCalls.select(call, wire.key(), wire.prefix(), wire.start(), wire.end());
     }
 
     /** Adds the parameters for a route that has no {@code key}. */

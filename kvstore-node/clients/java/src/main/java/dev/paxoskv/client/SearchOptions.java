@@ -1,6 +1,7 @@
 package dev.paxoskv.client;
 
 import dev.paxoskv.client.internal.http.Call;
+import dev.paxoskv.client.internal.http.KeyCalls;
 import dev.paxoskv.client.model.Bytes;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -37,7 +38,7 @@ public final class SearchOptions {
         return this;
     }
 
-    Call addTo(Call call) {
-        return call.with("prefix", prefix).with("in", in).flag("ignore_case", ignoreCase);
+    Call call(String text) {
+        return KeyCalls.search(text, prefix, in, ignoreCase ? true : null);
     }
 }

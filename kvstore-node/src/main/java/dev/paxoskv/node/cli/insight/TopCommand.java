@@ -3,6 +3,8 @@ package dev.paxoskv.node.cli.insight;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.paxoskv.client.error.PaxosKvException;
 import dev.paxoskv.client.internal.http.Call;
+import dev.paxoskv.client.internal.http.ClusterCalls;
+import dev.paxoskv.client.internal.http.KeyCalls;
 import dev.paxoskv.client.internal.http.RestClient;
 import dev.paxoskv.client.internal.wire.Rates;
 import dev.paxoskv.client.internal.wire.StatusReport;
@@ -14,9 +16,12 @@ import dev.paxoskv.node.cli.common.CommandFailure;
 import dev.paxoskv.node.cli.common.Console;
 import dev.paxoskv.node.cli.common.ExitCode;
 import dev.paxoskv.node.cli.common.Output;
+import dev.paxoskv.node.cli.common.TerminalStream;
+import dev.paxoskv.node.cli.common.Visible;
 import dev.paxoskv.node.cli.usage.Quantities;
 import java.io.File;
 import java.io.IOException;
+import java.io.PrintStream;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -119,14 +124,14 @@ public final class TopCommand extends ClientCommand {
 
     /** Continues during an outage, because the cluster may come back. */
     private void follow(RestClient client, List<String> first) throws InterruptedException {
-        console.out().print(CSI + "2J" + screen(first));
+        PrintStream terminal = TerminalStream.unescaped(console.out());
+        terminal.print(CSI + "2J" + screen(first));
         while (!console.out().checkError()) {
             Thread.sleep(interval);
             try {
-                console.out().print(screen(lines(read(client))));
+                terminal.print(screen(lines(read(client))));
             } catch (CommandFailure | PaxosKvException failure) {
-                console.out()
-                        .print(screen(
+                terminal.print(screen(
                                 (failure.getMessage() + "\nretrying").lines().toList()));
             }
         }
@@ -141,7 +146,7 @@ public final class TopCommand extends ClientCommand {
                     .append(";1H")
                     .append(CSI)
                     .append("2K")
-                    .append(lines.get(row));
+                    .append(Visible.line(lines.get(row)));
         }
         return screen + CSI + (lines.size() + 1) + ";1H" + CSI + "J" + CSI + "?7h";
     }
@@ -171,11 +176,11 @@ public final class TopCommand extends ClientCommand {
     }
 
     private Received<TopView> read(RestClient client) {
-        Received<StatusReport> status = Received.of(client.send(DiagnoseCommand.STATUS), StatusReport.class);
-        Received<UsageWire.Load> usage = Received.of(client.send(query("/api/v1/usage")), UsageWire.Load.class);
+        Received<StatusReport> status = Received.of(client.send(ClusterCalls.STATUS), StatusReport.class);
+        Received<UsageWire.Load> usage = Received.of(client.send(query(ClusterCalls.LOAD)), UsageWire.Load.class);
         long start = System.nanoTime();
         if (sizes == null || start - sizesDue >= 0) {
-            sizes = Received.of(client.send(query("/api/v1/usage/sizes")), UsageWire.Sizes.class);
+            sizes = Received.of(client.send(query(ClusterCalls.SIZES)), UsageWire.Sizes.class);
             sizesDue = System.nanoTime() + pauseAfterSizes(System.nanoTime() - start);
         }
         ObjectNode report = OutputJson.object();
@@ -185,11 +190,8 @@ public final class TopCommand extends ClientCommand {
         return new Received<>(new TopView(status.value(), usage, sizes.value(), order, limit), report);
     }
 
-    private Call query(String path) {
-        return Call.get(path)
-                .with("prefix", prefix)
-                .with("delimiter", delimiter)
-                .with("limit", limit);
+    private Call query(Call call) {
+        return KeyCalls.below(call, prefix, delimiter).with("limit", limit);
     }
 
     /** A node visits each key for the sizes, and should spend at most 2 % of a core on that. */

@@ -2,13 +2,12 @@ package dev.paxoskv.node.cli.keys;
 
 import dev.paxoskv.client.Keys;
 import dev.paxoskv.client.internal.http.Answer;
-import dev.paxoskv.client.internal.http.Call;
+import dev.paxoskv.client.internal.http.KeyCalls;
 import dev.paxoskv.client.internal.http.RestClient;
 import dev.paxoskv.client.model.DeleteResult;
 import dev.paxoskv.node.cli.client.ClientCommand;
 import dev.paxoskv.node.cli.client.OutputJson;
 import dev.paxoskv.node.cli.client.Received;
-import dev.paxoskv.node.cli.client.RestPaths;
 import dev.paxoskv.node.cli.common.CommandFailure;
 import dev.paxoskv.node.cli.common.Console;
 import dev.paxoskv.node.cli.common.ExitCode;
@@ -28,7 +27,8 @@ import picocli.CommandLine.Parameters;
             "Examples:",
             "  paxoskv del greeting",
             "  paxoskv del greeting --if-revision 5   # only if unchanged since revision 5",
-            "  paxoskv del --prefix app/              # every key that starts with app/"
+            "  paxoskv del --prefix app/              # every key that starts with app/",
+            "  paxoskv del --prefix app/ --dry-run    # only list these keys"
         })
 public final class DelCommand extends ClientCommand {
 
@@ -44,6 +44,11 @@ public final class DelCommand extends ClientCommand {
     @Option(names = "--prefix", description = "Delete all keys that start with KEY, in one revision.")
     private boolean prefix;
 
+    @Option(names = "--dry-run", description = "With --prefix: list the keys, and delete nothing.")
+    private boolean dryRun;
+
+    private long listed;
+
     @Mixin
     private Output output = new Output();
 
@@ -56,9 +61,11 @@ public final class DelCommand extends ClientCommand {
         if (prefix) {
             return deletePrefix();
         }
+        if (dryRun) {
+            throw new CommandFailure(ExitCode.USAGE, "--dry-run needs --prefix; 'paxoskv get' shows a single key");
+        }
         try (RestClient client = endpoints.connect()) {
-            Call call = Call.write("DELETE", RestPaths.ofKey(key));
-            Answer answer = client.send(revision == null ? call : call.header("If-Match", "\"" + revision + "\""));
+            Answer answer = client.send(KeyCalls.ifRevision(KeyArgument.calls(key).delete(), revision));
             print(answer.header("X-KV-Revision"));
         }
         return ExitCode.OK;
@@ -72,10 +79,26 @@ public final class DelCommand extends ClientCommand {
         if (key.isEmpty()) {
             throw new CommandFailure(ExitCode.USAGE, "the prefix must not be empty");
         }
+        if (dryRun) {
+            return listPrefix();
+        }
         Received<DeleteResult> result = Received.from(endpoints, client -> client.deleteAll(Keys.prefix(key)));
         String deletedAt = Long.toString(result.value().revision());
         String text = "deleted " + result.value().deleted() + " keys at revision " + deletedAt;
         output.print(console, text, deletedAt, result::json);
+        return ExitCode.OK;
+    }
+
+    private int listPrefix() {
+        try (RestClient client = endpoints.connect()) {
+            KeyPages.read(client, KeyCalls.LIST, key, true, Long.MAX_VALUE, item -> {
+                listed++;
+                return new KeyPages.Row(item.value().key(), "", item.json()).print(console, output);
+            });
+        }
+        if (output.isText()) {
+            console.out().println("would delete " + listed + " keys");
+        }
         return ExitCode.OK;
     }
 

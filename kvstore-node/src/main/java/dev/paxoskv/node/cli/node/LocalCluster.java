@@ -1,6 +1,7 @@
 package dev.paxoskv.node.cli.node;
 
 import com.fasterxml.jackson.core.io.JsonStringEncoder;
+import dev.paxoskv.client.internal.http.ClusterCalls;
 import dev.paxoskv.client.internal.http.Http;
 import dev.paxoskv.client.internal.http.HttpReply;
 import dev.paxoskv.client.internal.input.TextReader;
@@ -9,6 +10,7 @@ import dev.paxoskv.node.cli.common.Console;
 import dev.paxoskv.node.cli.common.ExitCode;
 import dev.paxoskv.node.storage.PrivateFiles;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.net.URI;
@@ -19,6 +21,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Properties;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -38,6 +41,9 @@ final class LocalCluster {
     private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
     private static final int LAST_LINES = 8;
     private static final int MAX_FILE_CHARS = 1 << 20;
+
+    /** Has the history to keep. A cluster that was created without this file has the default of nodes. */
+    private static final String RETENTION_FILE = "retention";
 
     private final Path data;
     private final Supplier<Path> launcher;
@@ -118,6 +124,7 @@ final class LocalCluster {
         Path file = data.resolve("cluster.json");
         String wanted = clusterJson(nodes);
         if (!Files.exists(file)) {
+            Files.writeString(data.resolve(RETENTION_FILE), "1h\n");
             Files.writeString(file, wanted);
         } else if (!TextReader.readString(file, MAX_FILE_CHARS).equals(wanted)) {
             throw new CommandFailure(
@@ -151,12 +158,29 @@ final class LocalCluster {
         if (tls != null) {
             command.addAll(tls.nodeOptions());
         }
-        Process process = new ProcessBuilder(command)
+        ProcessBuilder builder = new ProcessBuilder(command);
+        Path retention = data.resolve(RETENTION_FILE);
+        if (Files.exists(retention) && !isRetentionInProperties()) {
+            builder.environment().putIfAbsent("PAXOSKV_COMPACTION_RETENTION", TextReader.readString(retention, MAX_FILE_CHARS).strip());
+        }
+        Process process = builder
                 .redirectErrorStream(true)
                 .redirectOutput(ProcessBuilder.Redirect.appendTo(log(index).toFile()))
                 .start();
         process.getOutputStream().close();
         return new LocalNode(index, process.toHandle(), process, log(index));
+    }
+
+    /** A variable would override the user's file. */
+    private static boolean isRetentionInProperties() throws IOException {
+        Path file = Path.of("config", "application.properties");
+        Properties settings = new Properties();
+        if (Files.isRegularFile(file)) {
+            try (InputStream in = Files.newInputStream(file)) {
+                settings.load(in);
+            }
+        }
+        return settings.containsKey("paxoskv.compaction.retention");
     }
 
     /**
@@ -197,7 +221,7 @@ final class LocalCluster {
     private static boolean isReady(Http http, String scheme, LocalNode node) {
         URI endpoint = URI.create(scheme + LocalNode.httpAddress(node.index()));
         try {
-            HttpReply reply = http.send(endpoint, "GET", "/q/health/ready", new byte[0], Map.of());
+            HttpReply reply = http.send(endpoint, "GET", ClusterCalls.NODE_READY.target(), new byte[0], Map.of());
             reply.body().transferTo(OutputStream.nullOutputStream()); // keeps the connection
             return node.handle().isAlive() && reply.status() == 200;
         } catch (IOException notYet) {
