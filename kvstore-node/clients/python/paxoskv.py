@@ -19,7 +19,7 @@
     store["color"] = "green"
 
 Endpoints
-    Any member serves any request. If a member cannot be reached or cannot serve, the client sends the request to the
+    Any member serves any request. If a member hangs, is down or cannot serve, the client sends the request to the
     next endpoint. It never resends a write whose response was lost, because that write may have been applied: it
     raises `OutcomeUnknown`. The exception is `revert`, whose requests are safe to repeat.
 
@@ -42,6 +42,7 @@ import json
 import logging
 import math
 import os
+import queue
 import random
 import re
 import select
@@ -52,12 +53,13 @@ import time
 import urllib.parse
 import weakref
 from collections import deque
-from collections.abc import ItemsView, Iterable, Iterator, Mapping, MutableMapping, ValuesView
-from contextlib import closing, contextmanager, suppress
+from collections.abc import Generator, ItemsView, Iterable, Iterator, Mapping, MutableMapping, ValuesView
+from concurrent import futures
+from contextlib import ExitStack, closing, contextmanager, nullcontext, suppress
 from dataclasses import dataclass, field, replace
 from datetime import datetime, timedelta
 from decimal import Decimal
-from typing import Any, Callable, TypeVar, Union
+from typing import Any, Callable, Generic, TypeVar, Union, cast
 from weakref import WeakKeyDictionary
 
 __version__ = "0.2.0"
@@ -76,114 +78,23 @@ __all__ = [
     "KVError",
     "KVStore",
     "Lease",
+    "LeaseLost",
     "Lock",
     "LockTimeout",
     "Match",
     "Member",
     "OperationResult",
     "OutcomeUnknown",
+    "PrefixCopy",
     "Put",
+    "RenewedLease",
     "RevertResult",
     "Status",
     "TokenConflict",
     "TxnResult",
     "Unavailable",
+    "Watch",
 ]
-
-
-# ===== _endpoint.py
-
-DEFAULT_ENDPOINT = "http://localhost:4000"
-DEFAULT_URL = DEFAULT_ENDPOINT  # deprecated
-
-_WRONG_PORT = "use the HTTP port of a PaxosKV node (4000 by default), not its gRPC or peer port"
-
-# Returns the successor of a context, if it has one. A context that other threads use must not be changed.
-_RENEWALS: WeakKeyDictionary[ssl.SSLContext, Callable[[], ssl.SSLContext | None]] = WeakKeyDictionary()
-
-
-class _AbsoluteConnection(http.client.HTTPSConnection):
-    """Resolves a name with its final dot, but omits the dot in TLS, where it is invalid."""
-
-    def __init__(self, host: str, port: int, timeout: float | None, context: ssl.SSLContext | None) -> None:
-        self._tls = context or ssl.create_default_context()
-        super().__init__(host, port, timeout=timeout, context=self._tls)
-
-    def connect(self) -> None:
-        http.client.HTTPConnection.connect(self)
-        self.sock = self._tls.wrap_socket(self.sock, server_hostname=self.host[:-1])
-
-
-class _Endpoint:
-    """The address of one node. `url` has no user name or password: they are in `login`."""
-
-    def __init__(self, text: str, tls: bool) -> None:
-        """With `tls`, an address without a scheme uses HTTPS."""
-        text = text.strip().lstrip("\ufeff")
-        url = text if "://" in text else ("https://" if tls else "http://") + text
-        self.url = re.sub(r"(?<=://)[^/]*@", "", url, count=1).rstrip("/")
-        invalid = f"invalid endpoint {self.url if '@' in text else text!r}"
-        try:
-            parts = urllib.parse.urlsplit(url)
-            port = parts.port
-            valid = parts.scheme in ("http", "https") and not parts.query and not parts.fragment
-        except ValueError:
-            valid = False
-        # Without the last check, "http:/host" would name the host "http".
-        if not valid or not parts.hostname or re.search(r"\s", self.url) or parts.netloc.lower() in ("http:", "https:"):
-            raise ValueError(f"{invalid}: expected a URL such as {DEFAULT_ENDPOINT}")
-        self.path = parts.path.rstrip("/")
-        if re.search("/api/v1/kv(/|$)", self.path):  # the node would take the rest of each path for a part of the key
-            raise ValueError(f"{invalid}: remove the path of the API, as in {DEFAULT_ENDPOINT}")
-        self.login = None
-        if parts.username:
-            self.login = urllib.parse.unquote(parts.username), urllib.parse.unquote(parts.password or "")
-        self._secure = parts.scheme == "https"
-        self._host = parts.hostname
-        self._port = port or (443 if self._secure else 80)
-        self._has_port = port is not None
-
-    def connect(self, timeout: float | None, context: ssl.SSLContext | None) -> http.client.HTTPConnection:
-        """Opens a connection. Raises OSError if that fails."""
-        connection: http.client.HTTPConnection
-        if self._secure:
-            if context is not None and context in _RENEWALS:
-                context = _RENEWALS[context]() or context
-            secure = _AbsoluteConnection if self._host.endswith(".") else http.client.HTTPSConnection
-            connection = secure(self._host, self._port, timeout=timeout, context=context)
-        else:
-            connection = http.client.HTTPConnection(self._host, self._port, timeout=timeout)
-        try:
-            connection.connect()
-        except BaseException:
-            connection.close()
-            raise
-        return connection
-
-    def explain(self, error: Exception) -> str:
-        """Describes the failure of a connection, with the likely fix if the endpoint may be its cause."""
-        reason = str(error) or type(error).__name__
-        if isinstance(error, ssl.SSLCertVerificationError):
-            return f"{reason}; check the host name, and pass an ssl_context with the CA of the cluster"
-        if isinstance(error, ssl.SSLError) and "WRONG_VERSION_NUMBER" in reason:
-            return f"{reason}; this port does not use TLS, so the endpoint must start with http://"
-        if isinstance(error, ssl.SSLError) and ("CERTIFICATE" in reason or "UNKNOWN_CA" in reason):
-            return f"{reason}; pass an ssl_context with a client certificate that the node trusts"
-        if isinstance(error, (ConnectionRefusedError, socket.timeout)) and not self._has_port:
-            return f"{reason}; the endpoint has no port, and nodes use port 4000 by default"
-        if isinstance(error, ConnectionResetError) and not self._secure:
-            return f"{reason}; if the node uses TLS, the endpoint must start with https://"
-        if isinstance(error, http.client.BadStatusLine) and not isinstance(error, ConnectionError):
-            return f"the response is not HTTP/1.1; {_WRONG_PORT}"
-        return reason
-
-
-def _endpoints_of(endpoints: str | Iterable[str], tls: bool) -> list[_Endpoint]:
-    """Reads a list of addresses, or a text in which commas or white space separate them."""
-    texts = re.findall(r"[^,\s]+", endpoints) if isinstance(endpoints, str) else list(endpoints)
-    if not texts:
-        raise ValueError(f"at least one endpoint is required, such as {DEFAULT_ENDPOINT}")
-    return [_Endpoint(text, tls) for text in texts]
 
 
 # ===== _errors.py
@@ -211,6 +122,10 @@ class Compacted(KVError):
 
 class LockTimeout(KVError):
     """Another client held the lock for all of the time."""
+
+
+class LeaseLost(KVError):
+    """A lease or its lock is gone, or may be about to expire. Stop the work that depends on it."""
 
 
 class Unavailable(KVError):
@@ -257,6 +172,8 @@ class Change:
     """The key with its new value; None if it was deleted."""
     time: datetime | None = field(default=None, compare=False)
     """The second in which the revision was written; None if that is unknown."""
+    ends_revision: bool = field(default=True, compare=False, repr=False)
+    """False if more changes of the same revision follow in a watch."""
 
     @property
     def key(self) -> str:
@@ -501,360 +418,82 @@ def _if_match(revision: int | None) -> dict[str, str]:
     return {} if revision is None else {"If-Match": f'"{revision:d}"'}
 
 
-# ===== _pool.py
-
-# A server or proxy may close an idle connection just when a request is sent. A read is then sent again, but the outcome
-# of a write is unknown. Therefore a write takes only a connection that was idle for less than any usual idle timeout.
-_WRITE_IDLE_SECONDS = 1.0
-_READ_IDLE_SECONDS = 30.0
-
-# Connections are replaced after this time, so that a busy client follows changes of DNS and of its certificate.
-_CONNECTION_SECONDS = 60.0
-
-
-def _now() -> float:
-    """A time in seconds. On Linux, it continues while the machine is suspended, like the time of a lease."""
-    clock = getattr(time, "CLOCK_BOOTTIME", None)
-    return time.monotonic() if clock is None else time.clock_gettime(clock)
-
-
-@dataclass
-class _Connection:
-    link: http.client.HTTPConnection
-    process: int
-    opened: float
-    last_used: float
-
-    def is_usable(self, idle_limit: float) -> bool:
-        now = _now()
-        recent = now - self.last_used < idle_limit and now - self.opened < _CONNECTION_SECONDS
-        return recent and self.process == os.getpid() and not self._has_input()
-
-    def _has_input(self) -> bool:
-        """An idle connection has input if the other side has closed it."""
-        if not hasattr(select, "poll"):
-            return bool(select.select([self.link.sock], [], [], 0)[0])
-        poll = select.poll()  # unlike select, it accepts descriptors above 1023
-        poll.register(self.link.sock, select.POLLIN)
-        return bool(poll.poll(0))
-
-
-class _Pool:
-    """The idle connections to one endpoint.
-
-    It relies on the atomic operations of a deque instead of a lock, which a fork could inherit in the locked state.
-    """
-
-    def __init__(self, size: int) -> None:
-        self._size = size
-        self._idle: deque[_Connection] = deque()
-        weakref.finalize(self, _close_idle, self._idle, 0)
-
-    def __reduce__(self) -> tuple[type[_Pool], tuple[int]]:
-        """A pickled or copied client starts without connections."""
-        return _Pool, (self._size,)
-
-    def take(self, for_write: bool) -> _Connection | None:
-        """Removes the connection that was used last and is still usable."""
-        while True:
-            try:
-                connection = self._idle.pop()
-            except IndexError:
-                return None
-            if connection.is_usable(_WRITE_IDLE_SECONDS if for_write else _READ_IDLE_SECONDS):
-                return connection
-            connection.link.close()
-
-    def give(self, connection: _Connection) -> None:
-        """Keeps a connection whose last response was read completely."""
-        connection.last_used = _now()
-        self._idle.append(connection)
-        _close_idle(self._idle, self._size)
-
-    def clear(self) -> None:
-        _close_idle(self._idle, 0)
-
-
-def _close_idle(idle: deque[_Connection], keep: int) -> None:
-    with suppress(IndexError):  # another thread took the last one
-        while len(idle) > keep:
-            idle.popleft().link.close()
-
-
 # ===== _deadline.py
 
-# Each part of this size has the time of the timeout, so that a large response can arrive over a slow link.
+# Sockets and locks reject very long timeouts, so a longer wait has several parts.
+_LONGEST_WAIT = 86400.0
+
+# Each part of this size starts the timeout again, so that a large response can arrive over a slow link.
 _PART_BYTES = 16 << 10
 
 
-class _PacedInput(io.RawIOBase):
-    def __init__(self, link: socket.socket, timeout: float) -> None:
-        self._link = link
-        self._input = link.makefile("rb", buffering=0)
-        self._timeout = timeout
-        self._begin_part()
+class _Deadline:
+    def __init__(self, seconds: float | None) -> None:
+        """None means no limit."""
+        self._seconds = math.inf if seconds is None else seconds
+        self.restart()
 
-    def _begin_part(self) -> None:
+    def restart(self) -> None:
+        self._end = time.monotonic() + self._seconds
+
+    def left(self) -> float:
+        return min(max(0.0, self._end - time.monotonic()), _LONGEST_WAIT)
+
+    def socket_timeout(self) -> float:
+        if left := self.left():
+            return left
+        raise socket.timeout("timed out")
+
+
+class _Input(io.RawIOBase):
+    """The bytes of a response, up to a deadline."""
+
+    def __init__(self, link: socket.socket, deadline: _Deadline) -> None:
+        self._link = link
+        self._file = link.makefile("rb", buffering=0)  # keeps the socket open until the response is closed
         self._missing = _PART_BYTES
-        self._deadline = time.monotonic() + self._timeout
+        self.deadline = deadline
+        self.received = -math.inf
+        self.meanwhile: Callable[[], float] = lambda: math.inf
+        """Runs before each wait for bytes, and returns the seconds after which it must run again."""
 
     def readable(self) -> bool:
         return True
 
     def readinto(self, buffer: Any) -> int:
-        left = self._deadline - time.monotonic()
-        if left <= 0:
-            raise socket.timeout("timed out")
-        self._link.settimeout(left)
-        count = self._input.readinto(buffer) or 0
-        self._link.settimeout(self._timeout)
-        self._missing -= count
+        while True:
+            self._link.settimeout(min(max(self.meanwhile(), 0.001), self.deadline.socket_timeout()))
+            try:
+                count = self._link.recv_into(buffer)
+            except socket.timeout as error:
+                if error.errno is not None:  # TCP has given up
+                    raise
+            else:
+                self._count(count)
+                return count
+
+    def _count(self, received: int) -> None:
+        self.received = time.monotonic()
+        self._missing -= received
         if self._missing <= 0:
-            self._begin_part()
-        return count
+            self._missing = _PART_BYTES
+            self.deadline.restart()
+
+    def response(self, sock: socket.socket, debuglevel: int = 0, method: str | None = None) -> http.client.HTTPResponse:
+        response = http.client.HTTPResponse(sock, debuglevel, method)
+        response.fp.close()
+        response.fp = io.BufferedReader(self)
+        return response
+
+    def interrupt(self) -> None:
+        """Wakes the thread that reads. The method of a TLS socket would take its session away from that thread."""
+        with suppress(OSError):  # it is closed already
+            socket.socket.shutdown(self._link, socket.SHUT_RDWR)
 
     def close(self) -> None:
-        self._input.close()
+        self.meanwhile = lambda: math.inf  # a cycle of references would keep a dropped client connected
+        self._file.close()
         super().close()
-
-
-class _PacedResponse(http.client.HTTPResponse):
-    """A response that uses the timeout of its socket as a deadline."""
-
-    def __init__(self, sock: socket.socket, debuglevel: int = 0, method: str | None = None) -> None:
-        super().__init__(sock, debuglevel, method)
-        timeout = sock.gettimeout()
-        if timeout is not None:
-            self.fp.close()
-            self.fp = io.BufferedReader(_PacedInput(sock, timeout))
-
-
-# ===== _login.py
-
-class _Login:
-    """The headers that identify the client.
-
-    Basic authentication cannot carry a user name with a colon. For such a user, `request` is the body of a login, and
-    the transport replaces `headers` with the token that it gets for it.
-    """
-
-    def __init__(
-        self, user: str | None, password: str, token: str | Callable[[], str] | None, endpoints: list[_Endpoint]
-    ) -> None:
-        in_urls = {endpoint.login for endpoint in endpoints if endpoint.login}
-        if user is None and token is None and in_urls:
-            if len(in_urls) > 1:
-                raise ValueError("the endpoints contain different logins; pass one as user and password")
-            user, password = in_urls.pop()
-        self.current_token: Callable[[], str] | None = None
-        self.request: bytes | None = None
-        self.headers: dict[str, str] | None = {}
-        if user is not None and ":" in user:
-            self.request = json.dumps({"user": user, "password": password}).encode()
-            self.headers = None
-        elif user is not None:
-            pair = base64.b64encode(f"{user}:{password}".encode()).decode("ascii")
-            self.headers = {"Authorization": f"Basic {pair}"}
-        elif callable(token):
-            self.current_token = token
-        elif token is not None:
-            self.headers = _bearer(token)
-
-
-def _bearer(token: str) -> dict[str, str]:
-    token = token.lstrip("\ufeff").strip()  # a token is often read from a file
-    if not token.isascii() or not token.isprintable():
-        raise ValueError("invalid token: expected one line of ASCII characters")
-    return {"Authorization": f"Bearer {token}"}
-
-
-# ===== _answer.py
-
-# The errors for some HTTP statuses. Another member may be able to serve a request that was `Unavailable`.
-_ERRORS: dict[int, type[KVError]] = {
-    410: Compacted,
-    412: ConditionFailed,
-    429: Unavailable,
-    502: Unavailable,
-    503: Unavailable,
-    504: Unavailable,
-}
-
-# For these problems, a node gives advice about HTTP headers and parameters, which callers of this client cannot follow.
-_ADVICE = {
-    "login_required": "the cluster requires a login; give Client a user and password, a token, or an ssl_context"
-    " with a client certificate",
-    "timed_out": "the read timed out; retry it, or read with stale=True",
-    "uri_too_long": "the key is longer than 4 KiB; use txn() for keys of up to 64 KiB",
-}
-
-
-@dataclass(frozen=True)
-class _Answer:
-    endpoint: _Endpoint
-    status: int
-    headers: http.client.HTTPMessage
-    body: bytes
-
-    @property
-    def problem(self) -> dict[str, Any]:
-        """The description of an error by a node. It is empty for a success, and for the error of another server."""
-        try:
-            problem = json.loads(self.body) if self.status >= 300 else None
-        except ValueError:
-            return {}
-        return problem if isinstance(problem, dict) else {}
-
-    @property
-    def code(self) -> str | None:
-        return self.problem.get("code")
-
-    @property
-    def reason(self) -> str:
-        problem = self.problem
-        text = _detail_of(problem) or self.body.decode("utf-8", "replace").strip()[:500] or "no reason given"
-        reason = f"{text} (HTTP {self.status})"
-        no_route = self.code == "path_not_found" or (self.status in (404, 405) and "detail" not in problem)
-        if no_route and self.endpoint.path:
-            return (
-                f"{self.endpoint.url} does not serve the API (HTTP {self.status}); remove the path"
-                f" {self.endpoint.path!r} from the endpoint, and {_WRONG_PORT}"
-            )
-        if no_route:
-            return f"{self.endpoint.url} does not serve the API: {reason}; {_WRONG_PORT}"
-        return reason
-
-    def checked(self) -> _Answer:
-        """Raises the error that the response describes, if any."""
-        if self.status < 300:
-            return self
-        raise _ERRORS.get(self.status, KVError)(self.reason, self.status, self.code)
-
-    def json(self) -> Any:
-        try:
-            return json.loads(self.checked().body)
-        except ValueError:
-            raise self.unexpected("is not JSON") from None
-
-    def revision(self) -> int:
-        """The revision of the last write to the key."""
-        return int(self._header("ETag").strip('"'))
-
-    def entry(self, key: bytes) -> Entry:
-        return Entry(
-            raw_key=key,
-            value=self.body,
-            revision=self.revision(),
-            create_revision=int(self._header("X-KV-Create-Revision")),
-            version=int(self._header("X-KV-Version")),
-            lease=int(self.headers.get("X-KV-Lease", "0"), 16),
-        )
-
-    def _header(self, name: str) -> str:
-        value = self.checked().headers.get(name)
-        if value is None:
-            raise self.unexpected("has no revision")
-        return value
-
-    def unexpected(self, fault: str) -> KVError:
-        return KVError(f"the response of {self.endpoint.url} {fault}; {_WRONG_PORT}", self.status)
-
-
-def _detail_of(problem: dict[str, Any]) -> str:
-    detail = str(problem.get("detail") or "").removesuffix(": /api/v1/kv/KEY")
-    if problem.get("code") == "compacted":
-        return detail.partition(";")[0] + "; read a newer revision, or call snapshot() and watch from the next one"
-    return _ADVICE.get(str(problem.get("code")), detail)
-
-
-def _condition_failed(answer: _Answer, key: bytes, if_revision: int | None) -> ConditionFailed:
-    """Explains a failed condition with the arguments of `put` and `delete`."""
-    name = key.decode("utf-8", "backslashreplace")
-    current = answer.headers.get("ETag", "").strip('"')
-    if if_revision is None:
-        reason = "exists already, and if_absent is set"
-    elif current:
-        reason = f"has revision {current}, not {if_revision}; get it again, and pass its revision as if_revision"
-    else:
-        reason = f"does not exist with revision {if_revision}; to create a key, use put() with if_absent=True"
-    return ConditionFailed(f"the key {name!r} {reason} ({answer.code})", answer.status, answer.code)
-
-
-# ===== _environment.py
-
-_PREFIX = "PAXOSKV_"
-_VARIABLES = ("ENDPOINTS", "TIMEOUT", "CACERT", "CERT", "KEY", "USER", "PASSWORD", "TOKEN")
-
-
-def _arguments_of(environment: Mapping[str, str]) -> dict[str, Any]:
-    """Returns the arguments of `Client` that the variables set."""
-    for name in environment:
-        _reject_misspelling(name)
-    given = {name: environment[_PREFIX + name] for name in _VARIABLES if _PREFIX + name in environment}
-    if not given.get("ENDPOINTS", "unset").strip():
-        raise ValueError("PAXOSKV_ENDPOINTS is empty; set it to the addresses of the nodes, or unset it")
-    # A line end stays behind if a variable is filled from a file. Spaces can be a part of a password.
-    given = {name: value.rstrip("\r\n") if name == "PASSWORD" else value.strip() for name, value in given.items()}
-    given = {name: value for name, value in given.items() if value}
-    arguments: dict[str, Any] = {
-        name.lower(): given[name] for name in ("ENDPOINTS", "USER", "PASSWORD", "TOKEN") if name in given
-    }
-    if "USER" in given and "PASSWORD" not in given:
-        arguments["user"], _, arguments["password"] = given["USER"].partition(":")
-    if "USER" in given and "TOKEN" in given:
-        raise ValueError("PAXOSKV_USER and PAXOSKV_TOKEN exclude each other; unset one")
-    if "TIMEOUT" in given:
-        arguments["timeout"] = _seconds("PAXOSKV_TIMEOUT", given["TIMEOUT"])
-    if given.keys() & {"CACERT", "CERT", "KEY"}:
-        arguments["ssl_context"] = _renewed_context(given.get("CACERT"), given.get("CERT"), given.get("KEY"))
-    return arguments
-
-
-def _reject_misspelling(variable: str) -> None:
-    """Other unknown variables may be meant for a node or for the command line."""
-    if not variable.upper().startswith(_PREFIX) or variable.removeprefix(_PREFIX) in _VARIABLES:
-        return
-    name = variable.upper().removeprefix(_PREFIX).replace("_", "").removesuffix("NAME")
-    swapped = [known for known in _VARIABLES if sorted(known) == sorted(name)]
-    for known in swapped or difflib.get_close_matches(name, _VARIABLES, n=1, cutoff=0.85):
-        raise ValueError(f"unknown variable {variable}; did you mean {_PREFIX}{known}?")
-
-
-def _renewed_context(*files: str | None) -> ssl.SSLContext:
-    """Returns a context that new connections replace after its files have changed."""
-
-    def versions() -> list[tuple[int, int]]:
-        found = [os.stat(file) for file in files if file and os.path.isfile(file)]
-        return [(each.st_ino, each.st_mtime_ns) for each in found]
-
-    latest: tuple[list[tuple[int, int]], ssl.SSLContext | None] = versions(), None
-
-    def renewed() -> ssl.SSLContext | None:
-        nonlocal latest
-        with suppress(OSError, ValueError):  # a file is being replaced
-            if (current := versions()) != latest[0]:
-                latest = current, _context_of(*files)
-        return latest[1]
-
-    context = _context_of(*files)
-    if all(os.path.isfile(file) for file in files if file):  # a pipe can be read only once
-        _RENEWALS[context] = renewed
-    return context
-
-
-def _context_of(authorities: str | None, certificate: str | None, key: str | None) -> ssl.SSLContext:
-    if key and not certificate:
-        raise ValueError("PAXOSKV_KEY requires PAXOSKV_CERT")
-    try:
-        context = ssl.create_default_context(cafile=authorities)
-    except OSError as error:
-        raise ValueError(f"cannot read certificates in PEM format from PAXOSKV_CACERT={authorities}: {error}") from None
-    try:
-        if certificate:
-            context.load_cert_chain(certificate, key)
-    except OSError as error:
-        raise ValueError(f"cannot use PAXOSKV_CERT={certificate} with PAXOSKV_KEY={key or ''}: {error}") from None
-    return context
 
 
 # ===== _txn.py
@@ -999,12 +638,674 @@ def _txn_result_of_json(reply: dict[str, Any]) -> TxnResult:
     return TxnResult(reply["succeeded"], int(reply["revision"]), results)
 
 
-# ===== _transport.py
+# ===== _endpoint.py
 
-Result = TypeVar("Result")
+DEFAULT_ENDPOINT = "http://localhost:4000"
+DEFAULT_URL = DEFAULT_ENDPOINT  # deprecated
+
+_WRONG_PORT = "use the HTTP port of a PaxosKV node (4000 by default), not its gRPC or peer port"
+
+# Returns the successor of a context, if it has one. A context that other threads use must not be changed.
+_RENEWALS: WeakKeyDictionary[ssl.SSLContext, Callable[[], ssl.SSLContext | None]] = WeakKeyDictionary()
+
+# The timeout of a TLS socket starts again with each record of this size.
+_RECORD_BYTES = 16 << 10
+
+
+class _Link(http.client.HTTPConnection):
+    """A connection to one of the addresses of a name."""
+
+    address: str
+    deadline: _Deadline
+
+    def connect(self) -> None:
+        self.sock = socket.create_connection((self.address, self.port), self.deadline.socket_timeout())
+        self.sock.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)
+
+    def send(self, data: Any) -> None:
+        for start in range(0, len(data), _RECORD_BYTES):
+            self.sock.settimeout(self.deadline.socket_timeout())
+            super().send(data[start : start + _RECORD_BYTES])
+
+
+class _SecureLink(http.client.HTTPSConnection, _Link):
+    """The certificate must have the name, not the address. TLS omits its final dot, which is invalid there."""
+
+    def connect(self) -> None:
+        name, self.host = self.host, self.host.removesuffix(".")
+        try:
+            super().connect()
+        finally:
+            self.host = name
+
+
+class _Endpoint:
+    """The address of one node. `url` has no user name or password: they are in `login`."""
+
+    def __init__(self, text: str, tls: bool) -> None:
+        """With `tls`, an address without a scheme uses HTTPS."""
+        text = text.strip().lstrip("\ufeff")
+        url = text if "://" in text else ("https://" if tls else "http://") + text
+        self.url = re.sub(r"(?<=://)[^/]*@", "", url, count=1).rstrip("/")
+        invalid = f"invalid endpoint {self.url if '@' in text else text!r}"
+        try:
+            parts = urllib.parse.urlsplit(url)
+            port = parts.port
+            valid = parts.scheme in ("http", "https") and not parts.query and not parts.fragment
+        except ValueError:
+            valid = False
+        # Without the last check, "http:/host" would name the host "http".
+        if not valid or not parts.hostname or re.search(r"\s", self.url) or parts.netloc.lower() in ("http:", "https:"):
+            raise ValueError(f"{invalid}: expected a URL such as {DEFAULT_ENDPOINT}")
+        self.path = parts.path.rstrip("/")
+        if re.search("/api/v1/kv(/|$)", self.path):  # the node would take the rest of each path for a part of the key
+            raise ValueError(f"{invalid}: remove the path of the API, as in {DEFAULT_ENDPOINT}")
+        self.login = None
+        if parts.username:
+            self.login = urllib.parse.unquote(parts.username), urllib.parse.unquote(parts.password or "")
+        self._secure = parts.scheme == "https"
+        self._host = parts.hostname
+        self._port = port or (443 if self._secure else 80)
+        self._has_port = port is not None
+
+    @property
+    def is_one_machine(self) -> bool:
+        """Whether that is known without DNS."""
+        return re.fullmatch(r"localhost|[0-9.]+|.*:.*", self._host) is not None
+
+    def resolve(self) -> list[str]:
+        """Returns the addresses of the name. Raises OSError if it has none."""
+        found: list[Any] = [each[4] for each in socket.getaddrinfo(self._host, self._port, type=socket.SOCK_STREAM)]
+        return [f"{each[0]}%{each[3]}" if len(each) > 3 and each[3] else each[0] for each in found]
+
+    def connect(self, address: str, deadline: _Deadline, context: ssl.SSLContext | None) -> _Link:
+        """Opens a connection. Raises OSError if that fails."""
+        connection: _Link
+        if self._secure:
+            if context is not None and context in _RENEWALS:
+                context = _RENEWALS[context]() or context
+            connection = _SecureLink(self._host, self._port, context=context)
+        else:
+            connection = _Link(self._host, self._port)
+        connection.address, connection.deadline = address, deadline
+        try:
+            connection.connect()
+        except BaseException:
+            connection.close()
+            raise
+        return connection
+
+    def explain(self, error: Exception) -> str:
+        """Describes the failure of a connection, with the likely fix if the endpoint may be its cause."""
+        reason = str(error) or type(error).__name__
+        if isinstance(error, ssl.SSLCertVerificationError):
+            return f"{reason}; check the host name, and pass an ssl_context with the CA of the cluster"
+        if isinstance(error, ssl.SSLError) and "WRONG_VERSION_NUMBER" in reason:
+            return f"{reason}; this port does not use TLS, so the endpoint must start with http://"
+        if isinstance(error, ssl.SSLError) and ("CERTIFICATE" in reason or "UNKNOWN_CA" in reason):
+            return f"{reason}; pass an ssl_context with a client certificate that the node trusts"
+        if isinstance(error, (ConnectionRefusedError, socket.timeout)) and not self._has_port:
+            return f"{reason}; the endpoint has no port, and nodes use port 4000 by default"
+        if isinstance(error, ConnectionResetError) and not self._secure:
+            return f"{reason}; if the node uses TLS, the endpoint must start with https://"
+        if isinstance(error, http.client.BadStatusLine) and not isinstance(error, ConnectionError):
+            return f"the response is not HTTP/1.1; {_WRONG_PORT}"
+        return reason
+
+
+def _endpoints_of(endpoints: str | Iterable[str], tls: bool) -> list[_Endpoint]:
+    """Reads a list of addresses, or a text in which commas or white space separate them."""
+    texts = re.findall(r"[^,\s]+", endpoints) if isinstance(endpoints, str) else list(endpoints)
+    if not texts:
+        raise ValueError(f"at least one endpoint is required, such as {DEFAULT_ENDPOINT}")
+    return [_Endpoint(text, tls) for text in texts]
+
+
+# ===== _threads.py
+
+_LOG = logging.getLogger("paxoskv")
+
+
+def _spawn(name: str, work: Callable[[], object]) -> threading.Thread:
+    thread = threading.Thread(target=work, name="paxoskv-" + name, daemon=True)
+    thread.start()
+    return thread
+
+
+def _aside(name: str, work: Callable[[], object]) -> _Signal:
+    """Starts work that has a deadline, and returns its end. If Python starts no thread, as at exit, it runs here."""
+    done = _Signal()
+
+    def run() -> None:
+        try:
+            work()
+        finally:
+            done.set()
+
+    try:
+        _spawn(name, run)
+    except RuntimeError:
+        run()
+    return done
+
+
+class _Actions:
+    """Functions to call at an event. A forked or unpickled copy does not have those of its origin."""
+
+    def __init__(self) -> None:
+        self._processes: dict[Callable[[], object], int] = {}
+
+    def __reduce__(self) -> tuple[type[_Actions], tuple[()]]:
+        return _Actions, ()
+
+    def add(self, action: Callable[[], object]) -> None:
+        self._processes[action] = os.getpid()
+
+    def discard(self, action: Callable[[], object]) -> None:
+        self._processes.pop(action, None)
+
+    def __iter__(self) -> Iterator[Callable[[], object]]:
+        return (action for action, process in self._processes.copy().items() if process == os.getpid())
+
+
+class _Signal:
+    """An event that can also interrupt other waits. It has no lock, so a handler of a Unix signal may set it."""
+
+    def __init__(self) -> None:
+        self._set = False
+        self._actions = _Actions()
+
+    def is_set(self) -> bool:
+        return self._set
+
+    def set(self) -> None:
+        self._set = True
+        for action in self._actions:
+            action()
+
+    @contextmanager
+    def calls(self, action: Callable[[], object]) -> Iterator[None]:
+        """Calls an action at least once if the signal is set before the block ends."""
+        self._actions.add(action)
+        try:
+            if self._set:
+                action()
+            yield
+        finally:
+            self._actions.discard(action)
+
+    def wait(self, seconds: float = math.inf) -> bool:
+        deadline = _Deadline(seconds)
+        woken: queue.SimpleQueue[None] = queue.SimpleQueue()
+        with self.calls(lambda: woken.put(None)):
+            while not self._set and deadline.left():
+                with suppress(queue.Empty):
+                    woken.get(timeout=deadline.left())
+        return self._set
+
+
+# ===== _environment.py
+
+_PREFIX = "PAXOSKV_"
+_VARIABLES = ("ENDPOINTS", "TIMEOUT", "CACERT", "CERT", "KEY", "USER", "PASSWORD", "TOKEN")
+
+
+def _arguments_of(environment: Mapping[str, str]) -> dict[str, Any]:
+    """Returns the arguments of `Client` that the variables set."""
+    for name in environment:
+        _reject_misspelling(name)
+    given = {name: environment[_PREFIX + name] for name in _VARIABLES if _PREFIX + name in environment}
+    if not given.get("ENDPOINTS", "unset").strip():
+        raise ValueError("PAXOSKV_ENDPOINTS is empty; set it to the addresses of the nodes, or unset it")
+    # A line end stays behind if a variable is filled from a file. Spaces can be a part of a password.
+    given = {name: value.rstrip("\r\n") if name == "PASSWORD" else value.strip() for name, value in given.items()}
+    given = {name: value for name, value in given.items() if value}
+    arguments: dict[str, Any] = {
+        name.lower(): given[name] for name in ("ENDPOINTS", "USER", "PASSWORD", "TOKEN") if name in given
+    }
+    if "USER" in given and "PASSWORD" not in given:
+        arguments["user"], _, arguments["password"] = given["USER"].partition(":")
+    if "USER" in given and "TOKEN" in given:
+        raise ValueError("PAXOSKV_USER and PAXOSKV_TOKEN exclude each other; unset one")
+    if "TIMEOUT" in given:
+        arguments["timeout"] = _seconds("PAXOSKV_TIMEOUT", given["TIMEOUT"])
+    if given.keys() & {"CACERT", "CERT", "KEY"}:
+        arguments["ssl_context"] = _renewed_context(given.get("CACERT"), given.get("CERT"), given.get("KEY"))
+    return arguments
+
+
+def _reject_misspelling(variable: str) -> None:
+    """Other unknown variables may be meant for a node or for the command line."""
+    if not variable.upper().startswith(_PREFIX) or variable.removeprefix(_PREFIX) in _VARIABLES:
+        return
+    name = variable.upper().removeprefix(_PREFIX).replace("_", "").removesuffix("NAME")
+    swapped = [known for known in _VARIABLES if sorted(known) == sorted(name)]
+    for known in swapped or difflib.get_close_matches(name, _VARIABLES, n=1, cutoff=0.85):
+        raise ValueError(f"unknown variable {variable}; did you mean {_PREFIX}{known}?")
+
+
+def _renewed_context(*files: str | None) -> ssl.SSLContext:
+    """Returns a context that new connections replace after its files have changed."""
+
+    def versions() -> list[tuple[int, int]]:
+        found = [os.stat(file) for file in files if file and os.path.isfile(file)]
+        return [(each.st_ino, each.st_mtime_ns) for each in found]
+
+    latest: tuple[list[tuple[int, int]], ssl.SSLContext | None] = versions(), None
+
+    def renewed() -> ssl.SSLContext | None:
+        nonlocal latest
+        with suppress(OSError, ValueError):  # a file is being replaced
+            if (current := versions()) != latest[0]:
+                latest = current, _context_of(*files)
+        return latest[1]
+
+    context = _context_of(*files)
+    if all(os.path.isfile(file) for file in files if file):  # a pipe can be read only once
+        _RENEWALS[context] = renewed
+    return context
+
+
+def _context_of(authorities: str | None, certificate: str | None, key: str | None) -> ssl.SSLContext:
+    if key and not certificate:
+        raise ValueError("PAXOSKV_KEY requires PAXOSKV_CERT")
+    try:
+        context = ssl.create_default_context(cafile=authorities)
+    except OSError as error:
+        raise ValueError(f"cannot read certificates in PEM format from PAXOSKV_CACERT={authorities}: {error}") from error
+    try:
+        if certificate:
+            context.load_cert_chain(certificate, key)
+    except OSError as error:
+        raise ValueError(f"cannot use PAXOSKV_CERT={certificate} with PAXOSKV_KEY={key or ''}: {error}") from error
+    return context
+
+
+# ===== _login.py
+
+class _Login:
+    """The headers that identify the client.
+
+    Basic authentication cannot carry a user name with a colon. For such a user, `request` is the body of a login, and
+    the transport replaces `headers` with the token that it gets for it.
+    """
+
+    def __init__(
+        self, user: str | None, password: str, token: str | Callable[[], str] | None, endpoints: list[_Endpoint]
+    ) -> None:
+        in_urls = {endpoint.login for endpoint in endpoints if endpoint.login}
+        if user is None and token is None and in_urls:
+            if len(in_urls) > 1:
+                raise ValueError("the endpoints contain different logins; pass one as user and password")
+            user, password = in_urls.pop()
+        self.current_token: Callable[[], str] | None = None
+        self.request: bytes | None = None
+        self.headers: dict[str, str] | None = {}
+        if user is not None and ":" in user:
+            self.request = json.dumps({"user": user, "password": password}).encode()
+            self.headers = None
+        elif user is not None:
+            pair = base64.b64encode(f"{user}:{password}".encode()).decode("ascii")
+            self.headers = {"Authorization": f"Basic {pair}"}
+        elif callable(token):
+            self.current_token = token
+        elif token is not None:
+            self.headers = _bearer(token)
+
+    def of_function(self, function: Callable[[], str]) -> dict[str, str]:
+        """Uses the last token while the function has none, as when its file is being replaced."""
+        try:
+            token = function()
+            if token.strip() or not self.headers:
+                self.headers = _bearer(token)
+        except Exception:
+            if not self.headers:
+                raise
+        return self.headers
+
+
+def _bearer(token: str) -> dict[str, str]:
+    token = token.lstrip("\ufeff").strip()  # a token is often read from a file
+    if not token.isascii() or not token.isprintable():
+        raise ValueError("invalid token: expected one line of ASCII characters")
+    return {"Authorization": f"Bearer {token}"}
+
+
+# ===== _pool.py
+
+# A server or proxy may close an idle connection just when a request is sent. A read is then sent again, but the outcome
+# of a write is unknown. Therefore a write takes only a connection that was idle for less than any usual idle timeout.
+_WRITE_IDLE_SECONDS = 1.0
+_READ_IDLE_SECONDS = 30.0
+
+# Connections are replaced after this time, so that a busy client follows changes of DNS and of its certificate.
+_CONNECTION_SECONDS = 60.0
+
+
+def _now() -> float:
+    """A time in seconds. On Linux, it continues while the machine is suspended, like the time of a lease."""
+    clock = getattr(time, "CLOCK_BOOTTIME", None)
+    return time.monotonic() if clock is None else time.clock_gettime(clock)
+
+
+@dataclass
+class _Connection:
+    link: _Link
+    process: int
+    opened: float
+    last_used: float
+
+    def is_usable(self, idle_limit: float) -> bool:
+        now = _now()
+        recent = now - self.last_used < idle_limit and now - self.opened < _CONNECTION_SECONDS
+        return recent and self.process == os.getpid() and not self._has_input()
+
+    def _has_input(self) -> bool:
+        """An idle connection has input if the other side has closed it."""
+        if not hasattr(select, "poll"):
+            return bool(select.select([self.link.sock], [], [], 0)[0])
+        poll = select.poll()  # unlike select, it accepts descriptors above 1023
+        poll.register(self.link.sock, select.POLLIN)
+        return bool(poll.poll(0))
+
+
+class _Pool:
+    """The idle connections to one endpoint.
+
+    It relies on the atomic operations of a deque instead of a lock, which a fork could inherit in the locked state.
+    """
+
+    def __init__(self, size: int) -> None:
+        self._size = size
+        self._idle: deque[_Connection] = deque()
+        weakref.finalize(self, _close_idle, self._idle, 0)
+
+    def __reduce__(self) -> tuple[type[_Pool], tuple[int]]:
+        """A pickled or copied client starts without connections."""
+        return _Pool, (self._size,)
+
+    def take(self, address: str, for_write: bool) -> _Connection | None:
+        """Removes the connection that was used last and is still usable."""
+        idle_limit = _WRITE_IDLE_SECONDS if for_write else _READ_IDLE_SECONDS
+        while True:
+            try:
+                connection = self._idle.pop()
+            except IndexError:
+                return None
+            if connection.link.address == address and connection.is_usable(idle_limit):
+                return connection
+            connection.link.close()
+
+    def give(self, connection: _Connection) -> None:
+        """Keeps a connection whose last response was read completely."""
+        connection.last_used = _now()
+        self._idle.append(connection)
+        _close_idle(self._idle, self._size)
+
+    def clear(self) -> None:
+        _close_idle(self._idle, 0)
+
+
+def _close_idle(idle: deque[_Connection], keep: int) -> None:
+    with suppress(IndexError):  # another thread took the last one
+        while len(idle) > keep:
+            idle.popleft().link.close()
+
+
+# ===== _route.py
+
+# How long a response shows that its member does not hang, in seconds.
+_TRUSTED_SECONDS = 1.0
+
+
+class _Route:
+    """An endpoint with its idle connections, and the addresses that its name had last."""
+
+    def __init__(self, endpoint: _Endpoint, pool_size: int) -> None:
+        self.endpoint = endpoint
+        self.pool = _Pool(pool_size)
+        self.addresses: list[str] = []
+
+    def resolve(self) -> list[str]:
+        """Looks the name up again. Addresses that it still has keep their order."""
+        found = self.endpoint.resolve()
+        self.addresses = list(dict.fromkeys([known for known in self.addresses if known in found] + found))
+        return self.addresses
+
+
+@dataclass(frozen=True)
+class _Target:
+    """One member, unless the address is that of a load balancer."""
+
+    route: _Route
+    address: str
+
+
+class _Routes:
+    def __init__(self, endpoints: list[_Endpoint], pool_size: int) -> None:
+        self._all = [_Route(endpoint, pool_size) for endpoint in endpoints]
+        self._preferred = self._all[0]
+        self._trust = _Deadline(0)
+
+    def needs_choice(self) -> bool:
+        """Whether there may be several members, and the preferred one has not answered lately."""
+        route = self._preferred
+        families = {":" in address for address in route.addresses}
+        several = len(route.addresses) > len(families) if families else not route.endpoint.is_one_machine
+        return (several or len(self._all) > 1) and not self._trust.left()
+
+    def in_order(self, first: _Target | None = None) -> list[_Route]:
+        index = self._all.index(first.route if first else self._preferred)
+        return self._all[index:] + self._all[:index]
+
+    def prefer(self, target: _Target) -> None:
+        self._preferred = target.route
+        self._rotate(target, 0)
+        self._trust = _Deadline(_TRUSTED_SECONDS)
+
+    def avoid(self, target: _Target) -> None:
+        """Moves on from a member, unless another request has done so."""
+        if target.route.addresses[:1] == [target.address]:
+            self._trust = _Deadline(0)
+            self._rotate(target, 1)
+            if self._preferred is target.route:
+                self._preferred = self.in_order(target)[1 % len(self._all)]
+
+    @staticmethod
+    def _rotate(target: _Target, beyond: int) -> None:
+        addresses = target.route.addresses
+        if target.address in addresses:
+            index = addresses.index(target.address) + beyond
+            target.route.addresses = addresses[index:] + addresses[:index]
+
+
+# ===== _answer.py
+
+# The errors for some HTTP statuses. Another member may be able to serve a request that was `Unavailable`.
+_ERRORS: dict[int, type[KVError]] = {
+    410: Compacted,
+    412: ConditionFailed,
+    429: Unavailable,
+    502: Unavailable,
+    503: Unavailable,
+    504: Unavailable,
+}
+
+# For these problems, a node gives advice about HTTP headers and parameters, which callers of this client cannot follow.
+_ADVICE = {
+    "login_required": "the cluster requires a login; give Client a user and password, a token, or an ssl_context"
+    " with a client certificate",
+    "timed_out": "the read timed out; retry it, or read with stale=True",
+    "uri_too_long": "the key is longer than 4 KiB; use txn() for keys of up to 64 KiB",
+}
+
+
+@dataclass(frozen=True)
+class _Answer:
+    target: _Target
+    status: int
+    headers: http.client.HTTPMessage
+    body: bytes
+    sent: float
+    """A time of `_now` before the request was sent."""
+    stream: _Stream | None
+
+    @property
+    def endpoint(self) -> _Endpoint:
+        return self.target.route.endpoint
+
+    @property
+    def cluster(self) -> str:
+        return self.headers.get("X-KV-Cluster-Id", "")
+
+    @property
+    def problem(self) -> dict[str, Any]:
+        """The description of an error by a node. It is empty for a success, and for the error of another server."""
+        try:
+            problem = json.loads(self.body) if self.status >= 300 else None
+        except ValueError:
+            return {}
+        return problem if isinstance(problem, dict) else {}
+
+    @property
+    def code(self) -> str | None:
+        return self.problem.get("code")
+
+    @property
+    def reason(self) -> str:
+        problem = self.problem
+        text = _detail_of(problem) or self.body.decode("utf-8", "replace").strip()[:500] or "no reason given"
+        reason = f"{text} (HTTP {self.status})"
+        no_route = self.code == "path_not_found" or (self.status in (404, 405) and "detail" not in problem)
+        if no_route and self.endpoint.path:
+            return (
+                f"{self.endpoint.url} does not serve the API (HTTP {self.status}); remove the path"
+                f" {self.endpoint.path!r} from the endpoint, and {_WRONG_PORT}"
+            )
+        if no_route:
+            return f"{self.endpoint.url} does not serve the API: {reason}; {_WRONG_PORT}"
+        return reason
+
+    def checked(self) -> _Answer:
+        """Raises the error that the response describes, if any."""
+        if self.status < 300:
+            return self
+        raise _ERRORS.get(self.status, KVError)(self.reason, self.status, self.code)
+
+    def json(self) -> Any:
+        try:
+            return json.loads(self.checked().body)
+        except ValueError as error:
+            raise self.unexpected("is not JSON") from error
+
+    def revision(self) -> int:
+        """The revision of the last write to the key."""
+        return int(self._header("ETag").strip('"'))
+
+    def entry(self, key: bytes) -> Entry:
+        return Entry(
+            raw_key=key,
+            value=self.body,
+            revision=self.revision(),
+            create_revision=int(self._header("X-KV-Create-Revision")),
+            version=int(self._header("X-KV-Version")),
+            lease=int(self.headers.get("X-KV-Lease", "0"), 16),
+        )
+
+    def _header(self, name: str) -> str:
+        value = self.checked().headers.get(name)
+        if value is None:
+            raise self.unexpected("has no revision")
+        return value
+
+    def unexpected(self, fault: str) -> KVError:
+        return KVError(f"the response of {self.endpoint.url} {fault}; {_WRONG_PORT}", self.status)
+
+
+def _detail_of(problem: dict[str, Any]) -> str:
+    detail = str(problem.get("detail") or "").removesuffix(": /api/v1/kv/KEY")
+    if problem.get("code") == "compacted":
+        return detail.partition(";")[0] + "; read a newer revision, or call snapshot() and watch from the next one"
+    return _ADVICE.get(str(problem.get("code")), detail)
+
+
+def _condition_failed(answer: _Answer, key: bytes, if_revision: int | None) -> ConditionFailed:
+    """Explains a failed condition with the arguments of `put` and `delete`."""
+    name = key.decode("utf-8", "backslashreplace")
+    current = answer.headers.get("ETag", "").strip('"')
+    if if_revision is None:
+        reason = "exists already, and if_absent is set"
+    elif current:
+        reason = f"has revision {current}, not {if_revision}; get it again, and pass its revision as if_revision"
+    else:
+        reason = f"does not exist with revision {if_revision}; to create a key, use put() with if_absent=True"
+    return ConditionFailed(f"the key {name!r} {reason} ({answer.code})", answer.status, answer.code)
+
+
+# ===== _events.py
+
+@dataclass
+class _Event:
+    kind: str = "message"
+    id: str = ""
+    data: str = ""
+
+
+class _Stream:
+    def __init__(self, link: http.client.HTTPConnection, response: http.client.HTTPResponse, source: _Input) -> None:
+        """Waits for the first event. A node sends it at once, with the revision before the first change."""
+        self.source = source
+        self._link = link
+        self._response = response
+        self._events = map(_unless_problem, _parse_events(response))
+        first = next(self._events, None)
+        if first is None:
+            raise Unavailable("the watch ended before its first event")
+        self._first = first
+
+    def __iter__(self) -> Iterator[_Event]:
+        yield self._first
+        try:
+            yield from self._events
+        except (OSError, http.client.HTTPException) as error:
+            raise Unavailable(f"the connection failed: {error!r}") from error
+
+    def close(self) -> None:
+        self._response.close()
+        self._link.close()
+
+
+def _unless_problem(event: _Event) -> _Event:
+    if event.kind != "problem":
+        return event
+    problem = json.loads(event.data)
+    status = int(problem["status"])
+    raise _ERRORS.get(status, KVError)(f"{_detail_of(problem)} (HTTP {status})", status, problem.get("code"))
+
+
+def _parse_events(lines: Iterable[bytes]) -> Iterator[_Event]:
+    event = _Event()
+    for raw in lines:
+        if not raw.endswith(b"\n"):  # the connection broke, possibly inside a character
+            return
+        line = raw.decode("utf-8").rstrip("\r\n")
+        name, _, value = line.partition(":")
+        value = value.removeprefix(" ")
+        if name == "event":
+            event.kind = value
+        elif name == "id":
+            event.id = value
+        elif name == "data":
+            event.data += value
+        elif not line:
+            if event.data or event.id:
+                yield event
+            event = _Event()
+
+
+# ===== _request.py
 
 _JSON = {"Content-Type": "application/json"}
-_MAYBE_APPLIED = "; the write may have been applied"
 
 
 @dataclass(frozen=True)
@@ -1015,24 +1316,358 @@ class _Request:
     headers: dict[str, str] = field(default_factory=dict)
     timeout: float | None = None
     """Replaces the timeout of the client."""
-    read_only: bool = False
-    """Marks a POST that changes nothing."""
+    repeatable: bool = False
+    """Marks a request other than a GET that does no harm if it is executed late or several times."""
+    patience: float = 1.0
+    """The longest silence after which the next member is asked too. A short timeout shortens it."""
+    urgent: bool = False
+    """Also asks a silent address again, because it may be that of a load balancer."""
+    streams: bool = False
+    first: _Target | None = None
+    """Replaces the member that has served last."""
+    doubt: Callable[[_Answer], bool] | None = None
+    """Selects responses that count only if no member has a better one."""
+    meanwhile: Callable[[], None] | None = None
+    """For a request that waits in the node: runs instead of asking the next member, and raises to end the wait."""
+    stop: _Signal | None = None
 
     @property
     def is_write(self) -> bool:
-        return self.method != "GET" and not self.read_only
+        return self.method != "GET" and not self.repeatable
 
 
-def _post(path: str, body: object, timeout: float | None = None, read_only: bool = False) -> _Request:
-    return _Request("POST", path, json.dumps(body).encode(), _JSON, timeout, read_only)
+def _post(path: str, body: object, repeatable: bool = False) -> _Request:
+    return _Request("POST", path, json.dumps(body).encode(), _JSON, repeatable=repeatable)
+
+
+# ===== _attempt.py
+
+_MAYBE_APPLIED = "; the write may have been applied"
+
+# Nothing can interrupt a thread that connects, so it ends by itself also in a call without a timeout.
+_CONNECT_SECONDS = 60.0
+
+
+class _Attempt:
+    """One thread at a time connects and exchanges. Any thread may cancel."""
+
+    def __init__(self, route: _Route, request: _Request, deadline: _Deadline) -> None:
+        self.route = route
+        self.address = ""
+        self.found_closed = False
+        """Whether it failed only because an idle connection was no longer open."""
+        self._request = request
+        self._deadline = deadline
+        self._reused = False
+        self._guard = threading.Lock()
+        self._canceled = False
+        self._unused: _Connection | None = None
+        self._source: _Input | None = None
+
+    @property
+    def target(self) -> _Target:
+        return _Target(self.route, self.address)
+
+    def silence(self) -> float:
+        """The seconds since the last byte of the response."""
+        source = self._source
+        return math.inf if source is None else time.monotonic() - source.received
+
+    def reuse(self, address: str) -> bool:
+        self._unused = self.route.pool.take(address, self._request.is_write)
+        if self._unused:
+            self._reused, self.address = True, address
+        return self._reused
+
+    def connect(self, choose: Callable[[list[str]], str], context: ssl.SSLContext | None) -> None:
+        endpoint = self.route.endpoint
+        try:
+            self.address = choose(self.route.resolve())
+            link = endpoint.connect(self.address, _Deadline(min(self._deadline.left(), _CONNECT_SECONDS)), context)
+        except OSError as error:
+            raise Unavailable(f"cannot connect: {endpoint.explain(error)}") from error
+        with self._guard:
+            if self._canceled:
+                link.close()
+            else:
+                self._unused = _Connection(link, os.getpid(), _now(), _now())
+
+    def cancel(self) -> None:
+        with self._guard:
+            self._canceled = True
+            if self._unused is not None:
+                self._unused.link.close()
+                self._unused = None
+            if self._source is not None:
+                self._source.interrupt()
+
+    def exchange(self, meanwhile: Callable[[], float] | None = None) -> _Answer:
+        """Returns the response, which may be an error. Raises `Unavailable` if another member may be asked."""
+        with self._guard:
+            connection = self._unused
+            if connection is None or not self._deadline.left():
+                raise Unavailable("timed out before the request was sent")
+            self._unused = None
+            self._source = source = _Input(connection.link.sock, self._deadline)
+        source.meanwhile = meanwhile or source.meanwhile
+        url = self.route.endpoint.url
+        try:
+            answer = self._send(connection, source)
+        except (OSError, http.client.HTTPException) as error:
+            if not self._canceled:
+                self.route.pool.clear()  # the other connections to this endpoint are probably broken too
+            reason = f"no answer: {self.route.endpoint.explain(error)}"
+            if self._request.is_write:
+                raise OutcomeUnknown(f"{url}: {reason}{_MAYBE_APPLIED}") from error
+            self.found_closed = self._reused and not isinstance(error, socket.timeout)
+            raise Unavailable(reason) from error
+        # A proxy also answers 502, 503 or 504 if the member failed after it had received the request.
+        outcome = answer.problem.get("outcome", "unknown" if answer.status >= 500 else "none")
+        if self._request.is_write and outcome != "none":
+            raise OutcomeUnknown(f"{url}: {answer.reason}{_MAYBE_APPLIED}", answer.status, answer.code)
+        doubted = self._request.doubt is not None and self._request.doubt(answer)
+        return answer.checked() if _ERRORS.get(answer.status) is Unavailable and not doubted else answer
+
+    def _send(self, connection: _Connection, source: _Input) -> _Answer:
+        request, link, sent = self._request, connection.link, _now()
+        with ExitStack() as cleanup:
+            for step in source.close, link.close, self._detach:
+                cleanup.callback(step)
+            link.deadline = self._deadline
+            link.response_class = cast(Any, source.response)
+            link.request(request.method, self.route.endpoint.path + request.path, request.body, request.headers)
+            response = cleanup.enter_context(link.getresponse())
+            stream = _Stream(link, response, source) if request.streams and response.status == 200 else None
+            body = b"" if stream else response.read()
+            # After other errors, the server may not have read the body of the request.
+            reusable = not response.will_close and (response.status < 300 or response.status in (404, 409, 412))
+            if self._detach() and (stream or reusable):
+                cleanup.pop_all()
+                if not stream:
+                    response.close()
+                    self.route.pool.give(connection)
+            return _Answer(self.target, response.status, response.headers, body, sent, stream)
+
+    def _detach(self) -> bool:
+        """Takes the connection out of the reach of `cancel`. Returns False if that came first."""
+        with self._guard:
+            self._source = None
+            return not self._canceled
+
+
+# ===== _failover.py
+
+# How often a caller that reads a response itself looks at the other attempts, in seconds.
+_GLANCE = 0.05
+
+_MAX_OPEN_ATTEMPTS = 8
+
+
+class _Failover:
+    """One call. Attempts stay open when the next one starts, so a slow member can still serve it.
+
+    The attempts of a write only connect side by side. The caller sends it on one connection at a time, and on the next
+    only if it certainly had no effect. Its conditions play no part in this, because they can still hold afterwards.
+
+    The usual call takes an idle connection, and needs no thread. Other attempts have one, which also puts DNS and the
+    TLS handshake under the deadline.
+    """
+
+    def __init__(self, routes: _Routes, context: ssl.SSLContext | None, request: _Request, deadline: _Deadline) -> None:
+        self._routes = routes
+        self._order = routes.in_order(request.first)
+        self._context = context
+        self._request = request
+        self._deadline = deadline
+        self._timeout = deadline.left()
+        self._next = _Deadline(0)
+        self._round: list[_Attempt] = []
+        self._open: list[_Attempt] = []
+        self._guard = threading.Lock()
+        self._over = False
+        self._reports: queue.SimpleQueue[tuple[_Attempt, _Answer | Exception | None] | None] = queue.SimpleQueue()
+        self._failures: dict[str, Unavailable] = {}
+        self._doubted: _Answer | None = None
+        self._result: _Answer | Exception | None = None
+
+    def run(self) -> _Answer:
+        stop = self._request.stop
+        try:
+            with stop.calls(lambda: self._reports.put(None)) if stop else nullcontext():
+                self._start(self._order[0], reuse=not self._request.streams)
+                while self._result is None:
+                    self._step(min(self._next.left(), self._deadline.left()))
+        finally:
+            self._end()
+        if isinstance(self._result, Exception):
+            raise self._result
+        return self._result
+
+    def cluster_was_replaced(self) -> bool:
+        """Whether most addresses, or all at which something listens, have answered for another cluster."""
+        failures = self._failures.values()
+        foreign = sum(failure.code == "wrong_cluster" for failure in failures)
+        refused = sum(isinstance(failure.__cause__, ConnectionRefusedError) for failure in failures)
+        return foreign > 0 and (2 * foreign > self._members() or foreign + refused >= self._members())
+
+    def _members(self) -> int:
+        return sum(len(route.addresses) or 1 for route in self._order)
+
+    def _patience(self) -> float:
+        return min(self._request.patience, self._timeout / (max(self._members(), 3) + 1))
+
+    def _start(self, route: _Route, reuse: bool = False) -> None:
+        if len(self._open) >= _MAX_OPEN_ATTEMPTS:
+            self._open.pop(0).cancel()
+        request = self._request
+        attempt = _Attempt(route, request, self._deadline)
+        self._round.append(attempt)
+        self._open.append(attempt)
+        self._next = _Deadline(self._patience())
+        reused = reuse and route.addresses and attempt.reuse(self._choose(attempt, route.addresses))
+
+        def work() -> _Answer | None:
+            if not reused:
+                attempt.connect(lambda addresses: self._choose(attempt, addresses), self._context)
+            return None if request.is_write else attempt.exchange()
+
+        if reused and request.meanwhile is None:
+            self._report(attempt, lambda: None if request.is_write else attempt.exchange(self._glance))
+        else:
+            _aside("request", lambda: self._report(attempt, work))
+
+    def _choose(self, attempt: _Attempt, addresses: list[str]) -> str:
+        first = self._request.first.address if self._request.first else None
+        with self._guard:
+            asked = {other.address for other in self._round if other.route is attempt.route and other is not attempt}
+            attempt.address = min(addresses, key=lambda address: (address in asked, address != first))
+            return attempt.address
+
+    def _report(self, attempt: _Attempt, work: Callable[[], _Answer | None]) -> None:
+        outcome = _outcome_of(work)
+        with self._guard:
+            if self._over:
+                _discard(outcome)
+            else:
+                self._reports.put((attempt, outcome))
+
+    def _glance(self) -> float:
+        if self._result is None:
+            self._step(0)
+        if self._result is not None:
+            self._end()
+        return _GLANCE
+
+    def _step(self, wait: float) -> None:
+        report = None
+        with suppress(queue.Empty):
+            report = self._reports.get(timeout=wait)
+        if report is not None:
+            self._judge(*report)
+        elif self._request.stop and self._request.stop.is_set():
+            self._result = Unavailable("the request was stopped")
+        elif not self._deadline.left():
+            self._give_up()
+        elif not self._next.left():
+            self._after_silence()
+
+    def _judge(self, attempt: _Attempt, outcome: _Answer | Exception | None) -> None:
+        if attempt not in self._open:
+            _discard(outcome)
+            return
+        if outcome is None:  # a write has its connection
+            outcome = _outcome_of(attempt.exchange)
+        self._open.remove(attempt)
+        attempt.cancel()
+        if isinstance(outcome, Unavailable):
+            self._failed(attempt, outcome)
+        elif isinstance(outcome, _Answer) and self._request.doubt and self._request.doubt(outcome):
+            _discard(outcome)
+            self._doubted = outcome
+        else:
+            self._result = outcome
+            if isinstance(outcome, OutcomeUnknown):
+                self._routes.prefer(attempt.target)  # those before it have failed too
+                self._routes.avoid(attempt.target)
+            elif self._request.is_write or self._request.first != attempt.target:
+                self._routes.prefer(attempt.target)
+            return
+        if self.cluster_was_replaced() or not (self._ask_next() or self._open):
+            self._give_up()
+
+    def _failed(self, attempt: _Attempt, reason: Unavailable) -> None:
+        address = f" ({attempt.address})" if len(attempt.route.addresses) > 1 and attempt.address else ""
+        self._failures[attempt.route.endpoint.url + address] = reason
+        if attempt.found_closed:
+            self._round = [other for other in self._round if other is not attempt]
+
+    def _ask_next(self) -> bool:
+        for route in self._order if self._deadline.left() else ():
+            if sum(attempt.route is route for attempt in self._round) < max(1, len(route.addresses)):
+                self._start(route)
+                return True
+        return False
+
+    def _after_silence(self) -> None:
+        patience = self._patience()
+        if self._request.meanwhile is not None:
+            self._request.meanwhile()
+        elif all(attempt.silence() >= patience for attempt in self._open) and not self._ask_next():
+            # While some members hang, those that have refused may have elected a leader.
+            self._round = [] if self._request.urgent and len(self._round) == len(self._open) else list(self._open)
+            self._result = self._doubted
+        self._next = _Deadline(patience)
+
+    def _give_up(self) -> None:
+        for attempt in self._open:
+            cause = socket.timeout("timed out")
+            reason = Unavailable(f"no answer: {attempt.route.endpoint.explain(cause)}")
+            reason.__cause__ = cause
+            self._failed(attempt, reason)
+            self._routes.avoid(attempt.target)
+        if self._doubted is not None:
+            self._result = self._doubted
+            return
+        last = max(reversed(self._failures.values()), key=lambda failure: failure.status is not None)
+        reasons = "; ".join(f"{member}: {failure}" for member, failure in self._failures.items())
+        self._result = Unavailable("no endpoint could serve the request: " + reasons, last.status, last.code)
+        self._result.__cause__ = last
+
+    def _end(self) -> None:
+        with self._guard:
+            self._over = True
+        for attempt in self._open:
+            attempt.cancel()
+        while not self._reports.empty():
+            if report := self._reports.get():
+                _discard(report[1])
+
+
+def _outcome_of(work: Callable[[], _Answer | None]) -> _Answer | Exception | None:
+    try:
+        return work()
+    except Exception as error:  # the thread of the caller raises it
+        return error
+
+
+def _discard(outcome: object) -> None:
+    if isinstance(outcome, _Answer) and outcome.stream:
+        outcome.stream.close()
+
+
+# ===== _transport.py
+
+# The pause before a watch or a request for a lock is repeated, in seconds.
+RETRY_PAUSE = 0.5
+
+_ANY_CLUSTER = "*"
+
+# Any other status can be that of a proxy without this path.
+_READINESS = _Request("GET", "/q/health/ready", doubt=lambda answer: answer.status >= 500)
 
 
 class _Transport:
-    """The way to a cluster.
-
-    A write is sent again only if it certainly had no effect: no connection could be opened, or the response says so.
-    The conditions of a write play no part in this, because a condition can still hold after the write.
-    """
+    """The way to a cluster."""
 
     def __init__(
         self,
@@ -1045,119 +1680,437 @@ class _Transport:
         self.endpoints = endpoints
         self.timeout = timeout
         self.context = context
+        self.routes = _Routes(endpoints, pool_size)
+        self.at_shutdown = _Actions()
         self._login = login
-        self._pools = {endpoint.url: _Pool(pool_size) for endpoint in endpoints}
-        self._preferred = 0
+        self._cluster = _ANY_CLUSTER
 
     def close(self) -> None:
-        for pool in self._pools.values():
-            pool.clear()
+        for route in self.routes.in_order():
+            route.pool.clear()
+
+    def within(self, seconds: float) -> float:
+        """Returns this time, or the timeout of the client if that is shorter."""
+        return seconds if self.timeout is None else min(seconds, self.timeout)
 
     def get(self, path: str) -> Any:
         return self.send(_Request("GET", path)).json()
 
     def send(self, request: _Request) -> _Answer:
-        """Returns the response of the first endpoint that can serve the request. The response may be an error."""
-        return self.first_served(lambda endpoint: self._send_with_login(endpoint, request))
+        """Returns the response of the first member that can serve the request. The response may be an error."""
+        deadline = _Deadline(self.timeout if request.timeout is None else request.timeout)
+        if request.is_write and self.routes.needs_choice():
+            # A member that hangs accepts connections, and a write to it would have an unknown outcome.
+            request = replace(request, first=_Failover(self.routes, self.context, _READINESS, deadline).run().target)
+        answer = self._call(request, deadline)
+        # The token of a function can expire while a request waits.
+        again = answer.status == 401 and (self._forget_token() or self._login.current_token is not None)
+        return self._call(request, deadline) if again else answer
 
-    def first_served(self, request: Callable[[_Endpoint], Result]) -> Result:
-        """Calls `request` with one endpoint after the other until one is not `Unavailable`."""
-        reasons = []
-        first = self._preferred
-        for number in range(len(self.endpoints)):
-            index = (first + number) % len(self.endpoints)
-            endpoint = self.endpoints[index]
-            try:
-                result = request(endpoint)
-            except Unavailable as reason:
-                last = reason
-                reasons.append(f"{endpoint.url}: {reason}")
-            except OutcomeUnknown:
-                self._preferred = (index + 1) % len(self.endpoints)  # this member may hang
+    def _call(self, request: _Request, deadline: _Deadline) -> _Answer:
+        """Passes over nodes of another cluster, unless that has replaced the known one, as after a restore."""
+        expected = self._cluster
+        headers = {"X-KV-Cluster-Id": expected, **self._credentials(request, deadline), **request.headers}
+        failover = _Failover(self.routes, self.context, replace(request, headers=headers), deadline)
+        try:
+            answer = failover.run()
+        except Unavailable:
+            if expected == _ANY_CLUSTER or not failover.cluster_was_replaced():
                 raise
-            else:
-                self._preferred = index
-                return result
-        message = "no endpoint could serve the request: " + "; ".join(reasons)
-        raise Unavailable(message, last.status, last.code) from last
+            if self._cluster == expected:
+                self._cluster = _ANY_CLUSTER
+                _LOG.warning("cluster %s was replaced by another one, which the client uses from now on", expected)
+            return self._call(request, deadline)
+        if self._cluster == expected == _ANY_CLUSTER:
+            self._cluster = answer.cluster or _ANY_CLUSTER
+        return answer
 
-    def next_endpoint(self) -> _Endpoint:
-        """Prefers the next endpoint from now on, and returns it."""
-        self._preferred = index = (self._preferred + 1) % len(self.endpoints)
-        return self.endpoints[index]
+    def may_pass(self, error: Exception) -> bool:
+        """Whether a repeatable request can succeed later. The function for the token may raise anything."""
+        has_function = self._login.current_token is not None
+        if not isinstance(error, KVError):
+            return has_function
+        if error.status == 401:
+            return has_function or (self._login.request is not None and error.code != "login_failed")
+        return isinstance(error, Unavailable) or error.status == 500
 
-    def credentials(self, endpoint: _Endpoint, timeout: float | None = None) -> dict[str, str]:
+    def _credentials(self, request: _Request, deadline: _Deadline) -> dict[str, str]:
         """Returns the headers that identify the client. Logs in first if that is necessary."""
         if self._login.current_token is not None:
-            return _bearer(self._login.current_token())
+            return self._login.of_function(self._login.current_token)
         headers = self._login.headers
         if headers is None:
-            login = _Request("POST", "/api/v1/auth/login", self._login.request, _JSON, timeout, read_only=True)
-            answer = self._send_to(endpoint, login)
+            login = _Request("POST", "/api/v1/auth/login", self._login.request, _JSON, repeatable=True)
+            login = replace(login, patience=request.patience, stop=request.stop)
+            answer = _Failover(self.routes, self.context, login, deadline).run()
             # While authentication is disabled, a node rejects logins with one of these codes, depending on its version.
             disabled = answer.code in ("auth_not_enabled", "permission_denied")
             headers = {} if disabled else _bearer(answer.json()["token"])
             self._login.headers = headers
         return headers
 
-    def forget_token(self) -> bool:
+    def _forget_token(self) -> bool:
         """Makes the next request log in again. Returns False if the client cannot get a new token."""
         if self._login.request is not None:
             self._login.headers = None
         return self._login.request is not None
 
-    def _send_with_login(self, endpoint: _Endpoint, request: _Request) -> _Answer:
-        def attempt() -> _Answer:
-            headers = {**self.credentials(endpoint, request.timeout), **request.headers}
-            return self._send_to(endpoint, replace(request, headers=headers))
 
-        answer = attempt()
-        # The token of a function can expire while a request waits.
-        again = answer.status == 401 and (self.forget_token() or self._login.current_token is not None)
-        return attempt() if again else answer
+# ===== _follower.py
 
-    def _send_to(self, endpoint: _Endpoint, request: _Request) -> _Answer:
-        answer = self._exchange(endpoint, request)
-        # A proxy also answers 502, 503 or 504 if the member failed after it had received the request.
-        outcome = answer.problem.get("outcome", "unknown" if answer.status >= 500 else "none")
-        if request.is_write and outcome != "none":
-            raise OutcomeUnknown(f"{endpoint.url}: {answer.reason}{_MAYBE_APPLIED}", answer.status, answer.code)
-        return answer.checked() if _ERRORS.get(answer.status) is Unavailable else answer
+# A member sends something on each watch every 15 seconds, and at most 30 seconds after a change.
+WATCH_TIMEOUT = 45.0
 
-    def _exchange(self, endpoint: _Endpoint, request: _Request, reuse: bool = True) -> _Answer:
-        timeout = self.timeout if request.timeout is None else request.timeout
-        pool = self._pools[endpoint.url]
-        reused = pool.take(request.is_write) if reuse else None
-        connection = reused or self._connect(endpoint, timeout)
-        reusable = False
+# The seconds without a change after which a member must show that it is still part of a quorum.
+_CHECK_INTERVAL = 3.0
+
+# The seconds without a change or such a check after which a watch is stale.
+_STALE_SECONDS = 10.0
+
+# How long a watch waits for a token that works.
+_TOKEN_SECONDS = 30.0
+
+
+class _Following:
+    """What the reader of a watch shares with other threads."""
+
+    def __init__(self) -> None:
+        self.stop = _Signal()
+        self.error: Exception | None = None
+        self._confirmed = -math.inf
+        self._warning: _Deadline | None = None
+
+    def is_stale(self) -> bool:
+        return self.stop.is_set() or _now() - self._confirmed > _STALE_SECONDS
+
+    def confirm(self) -> None:
+        self.error = self._warning = None
+        self._confirmed = _now()
+
+    def fail(self, error: Exception) -> None:
+        self.error = error
+        self._confirmed = -math.inf
+        self._warning = self._warning or _Deadline(_STALE_SECONDS)
+        if not self._warning.left() and not self.stop.is_set():
+            self._warning = _Deadline(None)
+            _LOG.warning("no endpoint serves a watch, retrying: %s", error)
+
+
+class _Follower:
+    def __init__(
+        self, transport: _Transport, state: _Following, query: str, first_key: bytes, seen: int = 0, cluster: str = ""
+    ) -> None:
+        """`seen` is a revision that the `cluster` is known to have."""
+        self._transport = transport
+        self._state = state
+        self._watch = _Request("GET", "/api/v1/watch" + query, streams=True, stop=state.stop)
+        key = first_key or b"\0"
+        count = "/api/v1/kv" + _query(start=key, end=key + b"\0", count_only=True)
+        self._probe = _Request("GET", count, timeout=_STALE_SECONDS, stop=state.stop)
+        self._seen = seen
+        self._cluster = cluster
+        self._last = ""
+        self._check = _Deadline(None)
+
+    def revisions(self) -> Generator[list[Change], None, None]:
+        """Yields an empty list when the watch has started, and then the changes of each revision."""
+        answer: _Answer | None = self._open(self._watch)
+        starting = True
+        while answer is not None and answer.stream is not None:
+            with closing(answer.stream):
+                if starting:
+                    starting = False
+                    yield []
+                try:
+                    yield from self._read(answer)
+                except Exception as error:
+                    if not self._transport.may_pass(error):
+                        raise
+                    self._state.fail(error)
+            if not self._state.stop.is_set():
+                self._transport.routes.avoid(answer.target)
+            answer = self._reopen()
+
+    def _reopen(self) -> _Answer | None:
+        request = replace(self._watch, headers={"Last-Event-ID": self._last}, timeout=_STALE_SECONDS)
+        token = _Deadline(_TOKEN_SECONDS)
+        while not self._state.stop.wait(RETRY_PAUSE):
+            try:
+                return self._open(request)
+            except Exception as error:
+                if isinstance(error, Unavailable):
+                    token = _Deadline(_TOKEN_SECONDS)
+                elif not self._transport.may_pass(error) or not token.left():
+                    raise
+                self._state.fail(error)
+        return None
+
+    def _open(self, request: _Request) -> _Answer:
+        deadline = _Deadline(request.timeout or self._transport.timeout)
+        answer = self._transport.send(replace(request, doubt=lambda each: self._is_foreign(each.cluster))).checked()
+        if answer.stream is None:
+            raise answer.unexpected("is no stream of events")
         try:
-            connection.link.sock.settimeout(timeout)
-            connection.link.response_class = _PacedResponse
-            connection.link.request(request.method, endpoint.path + request.path, request.body, request.headers)
-            with connection.link.getresponse() as response:
-                answer = _Answer(endpoint, response.status, response.headers, response.read())
-            # After other errors, the server may not have read the body of the request.
-            reusable = not response.will_close and (answer.status < 300 or answer.status in (404, 409, 412))
-            return answer
-        except (OSError, http.client.HTTPException) as error:
-            pool.clear()  # the other connections to this endpoint are probably broken too
-            reason = f"no answer: {endpoint.explain(error)}"
-            if request.is_write:
-                raise OutcomeUnknown(f"{endpoint.url}: {reason}{_MAYBE_APPLIED}") from error
-            if reused is None or isinstance(error, socket.timeout):
-                raise Unavailable(reason) from error
-        finally:
-            if reusable:
-                pool.give(connection)
-            else:
-                connection.link.close()
-        return self._exchange(endpoint, request, reuse=False)
+            found = answer.cluster or self._cluster_of_older_node(answer, deadline)
+            self._require_cluster(found)
+        except BaseException:
+            answer.stream.close()
+            raise
+        self._cluster = self._cluster or found
+        return answer
 
-    def _connect(self, endpoint: _Endpoint, timeout: float | None) -> _Connection:
+    def _require_cluster(self, found: str) -> None:
+        if self._is_foreign(found):
+            raise _other_cluster(f"began in cluster {self._cluster}, but reached cluster {found}")
+
+    def _is_foreign(self, cluster: str) -> bool:
+        return bool(self._cluster and cluster and cluster != self._cluster)
+
+    def _cluster_of_older_node(self, answer: _Answer, deadline: _Deadline) -> str:
+        """The streams of 04b18252 and earlier releases name the revision of the store, but not the cluster."""
+        if "X-KV-Revision" not in answer.headers:
+            return ""
+        request = replace(self._probe, path="/api/v1/cluster", first=answer.target, timeout=deadline.left())
+        status = self._transport.send(request)
+        return str(status.json().get("cluster_id") or "") if status.status == 200 else ""
+
+    def _read(self, answer: _Answer) -> Iterator[list[Change]]:
+        assert answer.stream is not None
+        source = answer.stream.source
+        source.deadline = _Deadline(None)
+        source.meanwhile = lambda: self._meanwhile(answer.target, source)
+        self._check = _Deadline(_CHECK_INTERVAL / 3)
+        backlog = int(answer.headers.get("X-KV-Revision", 0))
+        expected = 0
+        with self._state.stop.calls(source.interrupt):
+            for event in answer.stream:
+                self._last = event.id or self._last
+                if event.kind == "message":
+                    revision = json.loads(event.data)
+                    self._seen = max(self._seen, int(revision["revision"]))
+                    if int(revision["revision"]) >= backlog:
+                        self._state.confirm()
+                    yield _changes_of(revision)
+                    source.received = time.monotonic()  # the time that the caller took is no silence of the member
+                    self._check = _Deadline(_CHECK_INTERVAL)
+                elif event.kind == "progress" and event.id:
+                    # Behind a load balancer, other members answer the checks.
+                    if int(event.id) < expected:
+                        raise Unavailable(f"the member is lagging: it has revision {event.id} of {expected}")
+                    expected = self._seen
+                    source.received = time.monotonic()
+        raise Unavailable(f"{answer.endpoint.url} ended the watch")
+
+    def _meanwhile(self, member: _Target, source: _Input) -> float:
+        if not self._check.left():
+            silence = time.monotonic() - source.received
+            if silence > WATCH_TIMEOUT:
+                raise Unavailable(f"{member.route.endpoint.url} has sent nothing for {WATCH_TIMEOUT:g} seconds")
+            if self._is_current(member) and silence < WATCH_TIMEOUT * 2 / 3:
+                self._state.confirm()
+            self._check = _Deadline(_CHECK_INTERVAL)
+        return self._check.left()
+
+    def _is_current(self, member: _Target) -> bool:
+        """A member that hangs keeps its streams open, but fails a linearizable read. Raises to leave the member."""
         try:
-            return _Connection(endpoint.connect(timeout, self.context), os.getpid(), _now(), _now())
-        except OSError as error:
-            raise Unavailable(f"cannot connect: {endpoint.explain(error)}") from error
+            answer = self._transport.send(replace(self._probe, first=member))
+        except Exception as error:
+            if isinstance(error, Unavailable) and error.status != 429:
+                raise
+            return False  # an overload or a missing token says nothing about the stream
+        if answer.target != member:
+            raise Unavailable(f"{member.route.endpoint.url} no longer serves reads")
+        self._require_cluster(answer.cluster)
+        if answer.status != 200:
+            return False
+        revision = int(answer.json()["revision"])
+        if revision < self._seen:
+            raise _other_cluster(f"has seen revision {self._seen}, but reached a cluster with revision {revision}")
+        self._seen = revision
+        return True
+
+
+def _other_cluster(finding: str) -> Compacted:
+    return Compacted(f"the watch {finding}; check the endpoints, and read the keys again", code="compacted")
+
+
+def _changes_of(revision: dict[str, Any]) -> list[Change]:
+    number, written, changes = int(revision["revision"]), _time_of_json(revision), revision["changes"]
+    return [
+        Change(
+            number,
+            _field(change, "key"),
+            _entry_of_json(change) if change["type"] == "put" else None,
+            written,
+            ends_revision=change is changes[-1],
+        )
+        for change in changes
+    ]
+
+
+# ===== _keeper.py
+
+# An owner relies on this share of the TTL. The rest is its time to stop before the lease can expire.
+_TRUSTED_SHARE = 0.9
+
+# A cluster raises shorter TTLs to this.
+_SHORTEST_TTL = 2
+
+# The limit for a release in seconds. After it, the lease ends by itself.
+_RELEASE_SECONDS = 5.0
+
+
+def _for_lease(request: _Request, ttl: int, timeout: float) -> _Request:
+    """Leaves time to ask all members within a TTL. An older node of another cluster would deny the lease."""
+    return replace(
+        request,
+        repeatable=True,
+        urgent=True,
+        timeout=timeout,
+        patience=min(max(ttl, _SHORTEST_TTL) / 20, 0.5),
+        doubt=lambda answer: answer.status in (401, 404),
+    )
+
+
+def _insist(transport: _Transport, request: _Request) -> _Answer:
+    """Repeats a request until its timeout, unless no node listens or the failure will not pass."""
+    deadline = _Deadline(request.timeout)
+    while True:
+        try:
+            return transport.send(replace(request, timeout=deadline.left())).checked()
+        except Exception as error:
+            nobody = isinstance(error, Unavailable) and error.status is None
+            if nobody or not transport.may_pass(error) or deadline.left() <= 2 * RETRY_PAUSE:
+                raise
+            if (request.stop or _Signal()).wait(RETRY_PAUSE):
+                raise
+
+
+def _grant(transport: _Transport, ttl: int, timeout: float) -> tuple[int, float]:
+    """Returns a new lease, and a time before its start. A lease whose response is not used expires without keys."""
+    stop = _Signal()
+    request = _for_lease(_post("/api/v1/leases", {"ttl": str(ttl)}), ttl, transport.within(timeout))
+    transport.at_shutdown.add(stop.set)
+    try:
+        answer = _insist(transport, replace(request, doubt=None, urgent=False, stop=stop))
+    finally:
+        transport.at_shutdown.discard(stop.set)
+    return int(answer.json()["id"], 16), answer.sent
+
+
+class _Keeper:
+    """A loss is final. The renewals still continue, to protect an owner who has not stopped yet if they can."""
+
+    def __init__(self, transport: _Transport, lease: int, ttl: int, requested: float) -> None:
+        self.transport = transport
+        self.lease = lease
+        self.ttl = max(ttl, _SHORTEST_TTL)
+        self.loss: LeaseLost | None = None
+        self.ended = _Signal()
+        self.waiting = False
+        """A contender relies on nothing yet, so only the cluster decides whether its lease has expired."""
+        self._stopped = _Signal()
+        self._renewed = requested
+        self._failure: Exception | None = None
+        self._guard = threading.RLock()
+        self._listeners: list[threading.Thread] = []
+        self._released = False
+        self._process = os.getpid()
+        transport.at_shutdown.add(self._shut_down)
+        _spawn("lease", self._keep)
+
+    def left(self) -> float:
+        return self._renewed + self.ttl * _TRUSTED_SHARE - _now()
+
+    def is_held(self) -> bool:
+        """Reads the clock, so it is right also after a pause of the process."""
+        if not self.waiting and self.left() <= 0:
+            self.lose("no member has renewed it in time", self._failure)
+        return not self.ended.is_set()
+
+    def lose(self, reason: str, cause: Exception | None = None) -> None:
+        with self._guard:
+            if not self.ended.is_set():
+                problem = (cause.status, cause.code) if isinstance(cause, KVError) else (None, None)
+                self.loss = LeaseLost(f"lease {_lease_id(self.lease)} is lost: {reason}", *problem)
+                self.loss.__cause__ = cause
+                self.ended.set()
+
+    def require(self) -> None:
+        if not self.is_held():
+            loss = self.loss or LeaseLost(f"lease {_lease_id(self.lease)} was released")
+            raise LeaseLost(str(loss), loss.status, loss.code) from loss.__cause__
+
+    def wait(self, seconds: float = math.inf) -> bool:
+        """Does not depend on a thread that sends requests. Wakes each second, as timers stand still in a suspend."""
+        deadline = _Deadline(seconds)
+        while self.is_held() and deadline.left():
+            self.ended.wait(min(deadline.left(), self.left(), 1))
+        return not self.is_held()
+
+    def on_loss(self, action: Callable[[], object]) -> None:
+        def listen() -> None:
+            self.wait()
+            try:
+                if self.loss is not None:
+                    action()
+            except Exception:
+                _LOG.exception("an action of on_loss failed")
+
+        self._listeners.append(_spawn("loss", listen))
+
+    def _keep(self) -> None:
+        pause = self._renewed + self.ttl / 5 - _now()
+        while not self._stopped.wait(pause):
+            try:
+                self.renew()
+                pause = self._renewed + self.ttl / 5 - _now()
+            except Exception as error:  # the function for the token may raise anything
+                self._failure = error
+                pause = min(self.ttl / 20, RETRY_PAUSE)
+
+    def renew(self, timeout: float = 30) -> None:
+        request = _Request("POST", f"/api/v1/leases/{_lease_id(self.lease)}/keepalive", stop=self._stopped)
+        answer = self.transport.send(_for_lease(request, self.ttl, min(self.ttl, timeout)))
+        try:
+            if int(answer.json().get("ttl", 0)) <= 0:
+                raise answer.unexpected("has no TTL")
+        except KVError as error:
+            if error.code == "lease_not_found":
+                self.lose("it has expired or was revoked", error)
+                self._stopped.set()
+            raise
+        with self._guard:
+            if self.is_held() or self.loss:  # the check records an expiry that this response must not hide
+                self._renewed, self._failure = max(self._renewed, answer.sent), None
+
+    def stop(self) -> None:
+        self.transport.at_shutdown.discard(self._shut_down)
+        with self._guard:
+            if self.is_held():
+                self.ended.set()
+        self._stopped.set()
+
+    def release(self, timeout: float = _RELEASE_SECONDS) -> None:
+        if self._released or self._process != os.getpid():
+            return
+        self.stop()
+        request = _Request("DELETE", f"/api/v1/leases/{_lease_id(self.lease)}")
+        try:
+            _insist(self.transport, _for_lease(request, self.ttl, self.transport.within(timeout)))
+        except Exception as error:
+            _LOG.debug("lease %s was not revoked, and ends by itself: %s", _lease_id(self.lease), error)
+        self._released = True
+
+    def _shut_down(self) -> None:
+        deadline = _Deadline(self.transport.within(_RELEASE_SECONDS))
+        notice = _Deadline(deadline.left() * 0.4)
+        self.lose("the client was shut down")
+        for listener in list(self._listeners):
+            if listener is not threading.current_thread():
+                listener.join(notice.left())
+        self.release(deadline.left())
 
 
 # ===== _token_routes.py
@@ -1188,8 +2141,8 @@ class _TokenRoutes:
         answer = self._transport.send(_Request("GET", "/kvstore_next")).checked()
         try:
             return int(answer.body)
-        except ValueError:
-            raise answer.unexpected("is no token") from None
+        except ValueError as error:
+            raise answer.unexpected("is no token") from error
 
     def set(self, key: Text, value: Text, token: int) -> None:
         """Deprecated: use `put`. Writes a key, or deletes it if the value is empty. Raises `TokenConflict`."""
@@ -1197,7 +2150,7 @@ class _TokenRoutes:
             answer = self._transport.send(_Request("PUT", f"/kvstore/{_quoted(key)}?token={token:d}", _bytes(value)))
         except OutcomeUnknown as error:
             if error.status == 503:  # on these routes, it means that nothing was done
-                raise Unavailable(str(error).removesuffix(_MAYBE_APPLIED), error.status) from None
+                raise Unavailable(str(error).removesuffix(_MAYBE_APPLIED), error.status) from error
             raise
         if answer.status == 409:
             raise TokenConflict(answer.reason, answer.status)
@@ -1358,9 +2311,11 @@ def _revert(transport: _Transport, diff: Diff) -> RevertResult:
 def _revert_part(transport: _Transport, query: str) -> Any:
     """Repeats a part with an unknown outcome, once for each endpoint. A node does not write a reverted key again."""
     lost: list[OutcomeUnknown] = []
-    while len(lost) <= len(transport.endpoints):
+    deadline = _Deadline(transport.timeout)
+    while not lost or (len(lost) <= len(transport.endpoints) and deadline.left()):
+        timeout = deadline.left() / min(2, len(transport.endpoints))  # a member that hangs leaves time for the next
         try:
-            return transport.send(_Request("POST", "/api/v1/revert" + query)).json()
+            return transport.send(_Request("POST", "/api/v1/revert" + query, timeout=timeout)).json()
         except OutcomeUnknown as error:
             lost.append(error)
         except KVError as error:
@@ -1370,210 +2325,502 @@ def _revert_part(transport: _Transport, query: str) -> Any:
     raise lost[-1]
 
 
+# ===== _mirror.py
+
+# The pause between lists that fail doubles up to this time, in seconds.
+_LONGEST_PAUSE = 4.0
+
+
+@dataclass(frozen=True)
+class _Update:
+    revision: int
+    changes: list[Change]
+    listed: bool = False
+
+    def apply(self, entries: dict[bytes, Entry]) -> None:
+        for change in self.changes:
+            if change.entry is None:
+                entries.pop(change.raw_key, None)
+            else:
+                entries[change.raw_key] = change.entry
+
+
+def _updates(
+    transport: _Transport, state: _Following, prefix: bytes, entries: dict[bytes, Entry], endless: bool
+) -> Generator[_Update, None, None]:
+    """Yields what the caller must apply to `entries`. If it is `endless`, it raises only before the first update."""
+    started = False
+    pause = 0.0
+    while not state.stop.wait(pause):
+        try:
+            cluster, revision, listed = _list_prefix(transport, state, prefix)
+            query = _query(prefix=prefix, from_revision=revision + 1)
+            with closing(_Follower(transport, state, query, prefix, revision, cluster).revisions()) as revisions:
+                next(revisions)
+                started, pause = True, 0.0
+                yield _replacement(entries, revision, listed)
+                del listed
+                for changes in filter(None, revisions):
+                    yield _Update(changes[0].revision, changes)
+        except Exception as error:
+            if not started or not (endless or isinstance(error, (Compacted, Unavailable))):
+                raise
+            state.fail(error)
+            pause = min(max(RETRY_PAUSE, 2 * pause), _LONGEST_PAUSE)
+
+
+def _list_prefix(transport: _Transport, state: _Following, prefix: bytes) -> tuple[str, int, dict[bytes, Entry]]:
+    """Returns the cluster and the revision of the first page, with the entries of all pages."""
+    entries: dict[bytes, Entry] = {}
+    cursor = origin = None
+    while True:
+        path = "/api/v1/kv" + _query(prefix=prefix or None, cursor=cursor)
+        answer = transport.send(_Request("GET", path, stop=state.stop))
+        page = answer.json()
+        entries.update((entry.raw_key, entry) for entry in map(_entry_of_json, page["items"]))
+        origin = origin or (answer.cluster, int(page["revision"]))
+        if not (cursor := page.get("cursor")):
+            return *origin, entries
+
+
+def _replacement(old: dict[bytes, Entry], revision: int, new: dict[bytes, Entry]) -> _Update:
+    keys = sorted(key for key in old.keys() | new.keys() if old.get(key) != new.get(key))
+    changes = [Change(revision, key, new.get(key), ends_revision=key == keys[-1]) for key in keys]
+    return _Update(revision, changes, listed=True)
+
+
+def _leaders(transport: _Transport, state: _Following, name: bytes) -> Generator[list[Entry | None], None, None]:
+    """Yields the oldest key below a name when it or its value changes. Repeated requests rewrite it unchanged."""
+    contenders: dict[bytes, Entry] = {}
+    known: object = ()
+    with closing(_updates(transport, state, name + b"/", contenders, endless=False)) as updates:
+        for update in updates:
+            update.apply(contenders)
+            if update.listed:
+                state.confirm()
+            leader = min(contenders.values(), key=lambda each: (each.create_revision, each.raw_key), default=None)
+            identity = leader and (leader.raw_key, leader.create_revision, leader.value)
+            if identity != known:
+                known = identity
+                yield [leader]
+
+
 # ===== _watch.py
 
-# A member sends something on each watch every 15 seconds.
-WATCH_TIMEOUT = 45.0
-
-# The pause before a watch or a request for a lock is repeated, in seconds.
-RETRY_PAUSE = 0.5
-
-# A watch logs a warning after this many failures in a row.
-_FAILURES_TO_WARN = 20
+Result = TypeVar("Result")
 
 
-@dataclass
-class _Event:
-    kind: str = "message"
-    id: str = ""
-    data: str = ""
-    cluster: str = ""
+class Watch(Generator[Result, None, None], Generic[Result]):
+    """The result of `Client.watch` and `Client.observe`. One thread at a time reads it, and any thread may close it.
 
+    It receives, reconnects and checks its member only while it is read.
+    """
 
-def _watch(transport: _Transport, path: str) -> Iterator[Change]:
-    """Starts a watch, and returns its changes."""
-    events = transport.first_served(lambda endpoint: _started(_events(transport, endpoint, path, {})))
-    return _changes(transport, path, events)
+    def __init__(self, transport: _Transport, state: _Following, source: Generator[list[Result], None, None]) -> None:
+        self._state = state
+        self._source = source
+        self._reading: futures.Future[list[Result]] | None = None
 
+        def close() -> None:
+            transport.at_shutdown.discard(close)
+            state.stop.set()
+            with suppress(ValueError):  # the thread that reads closes the connection
+                source.close()
 
-def _started(events: Iterator[_Event]) -> Iterator[_Event]:
-    """Waits for the first event. A node sends it at once, with the revision before the first change."""
-    first = next(events, None)
-    if first is None:
-        raise Unavailable("the watch ended before its first event")
-    return itertools.chain([first], events)
+        self._close = close
+        self._items: deque[Result] = deque()
+        transport.at_shutdown.add(close)
+        weakref.finalize(self, close)
+        self._receive()
+        state.confirm()
 
+    def __next__(self) -> Result:
+        while not self.closed:
+            if self._items:
+                return self._items.popleft()
+            self._receive()
+        raise StopIteration
 
-def _changes(transport: _Transport, path: str, events: Iterator[_Event]) -> Iterator[Change]:
-    last = cluster = ""
-    failures = 0
-    while True:
+    def poll(self, timeout: Duration) -> list[Result]:
+        """Returns the rest of this revision or all of the next one; nothing after the timeout, or if it is closed."""
+        deadline = _Deadline(_seconds("timeout", timeout))
+        while not self._items and not self.closed:
+            self._reading = self._reading or _read_ahead(self._source, self._state)
+            if futures.wait([self._reading], deadline.left()).done:
+                self._receive()
+            elif not deadline.left():
+                break
+        items, self._items = self._items, deque()
+        return [] if self.closed else list(items)
+
+    def _receive(self) -> None:
+        reading, self._reading = self._reading, None
         try:
-            for event in events:
-                failures = 0
-                cluster = _same_cluster(cluster, event.cluster)
-                last = event.id or last
-                if event.kind == "message":
-                    yield from _changes_of(json.loads(event.data))
-        except Unavailable as reason:  # the next endpoint continues
-            failures += 1
-            if failures == _FAILURES_TO_WARN:
-                logging.getLogger("paxoskv").warning("no endpoint serves a watch, retrying: %s", reason)
-        except KVError as error:
-            if error.code not in ("invalid_token", "login_required") or not transport.forget_token():
-                raise
-        time.sleep(RETRY_PAUSE)
-        events = _events(transport, transport.next_endpoint(), path, {"Last-Event-ID": last})
+            self._items.extend(reading.result() if reading else _next_batch(self._source, self._state))
+        except BaseException:
+            self.close()
+            raise
+
+    @property
+    def closed(self) -> bool:
+        return self._state.stop.is_set()
+
+    def is_stale(self) -> bool:
+        """Whether it may be behind: it has no member, or that has not shown for 10 seconds that it is current."""
+        return self._state.is_stale()
+
+    def close(self) -> None:
+        """Ends the iteration, also in a thread that waits."""
+        self._close()
+
+    def send(self, value: None) -> Result:
+        return next(self)
+
+    def throw(self, *error: Any) -> Result:
+        self.close()
+        return self._source.throw(*error)[0]
+
+    def __enter__(self) -> Watch[Result]:
+        return self
+
+    def __exit__(self, *error: object) -> None:
+        self.close()
 
 
-def _same_cluster(known: str, found: str) -> str:
-    """The revisions of another cluster do not continue a watch. Older nodes do not name their cluster."""
-    if known and found and known != found:
-        advice = "check the endpoints, and read the keys again"
-        raise Compacted(f"the watch began in cluster {known}, but reached cluster {found}; {advice}", code="compacted")
-    return known or found
-
-
-def _events(transport: _Transport, endpoint: _Endpoint, path: str, headers: dict[str, str]) -> Iterator[_Event]:
-    """Reads server-sent events from one endpoint until the connection ends."""
-    timeout = max(transport.timeout or 0, WATCH_TIMEOUT)
+def _next_batch(source: Generator[list[Result], None, None], state: _Following) -> list[Result]:
     try:
-        for may_log_in in (True, False):
-            sent = {**transport.credentials(endpoint), **headers}
-            with closing(endpoint.connect(timeout, transport.context)) as connection:
-                connection.request("GET", endpoint.path + path, headers=sent)
-                with connection.getresponse() as response:
-                    if response.status == 401 and may_log_in and transport.forget_token():
-                        continue
-                    if response.status != 200:
-                        _Answer(endpoint, response.status, response.headers, response.read()).checked()
-                    cluster = response.headers.get("X-KV-Cluster-Id", "")
-                    for event in _parse_events(response):
-                        yield replace(_unless_problem(event), cluster=cluster)
-                    return
-    except (OSError, http.client.HTTPException) as error:
-        raise Unavailable(f"the connection failed: {endpoint.explain(error)}") from error
+        return next(source)
+    except Exception:
+        if state.stop.is_set():
+            return []
+        raise
+    finally:
+        if state.stop.is_set():
+            with suppress(ValueError):  # the thread that has stopped it does the same
+                source.close()
 
 
-def _unless_problem(event: _Event) -> _Event:
-    if event.kind != "problem":
-        return event
-    problem = json.loads(event.data)
-    status = int(problem["status"])
-    raise _ERRORS.get(status, KVError)(f"{_detail_of(problem)} (HTTP {status})", status, problem.get("code"))
+def _read_ahead(source: Generator[list[Result], None, None], state: _Following) -> futures.Future[list[Result]]:
+    """The thread does not refer to the watch, so a watch that is dropped still ends."""
+    batch: futures.Future[list[Result]] = futures.Future()
+
+    def read() -> None:
+        try:
+            batch.set_result(_next_batch(source, state))
+        except Exception as error:
+            batch.set_exception(error)
+
+    _spawn("watch", read)
+    return batch
 
 
-def _parse_events(lines: Iterable[bytes]) -> Iterator[_Event]:
-    event = _Event()
-    for raw in lines:
-        if not raw.endswith(b"\n"):  # the connection broke, possibly inside a character
-            return
-        line = raw.decode("utf-8").rstrip("\r\n")
-        name, _, value = line.partition(":")
-        value = value.removeprefix(" ")
-        if name == "event":
-            event.kind = value
-        elif name == "id":
-            event.id = value
-        elif name == "data":
-            event.data += value
-        elif not line:
-            if event.data or event.id:
-                yield event
-            event = _Event()
-
-
-def _changes_of(revision: dict[str, Any]) -> Iterator[Change]:
-    for change in revision["changes"]:
-        entry = _entry_of_json(change) if change["type"] == "put" else None
-        yield Change(int(revision["revision"]), _field(change, "key"), entry, _time_of_json(revision))
-
-
-# ===== _lock.py
+# ===== _contender.py
 
 # One request waits for a lock for at most this time, in seconds.
 LOCK_WAIT = 10
 
+# The seconds that the requests for a lock have beyond its timeout, which may be 0.
+_LOCK_GRACE = 3.0
 
-class Lock:
-    """A lock that this process holds. A thread renews its lease."""
+# How often a contender makes sure that it does not wait at a member that hangs, in seconds.
+_OWNER_INTERVAL = 2.0
 
-    def __init__(self, client: Client, lease: int, ttl: int, requested: float) -> None:
-        self.revision = 0
-        """Grows with each owner. Send it along with writes to other systems, which can then reject an earlier owner."""
-        self._client = client
-        self._lease = lease
-        self._ttl = ttl
-        self._renewed = requested
-        self._stopped = threading.Event()
-        threading.Thread(target=self._renew, name="paxoskv-lock", daemon=True).start()
+
+class _Contender:
+    def __init__(self, keeper: _Keeper, name: Text, value: str, patience: _Deadline, limit: _Deadline) -> None:
+        """The wait ends with the `patience`, and its requests with the `limit`."""
+        self._keeper = keeper
+        self._transport = keeper.transport
+        self._name = name
+        self._path = f"/api/v1/locks/{_quoted(name)}"
+        self._body = {"lease": _lease_id(keeper.lease), **({"value": value} if value else {})}
+        self._patience = patience
+        self._limit = limit
+        self._explained = False
+
+    def acquire(self) -> tuple[bytes, int]:
+        """Returns the key and its revision. Gives up after failures for both the TTL and the client's timeout."""
+        self._keeper.waiting = True
+        outage: _Deadline | None = None
+        while True:
+            wait = 0 if outage else math.ceil(min(LOCK_WAIT, self._patience.left()))
+            try:
+                if (acquired := self._ask(wait)) is not None:
+                    self._keeper.waiting = False
+                    self._keeper.require()
+                    return acquired
+                outage = None
+            except Exception as error:
+                self._keeper.require()
+                outage = outage or _Deadline(max(self._keeper.ttl, self._transport.timeout or 30))
+                over = not outage.left() or not (self._patience.left() or (wait and self._limit.left()))
+                if over or not self._transport.may_pass(error):
+                    raise
+                # A wait ends when the certificate of its connection expires. A new one may have a renewed certificate.
+                self._transport.close()
+                self._keeper.ended.wait(0 if wait else min(RETRY_PAUSE, self._patience.left()))
+
+    def _hurried(self, request: _Request, timeout: float) -> _Request:
+        request = _for_lease(request, self._keeper.ttl, min(timeout, self._limit.left()))
+        return replace(request, stop=self._keeper.ended, doubt=None, urgent=False)
+
+    def _ask(self, wait: int) -> tuple[bytes, int] | None:
+        request = _post(f"{self._path}?wait={wait}", self._body)
+        if wait:
+            request = replace(self._hurried(request, wait + 1), patience=_OWNER_INTERVAL, meanwhile=self._check_owner)
+        else:
+            request = self._hurried(request, LOCK_WAIT)
+        try:
+            owner = self._transport.send(request).json()
+        except KVError as error:
+            if error.code == "lease_not_found":
+                self._keeper.renew(self._limit.left())
+                raise Unavailable("the lease has lost its place in the queue", error.status, error.code) from error
+            if error.code != "locked":
+                raise
+            self._still_locked(error)
+            return None
+        if self._keeper.left() < self._keeper.ttl / 2:
+            self._keeper.renew(self._limit.left())
+        return _field(owner, "key"), int(owner["revision"])
+
+    def _check_owner(self) -> None:
+        request = self._hurried(_Request("GET", self._path), min(_OWNER_INTERVAL, self._patience.left() + 1))
+        answer = self._transport.send(request)
+        if answer.status != 200 or answer.json().get("lease") == self._body["lease"]:
+            raise Unavailable("the member does not hand over the lock")
+
+    def _still_locked(self, error: KVError) -> None:
+        if not self._patience.left():
+            reason = self._blocking_key() or f"another client holds the lock {self._name!r}"
+            raise LockTimeout(reason, error.status, error.code) from error
+        if not self._explained and (blocked := self._blocking_key()):
+            _LOG.warning(blocked)
+        self._explained = True
+
+    def _blocking_key(self) -> str | None:
+        """The oldest key below the name of a lock owns it. Describes it if it has no lease, and so never expires."""
+        path = "/api/v1/kv" + _query(prefix=_bytes(self._name) + b"/", keys_only=True)
+        try:
+            page = self._transport.send(self._hurried(_Request("GET", path), _OWNER_INTERVAL)).json()
+        except KVError:
+            return None
+        owner = min(map(_entry_of_json, page["items"]), key=lambda entry: entry.create_revision, default=None)
+        if owner is None or owner.lease:
+            return None
+        key = owner.raw_key.decode("utf-8", "backslashreplace")
+        advice = "delete the key, or give the lock another name"
+        return f"the key {key!r} has no lease and blocks the lock {self._name!r}; {advice}"
+
+
+# ===== _lease.py
+
+class _Held:
+    def __init__(self, keeper: _Keeper) -> None:
+        self._keeper = keeper
 
     def is_held(self) -> bool:
-        """Whether the lock cannot have ended yet. Check this before a step that must not run twice at a time."""
-        return not self._stopped.is_set() and _now() - self._renewed < self._ttl
+        """Whether it cannot have expired yet, and no other loss is known. Once this is false, it stays false."""
+        return self._keeper.is_held()
+
+    @property
+    def loss(self) -> LeaseLost | None:
+        """Why it was lost. None while it is held, and after its owner has released it."""
+        return None if self.is_held() else self._keeper.loss
+
+    def wait_for_loss(self, timeout: Duration | None = None) -> bool:
+        """Waits until it is lost or released. Returns False if it is still held after the timeout."""
+        return self._keeper.wait(math.inf if timeout is None else _seconds("timeout", timeout))
+
+    def on_loss(self, action: Callable[[], object]) -> None:
+        """Runs an action in another thread if it is lost, or has been. A release by its owner is no loss."""
+        self._keeper.on_loss(action)
+
+
+class RenewedLease(_Held):
+    """A lease that a thread renews until it is closed. `Client.lease` creates it."""
+
+    @property
+    def id(self) -> int:
+        return self._keeper.lease
+
+    def close(self) -> None:
+        """Revokes the lease, which deletes its keys. If that fails for 5 seconds, the lease ends after its TTL."""
+        self._keeper.release()
+
+    def __enter__(self) -> RenewedLease:
+        return self
+
+    def __exit__(self, *error: object) -> None:
+        self.close()
+
+
+# ===== _copy.py
+
+class PrefixCopy:
+    """The keys with a prefix, which a thread keeps current. `Client.copy` creates it. Any thread may use it.
+
+    It always has the state of one revision, and keeps the last one while it is stale.
+    """
+
+    def __init__(
+        self, transport: _Transport, prefix: bytes, on_change: Callable[[list[Change]], object] | None
+    ) -> None:
+        self._transport = transport
+        self._on_change = on_change
+        self._state = _Following()
+        self._guard = threading.Condition()
+        self._entries: dict[bytes, Entry] = {}
+        self._revision = 0
+        self._updates = _updates(transport, self._state, prefix, self._entries, endless=True)
+        first = next(self._updates)
+        self._apply(first)
+        transport.at_shutdown.add(self.close)
+        _spawn("copy", lambda: self._follow(first))
+
+    def _follow(self, first: _Update) -> None:
+        with closing(self._updates):
+            self._tell(list(first.changes))
+            first.changes.clear()
+            for update in self._updates:
+                self._apply(update)
+                if update.changes:
+                    self._tell(update.changes)
+
+    def _apply(self, update: _Update) -> None:
+        with self._guard:
+            update.apply(self._entries)
+            self._revision = update.revision
+            self._guard.notify_all()
+            if update.listed:
+                self._state.confirm()
+
+    def _tell(self, changes: list[Change]) -> None:
+        try:
+            if self._on_change is not None and not self._state.stop.is_set():
+                self._on_change(changes)
+        except Exception:
+            _LOG.exception("on_change of a copy failed")
+
+    def get(self, key: Text) -> Entry | None:
+        """Returns the entry of a key, which includes the prefix."""
+        with self._guard:
+            return self._entries.get(_bytes(key))
+
+    def snapshot(self) -> tuple[int, list[Entry]]:
+        """Returns a revision, and the entries at this revision in the order of their keys."""
+        with self._guard:
+            revision, entries = self._revision, list(self._entries.values())
+        return revision, sorted(entries, key=lambda entry: entry.raw_key)
+
+    def entries(self) -> list[Entry]:
+        return self.snapshot()[1]
+
+    @property
+    def revision(self) -> int:
+        """The revision of the last list or change."""
+        return self._revision
+
+    def wait_for_revision(self, revision: int, timeout: Duration) -> bool:
+        """Waits until the copy has a write to one of its keys. Returns False after the timeout, or if it is closed."""
+        seconds = _Deadline(_seconds("timeout", timeout)).left()
+        with self._guard:
+            self._guard.wait_for(lambda: self._revision >= revision or self._state.stop.is_set(), seconds)
+            return self._revision >= revision
+
+    def is_stale(self) -> bool:
+        """Whether it may be behind: it has no member, or that has not shown for 10 seconds that it is current."""
+        return self._state.is_stale()
+
+    @property
+    def failure(self) -> Exception | None:
+        """The last failure since the copy was current."""
+        return self._state.error
+
+    def close(self) -> None:
+        """Stops the updates. The copy is stale from now on."""
+        self._transport.at_shutdown.discard(self.close)
+        self._state.stop.set()
+        with self._guard:
+            self._guard.notify_all()
+
+    def __enter__(self) -> PrefixCopy:
+        return self
+
+    def __exit__(self, *error: object) -> None:
+        self.close()
+
+
+# ===== _lock.py
+
+# How often an owner reads the key of its lock, in seconds.
+_KEY_INTERVAL = 1.0
+
+
+class Lock(_Held):
+    """A lock that this process holds. Threads renew its lease, and check that its key exists."""
+
+    def __init__(self, client: Client, lease: int, ttl: int, requested: float) -> None:
+        super().__init__(_Keeper(client._transport, lease, ttl, requested))
+        self.revision = 0
+        """Grows with each owner. Send it along with writes to other systems, which can then reject an earlier owner."""
+        self.lease = lease
+        """Keys with this lease end with the lock."""
+        self.raw_key = b""
+        self._client = client
+
+    @property
+    def key(self) -> str:
+        """The key whose existence is the lock."""
+        return self.raw_key.decode("utf-8")
+
+    @property
+    def fence(self) -> Compare:
+        """A condition that holds only while this lock is held."""
+        return Compare(self.raw_key, "create_revision", "=", self.revision)
+
+    def txn(self, compare: Iterable[Compare] = (), success: Iterable[Put | Delete | Get] = ()) -> TxnResult:
+        """Like `Client.txn`, but if the lock is gone, it writes nothing and raises `LeaseLost`."""
+        self._keeper.require()
+        result = self._client.txn([self.fence, *compare], success, [Get(self.raw_key, keys_only=True)])
+        if result:
+            return result
+        self._found(next(iter(result.results[0].entries), None))
+        self._keeper.require()
+        return replace(result, results=())
 
     def stop(self) -> None:
         """Stops renewing the lease."""
-        self._stopped.set()
+        self._keeper.stop()
 
-    def _renew(self) -> None:
-        """Renews the lease. The limits leave enough time to try other members if some do not answer."""
-        pause = self._ttl / 5
-        while not self._stopped.wait(pause):
-            started = _now()
-            try:
-                self._client.renew_lease(self._lease, timeout=self._ttl / 6)
-                self._renewed = started
-                pause = self._ttl / 5
-            except (Unavailable, OutcomeUnknown):
-                pause = self._ttl / 20
-            except KVError:
-                self.stop()  # the lease has ended
+    def _found(self, entry: Entry | None) -> None:
+        if entry is None or (entry.create_revision, entry.lease) != (self.revision, self.lease):
+            self._keeper.lose(f"the key {self.key!r} of its lock was deleted or replaced")
 
-
-def _acquire(transport: _Transport, name: Text, lease: int, deadline: float) -> int:
-    """Waits for a lock, and returns its revision."""
-    first = True
-    interrupted = False
-    while True:
-        wait = math.ceil(min(LOCK_WAIT, max(0.0, deadline - _now())))
-        timeout = None if transport.timeout is None else transport.timeout + wait
-        request = _post(f"/api/v1/locks/{_quoted(name)}?wait={wait}", {"lease": _lease_id(lease)}, timeout)
-        try:
-            return int(transport.send(request).json()["revision"])
-        except OutcomeUnknown:
-            if _now() >= deadline:
-                raise
-            time.sleep(RETRY_PAUSE)  # a retry is safe: the lease has one place in the queue
-        except Unavailable:
-            # A wait ends when the certificate of its connection expires. A new connection may have a renewed one.
-            if interrupted or _now() >= deadline:
-                raise
-            interrupted = True
-            transport.close()
-        except KVError as error:
-            interrupted = False
-            if error.code != "locked":
-                raise
-            if _now() >= deadline:
-                reason = _blocking_key(transport, name) or f"another client holds the lock {name!r}"
-                raise LockTimeout(reason, error.status, error.code) from None
-            if first and (blocked := _blocking_key(transport, name)):
-                logging.getLogger("paxoskv").warning(blocked)
-            first = False
+    def _check_key(self) -> None:
+        keeper = self._keeper
+        request = _Request("GET", "/api/v1/kv" + _query(key_base64=_base64(self.raw_key)), stop=keeper.ended)
+        request = replace(_for_lease(request, keeper.ttl, 5), urgent=False)
+        while not keeper.wait(_KEY_INTERVAL):
+            with suppress(Exception):  # whether a failure lasts too long is up to the renewals
+                answer = keeper.transport.send(request)
+                self._found(None if answer.code == "key_not_found" else answer.entry(self.raw_key))
 
 
-def _blocking_key(transport: _Transport, name: Text) -> str | None:
-    """The oldest key below the name of a lock owns it. Describes that key if it has no lease, and so never expires."""
+def _hold(client: Client, name: Text, value: str, ttl: int, timeout: float) -> Iterator[Lock]:
+    patience, limit = _Deadline(timeout), _Deadline(max(timeout, 0) + _LOCK_GRACE)
+    lease, requested = _grant(client._transport, ttl, limit.left())
+    lock = Lock(client, lease, ttl, requested)
     try:
-        page = transport.get("/api/v1/kv" + _query(prefix=_bytes(name) + b"/", keys_only=True))
-    except KVError:
-        return None
-    owner = min(map(_entry_of_json, page["items"]), key=lambda entry: entry.create_revision, default=None)
-    if owner is None or owner.lease:
-        return None
-    key = owner.raw_key.decode("utf-8", "backslashreplace")
-    return f"the key {key!r} has no lease and blocks the lock {name!r}; delete the key, or give the lock another name"
+        lock.raw_key, lock.revision = _Contender(lock._keeper, name, value, patience, limit).acquire()
+    except BaseException:
+        _aside("release", lock._keeper.release).wait(limit.left())
+        raise
+    try:
+        _spawn("lock", lock._check_key)
+        yield lock
+    finally:
+        lock._keeper.release()
 
 
 # ===== _client.py
@@ -1602,8 +2849,8 @@ class Client(_TokenRoutes, _Undo):
     ) -> None:
         """Creates a client. It connects when the first request is sent.
 
-        `endpoints` are HTTP addresses of members, as a list or separated by commas. `timeout` limits each step of a
-        request. `ssl_context` holds the CA and the client certificate for HTTPS, which it also makes the default
+        `endpoints` are HTTP addresses of members, as a list or separated by commas. `timeout` limits a whole
+        call. `ssl_context` holds the CA and the client certificate for HTTPS, which it also makes the default
         scheme. `user` and `password`, or a `token`, log in to clusters with authentication. `token` can be a
         function, which each request calls to get the current one. Between requests, up to
         `idle_connections` stay open to each endpoint. `url` is a deprecated name for one endpoint.
@@ -1632,8 +2879,18 @@ class Client(_TokenRoutes, _Undo):
         return [endpoint.url for endpoint in self._transport.endpoints]
 
     def close(self) -> None:
-        """Closes the idle connections. A later request opens a new one."""
+        """Closes the idle connections. A later request opens a new one. Watches and locks continue: see `shutdown`."""
         self._transport.close()
+
+    def shutdown(self) -> None:
+        """Ends all watches, copies, renewed leases, locks and waits for locks, within 5 seconds, and then closes.
+
+        Owners learn of their loss first. Their actions of `on_loss` have up to 2 seconds before the release.
+        """
+        deadline = _Deadline(self._transport.within(_RELEASE_SECONDS))
+        for done in [_aside("shutdown", action) for action in self._transport.at_shutdown]:
+            done.wait(deadline.left())
+        self.close()
 
     def __enter__(self) -> Client:
         return self
@@ -1820,15 +3077,15 @@ class Client(_TokenRoutes, _Undo):
             "failure": _txn_part("failure", failure, Put, Delete, Get),
         }
         read_only = all("get" in operation for operation in body["success"] + body["failure"])
-        return _txn_result_of_json(self._transport.send(_post("/api/v1/txn", body, read_only=read_only)).json())
+        return _txn_result_of_json(self._transport.send(_post("/api/v1/txn", body, repeatable=read_only)).json())
 
     def watch(
         self, key: Text | None = None, *, prefix: Text | None = None, from_revision: int | None = None
-    ) -> Iterator[Change]:
-        """Returns the changes of a key, or of all keys with a prefix, in order. It waits for new ones, and never ends.
+    ) -> Watch[Change]:
+        """Returns the changes of a key, or of all keys with a prefix, in order. It waits for more until it is closed.
 
-        It starts with the changes of `from_revision`, or with the next change after this call. If the connection
-        breaks, it continues at another endpoint; no change is lost or repeated. Raises `Unavailable` if no endpoint can
+        It starts with the changes of `from_revision`, or with the next change after this call. If its member fails or
+        hangs, it continues at another one; no change is lost or repeated. Raises `Unavailable` if no endpoint can
         serve the watch at its start, and `Compacted` if the changes are no longer available.
         """
         if (key is None) == (prefix is None):
@@ -1838,9 +3095,25 @@ class Client(_TokenRoutes, _Undo):
             prefix=None if prefix is None else _bytes(prefix),
             from_revision=from_revision,
         )
-        return _watch(self._transport, "/api/v1/watch" + query)
+        state = _Following()
+        follower = _Follower(self._transport, state, query, _bytes(key or prefix or ""))
+        return Watch(self._transport, state, follower.revisions())
+
+    def copy(self, prefix: Text, *, on_change: Callable[[list[Change]], object] | None = None) -> PrefixCopy:
+        """Lists the keys with a prefix, and keeps this copy current until it is closed.
+
+        `on_change` runs in the thread of the copy: with all keys, and then with the changes of each revision. After a
+        compaction, the copy lists the keys again, and passes the differences.
+        """
+        return PrefixCopy(self._transport, _bytes(prefix), on_change)
 
     # --- leases and locks
+
+    def lease(self, ttl: Duration = 30) -> RenewedLease:
+        """Creates a lease, and renews it until it is closed."""
+        seconds = _ttl_of(ttl)
+        lease, requested = _grant(self._transport, seconds, math.inf)
+        return RenewedLease(_Keeper(self._transport, lease, seconds, requested))
 
     def grant_lease(self, ttl: Duration) -> int:
         """Creates a lease that ends after its `ttl` unless it is renewed, and returns its id."""
@@ -1851,7 +3124,8 @@ class Client(_TokenRoutes, _Undo):
 
         `timeout` replaces the timeout of the client.
         """
-        request = _Request("POST", f"/api/v1/leases/{_lease_id(lease)}/keepalive", timeout=_timeout_of(timeout))
+        path = f"/api/v1/leases/{_lease_id(lease)}/keepalive"
+        request = _Request("POST", path, timeout=_timeout_of(timeout), repeatable=True, patience=0.5)
         return int(self._transport.send(request).json()["ttl"])
 
     def revoke_lease(self, lease: int) -> None:
@@ -1868,22 +3142,26 @@ class Client(_TokenRoutes, _Undo):
         return [int(lease, 16) for lease in self._transport.get("/api/v1/leases")["leases"]]
 
     @contextmanager
-    def lock(self, name: Text, *, ttl: Duration = 30, timeout: Duration | None = None) -> Iterator[Lock]:
+    def lock(
+        self, name: Text, *, ttl: Duration = 30, timeout: Duration | None = None, value: str = ""
+    ) -> Iterator[Lock]:
         """Holds a lock while the `with` block runs. Raises `LockTimeout` if another client holds it for `timeout`.
 
-        If this process ends, the lock is released after its `ttl`. The last wait is rounded up to a whole second.
+        If this process ends, the lock is released after its `ttl`. The last wait is rounded up to a whole second,
+        and the call ends at most 3 seconds after the timeout. Observers see the `value`.
         """
         patience = math.inf if timeout is None else _seconds("timeout", timeout)
-        requested = _now()
-        lease = self.grant_lease(ttl)
-        lock = Lock(self, lease, _ttl_of(ttl), requested)
-        try:
-            lock.revision = _acquire(self._transport, name, lease, _now() + patience)
-            yield lock
-        finally:
-            lock.stop()
-            with suppress(KVError):  # the lease ends by itself
-                self.revoke_lease(lease)
+        if not isinstance(value, str):
+            raise TypeError(f"the value of a lock is str, not {type(value).__name__}")
+        yield from _hold(self, name, value, _ttl_of(ttl), patience)
+
+    def observe(self, name: Text) -> Watch[Entry | None]:
+        """Returns the owner of a lock, which is the leader of an election, and then each next one. None means nobody.
+
+        The `text` of the entry is the owner's value, and its `create_revision` the fencing token.
+        """
+        state = _Following()
+        return Watch(self._transport, state, _leaders(self._transport, state, _bytes(name)))
 
     # --- the cluster
 

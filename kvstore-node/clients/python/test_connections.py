@@ -3,16 +3,14 @@
 from __future__ import annotations
 
 import copy
-import itertools
 import pickle
 import select
 import socket
 import threading
-from collections.abc import Iterator
 from concurrent.futures import ThreadPoolExecutor
 from unittest import mock
 
-from paxoskv import Client, Compare, Get, OutcomeUnknown, Put, Unavailable, _changes
+from paxoskv import Client, Compare, Get, OutcomeUnknown, Put, Unavailable, _Deadline, _Input
 from test_paxoskv import WithNode, _Handler, problem
 
 NO_ANSWER = (0, {}, b"")
@@ -90,26 +88,15 @@ class ConnectionTest(WithNode):
                 self.assertEqual((number, 2 * number), (len(self.opened), len(self.node.requests)))
         self.assertEqual([], other.requests)
 
-    def test_the_timeout_covers_the_whole_response(self) -> None:
-        self.client.put("k", "v" * 100_000)
-        self.node.handle_error = lambda *_: None  # the client resets the connection
-        # Each look at the clock takes two thirds of the timeout.
-        with mock.patch("paxoskv.time.monotonic", itertools.count(step=20).__next__):
-            with mock.patch("paxoskv._PART_BYTES", 1 << 20), Client(self.node.url, timeout=30) as client:
-                self.assertRaisesRegex(Unavailable, "timed out", client.get, "k")
-            with mock.patch("paxoskv._PART_BYTES", 1), Client(self.node.url, timeout=30) as client:
-                self.assertEqual(100_000, len(client.get("k").value))
-
-    def test_a_watch_that_keeps_failing_logs_a_warning(self) -> None:
-        def failing(*_: object) -> Iterator[object]:
-            yield from ()
-            raise Unavailable("down")
-
-        pauses = mock.patch("paxoskv.time.sleep", side_effect=[None] * 50 + [KeyboardInterrupt])
-        with pauses, mock.patch("paxoskv._events", failing), self.assertLogs("paxoskv") as log:
-            self.assertRaises(KeyboardInterrupt, next, _changes(self.client._transport, "/", failing()))
-
-        self.assertEqual(["WARNING:paxoskv:no endpoint serves a watch, retrying: down"], log.output)
+    def test_only_large_parts_of_a_response_extend_the_timeout(self) -> None:
+        sender, receiver = socket.socketpair()
+        with sender, receiver, mock.patch("paxoskv.time.monotonic", lambda: self.now):
+            with mock.patch("paxoskv._PART_BYTES", 10), _Input(receiver, _Deadline(30)) as response:
+                sender.sendall(bytes(100))
+                for self.now, size in (20, 10), (40, 10), (60, 9):
+                    self.assertEqual(bytes(size), response.read(size))
+                self.now = 70
+                self.assertRaises(socket.timeout, response.read, 1)
 
     def test_the_outcome_in_a_response_counts_more_than_its_status(self) -> None:
         self.node.fault = lambda method, path: problem(429, "overloaded", "unknown")
@@ -179,9 +166,9 @@ class ConnectionTest(WithNode):
         self.assertEqual((1, 0), (len(self.opened), self.open_connections()))
 
     def test_each_request_has_its_own_timeout(self) -> None:
-        self.node.fault = lambda method, path: (200, {}, b'{"ttl": "5", "count": 0}')
-        with Client(self.node.url, "2m") as client:
+        self.node.fault = lambda method, path: (200, {}, b'{"ttl": "5", "deleted": 0}')
+        with Client(self.node.url, "2m") as client, mock.patch("paxoskv.time.monotonic", lambda: 0):
             client.renew_lease(1, timeout="100s")
             self.assertEqual(100, self.opened[0].gettimeout())
-            client.count()
+            client.delete_range("k")
             self.assertEqual(120, self.opened[0].gettimeout())

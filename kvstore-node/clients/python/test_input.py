@@ -38,9 +38,10 @@ class EndpointTest(WithAnswers):
     def test_an_absolute_name_keeps_its_dot_only_for_dns(self) -> None:
         context = mock.Mock()
         context.wrap_socket.side_effect = ssl.SSLError("rejected")
-        with mock.patch("socket.create_connection") as connect, self.assertRaises(Unavailable):
+        dns = mock.patch("socket.getaddrinfo", return_value=[(0, 0, 0, "", ("127.0.0.1", 1))])
+        with dns as resolve, mock.patch("socket.create_connection"), self.assertRaises(Unavailable):
             Client("https://localhost.:1", ssl_context=context).get("k")
-        self.assertEqual(("localhost.", 1), connect.call_args.args[0])
+        self.assertEqual(("localhost.", 1), resolve.call_args.args)
         self.assertEqual("localhost", context.wrap_socket.call_args.kwargs["server_hostname"])
 
     def test_invalid_forms(self) -> None:
@@ -145,10 +146,10 @@ class LoginTest(WithAnswers):
         with (
             tempfile.NamedTemporaryFile() as file,
             mock.patch("ssl.create_default_context", side_effect=[old, ssl.SSLError("half written"), new]),
-            mock.patch("http.client.HTTPSConnection", side_effect=ConnectionRefusedError) as connect,
+            mock.patch("paxoskv._SecureLink", side_effect=ConnectionRefusedError) as connect,
         ):
             os.utime(file.name, (1, 1))
-            client = self.from_env(ENDPOINTS="https://localhost:1", CERT=file.name)
+            client = self.from_env(ENDPOINTS="https://127.0.0.1:1", CERT=file.name)
             for changed in 1, 2, 2, 2:
                 os.utime(file.name, (changed, changed))
                 self.assertRaises(Unavailable, client.count)
@@ -220,15 +221,15 @@ class AdviceTest(WithAnswers):
             with self.assertRaisesRegex(LockTimeout, message), self.client.lock("backup", ttl="1h", timeout="0s"):
                 self.fail("the lock is not free")
 
-    def test_a_wait_for_a_lock_continues_once_with_renewed_credentials(self) -> None:
+    def test_a_wait_for_a_lock_continues_with_renewed_credentials(self) -> None:
         client = Client(self.node.url, token=lambda: "T")
         for lapse in problem(401, "invalid_token"), (503, {}, b'{"code": "not_serving", "outcome": "none"}'):
-            self.answer_with(LEASE, lapse, ok({"revision": "9"}), ok({}))
+            self.answer_with(LEASE, lapse, lapse, ok({"revision": "9"}), ok({}))
             with client.lock("backup", ttl="1h") as lock:
                 self.assertEqual(9, lock.revision)
-            self.answer_with(LEASE, lapse, lapse, ok({}))
-            with self.assertRaises(KVError), client.lock("backup", ttl="1h"):
-                self.fail("the credentials were not renewed")
+        self.answer_with(LEASE, problem(401, "invalid_token"), ok({}))
+        with self.assertRaisesRegex(KVError, "invalid_token"), Client(self.node.url, token="T").lock("a", ttl="1h"):
+            self.fail("nothing renews the token")
 
     def test_an_endless_wait_behind_a_key_without_a_lease_is_logged(self) -> None:
         self.answer_with(LEASE, problem(409, "locked"), self.queue(), ok({"revision": "9"}), ok({}))

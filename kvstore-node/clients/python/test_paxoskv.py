@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import json
+import sys
 import threading
 import time
 import unittest
@@ -54,6 +55,11 @@ class FakeNode(ThreadingHTTPServer):
         self.lock = threading.Lock()
         self.before_write: Callable[[], None] = lambda: None
         self.fault: Callable[[str, str], Optional[Answer]] = lambda method, path: None
+
+    def handle_error(self, request: object, address: object) -> None:
+        """Clients hang up on requests that they no longer need."""
+        if not isinstance(sys.exc_info()[1], ConnectionError):
+            super().handle_error(request, address)
 
     @property
     def url(self) -> str:
@@ -140,6 +146,11 @@ class _Handler(BaseHTTPRequestHandler):
 
     def _serve(self) -> None:
         body = self.rfile.read(int(self.headers.get("Content-Length", "0")))
+        if self.path == "/q/health/ready":
+            self.send_response(200)
+            self.send_header("Content-Length", "0")
+            self.end_headers()
+            return
         with self.server.lock:
             self.server.requests.append(f"{self.command} {self.path}")
             self.server.last_event_id = self.headers.get("Last-Event-ID")
@@ -315,11 +326,11 @@ class ClientTest(WithNode):
             Client([])
 
     def test_an_endpoint_without_a_port_uses_the_port_of_its_scheme(self) -> None:
-        with mock.patch("socket.create_connection", side_effect=OSError("no network")) as connect:
+        with mock.patch("socket.getaddrinfo", side_effect=OSError("no network")) as connect:
             with self.assertRaisesRegex(Unavailable, "no network"):
                 Client(["https://[2001:db8::1]", "http://[2001:db8::1]", "http://a:1"]).get("k")
 
-        addresses = [call.args[0] for call in connect.call_args_list]
+        addresses = [call.args for call in connect.call_args_list]
         self.assertEqual([("2001:db8::1", 443), ("2001:db8::1", 80), ("a", 1)], addresses)
 
     def test_the_default_is_the_first_node_on_this_machine(self) -> None:
@@ -438,6 +449,7 @@ class WatchTest(WithNode):
         changes = Client([self.node.url, other.url]).watch("a")
 
         self.assertEqual(3, next(changes).revision)
+        self.node.fault = lambda method, path: problem(503, "not_serving")
         self.assertRaisesRegex(Compacted, "cluster 0b", next, changes)
 
     def test_a_compacted_revision_ends_a_watch(self) -> None:
@@ -488,7 +500,7 @@ class LockTest(WithNode):
         self.node.fault = self.answer
 
     def answer(self, method: str, path: str) -> Optional[Answer]:
-        if path.startswith("/api/v1/locks/"):
+        if path.startswith("/api/v1/locks/") and method == "POST":
             return next(self.lock_answers)
         if path == "/api/v1/leases":
             return 201, {}, b'{"id": "00000000000000ab", "ttl": "30"}'
@@ -497,14 +509,14 @@ class LockTest(WithNode):
         return 204, {}, b""
 
     def test_a_lock_is_held_during_the_block(self) -> None:
-        with self.client.lock("a/b", ttl=1) as lock:
+        with self.client.lock("a/b", ttl=5) as lock:
             self.assertEqual(7, lock.revision)
             self.assertTrue(lock.is_held())
             while not any(request.endswith("/keepalive") for request in self.node.requests):
                 time.sleep(0.01)
         self.assertFalse(lock.is_held())
         self.assertIn("POST /api/v1/locks/a%2Fb?wait=10", self.node.requests)
-        self.assertEqual("DELETE /api/v1/leases/00000000000000ab", self.node.requests[-1])
+        self.assertIn("DELETE /api/v1/leases/00000000000000ab", self.node.requests)
 
     def test_a_lock_that_is_not_free_in_time(self) -> None:
         with self.assertRaises(LockTimeout):
@@ -514,13 +526,13 @@ class LockTest(WithNode):
 
     @contextmanager
     def clock(self) -> Iterator[Callable[[float], None]]:
-        """Replaces the clock of the client by one that this function moves on. So does each pause."""
+        """Replaces the clock of the client by one that this function moves on."""
         now = [0.0]
 
         def move(seconds: float) -> None:
             now[0] += seconds
 
-        with mock.patch("paxoskv._now", lambda: now[0]), mock.patch("paxoskv.time.sleep", move):
+        with mock.patch("paxoskv._now", lambda: now[0]), mock.patch("paxoskv.time.monotonic", lambda: now[0]):
             yield move
 
     def lock_requests(self) -> list[str]:
@@ -541,8 +553,8 @@ class LockTest(WithNode):
         self.assertEqual(["POST /api/v1/locks/a?wait=1"], self.lock_requests())
 
     def test_a_lock_without_an_answer_ends_at_its_timeout(self) -> None:
-        self.lock_answers = iter([(502, {}, b"")] * 3 + [(200, {}, b'{"revision": "7"}')])
-        with self.clock(), self.assertRaises(OutcomeUnknown):
+        with self.clock() as move, self.assertRaises(Unavailable), mock.patch("paxoskv.RETRY_PAUSE", 0):
+            self.lock_answers = (move(0.4) or (502, {}, b"") for _ in range(9))
             with self.client.lock("a", timeout=1):
                 self.fail("no node answered")
         self.assertEqual(3, len(self.lock_requests()))
@@ -551,11 +563,14 @@ class LockTest(WithNode):
         with self.clock() as move:
 
             def answer_late(method: str, path: str) -> Optional[Answer]:
-                move(40 if path == "/api/v1/leases" else 0)
-                return self.answer(method, path)
+                move(0.25 if path == "/api/v1/leases" else 0)
+                return problem(503, "no_leader") if path.endswith("/keepalive") else self.answer(method, path)
 
             self.node.fault = answer_late
             with self.client.lock("a", ttl=30) as lock:
+                move(26.5)
+                self.assertTrue(lock.is_held())
+                move(0.25)
                 self.assertFalse(lock.is_held())
 
     def test_a_lock_is_renewed_at_another_node_if_one_hangs(self) -> None:

@@ -1,5 +1,6 @@
 """Works while this process is the leader, and campaigns again when it loses the leadership."""
 
+import os
 import sys
 import time
 
@@ -8,11 +9,11 @@ from paxoskv import Client, KVError
 
 
 def lead(client: Client) -> None:
-    with client.lock("elections/scheduler", ttl=10) as leadership:
+    with client.lock("elections/scheduler", ttl=10, value=f"process {os.getpid()}") as leadership:
         print("leading with fencing token", leadership.revision)
         while leadership.is_held():
             # Do one step of the work here. Send the token with its writes, as in lock.py.
-            time.sleep(1)
+            leadership.wait_for_loss(1)
 
 
 def main() -> None:

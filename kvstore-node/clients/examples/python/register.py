@@ -5,22 +5,18 @@ import sys
 import time
 
 from connection import connect
-from paxoskv import Client, KVError, OutcomeUnknown, Unavailable
+from paxoskv import Client, KVError
 
 TTL = 10
 
 
 def register(client: Client, key: str, address: str) -> None:
-    """Raises KVError when the lease has ended."""
-    lease = client.grant_lease(TTL)
-    client.put(key, address, lease=lease)
-    print("registered", key)
-    while True:
-        time.sleep(TTL / 5)
-        try:
-            client.renew_lease(lease, timeout=TTL / 5)
-        except (Unavailable, OutcomeUnknown) as error:
-            print("renewal failed:", error, file=sys.stderr)
+    """Returns when the lease is lost."""
+    with client.lease(TTL) as lease:
+        client.put(key, address, lease=lease.id)
+        print("registered", key)
+        lease.wait_for_loss()
+        print("starting again:", lease.loss, file=sys.stderr)
 
 
 def main() -> None:

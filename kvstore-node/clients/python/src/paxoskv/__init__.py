@@ -17,7 +17,7 @@
     store["color"] = "green"
 
 Endpoints
-    Any member serves any request. If a member cannot be reached or cannot serve, the client sends the request to the
+    Any member serves any request. If a member hangs, is down or cannot serve, the client sends the request to the
     next endpoint. It never resends a write whose response was lost, because that write may have been applied: it
     raises `OutcomeUnknown`. The exception is `revert`, whose requests are safe to repeat.
 
@@ -32,12 +32,24 @@ Threads
 from __future__ import annotations
 
 from ._client import Client
-from ._errors import Compacted, ConditionFailed, KVError, LockTimeout, OutcomeUnknown, TokenConflict, Unavailable
+from ._copy import PrefixCopy
+from ._errors import (
+    Compacted,
+    ConditionFailed,
+    KVError,
+    LeaseLost,
+    LockTimeout,
+    OutcomeUnknown,
+    TokenConflict,
+    Unavailable,
+)
+from ._lease import RenewedLease
 from ._lock import Lock
 from ._model import Change, Entry, Lease, Match, Member, Status
 from ._store import KVStore
 from ._txn import Compare, Delete, Get, OperationResult, Put, TxnResult
 from ._undo import Diff, Difference, RevertResult
+from ._watch import Watch
 
 __version__ = "0.2.0"
 
@@ -55,16 +67,20 @@ __all__ = [
     "KVError",
     "KVStore",
     "Lease",
+    "LeaseLost",
     "Lock",
     "LockTimeout",
     "Match",
     "Member",
     "OperationResult",
     "OutcomeUnknown",
+    "PrefixCopy",
     "Put",
+    "RenewedLease",
     "RevertResult",
     "Status",
     "TokenConflict",
     "TxnResult",
     "Unavailable",
+    "Watch",
 ]

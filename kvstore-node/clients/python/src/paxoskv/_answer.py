@@ -5,11 +5,15 @@ from __future__ import annotations
 import http.client
 import json
 from dataclasses import dataclass
-from typing import Any
+from typing import TYPE_CHECKING, Any
 
 from ._endpoint import _WRONG_PORT, _Endpoint
 from ._errors import Compacted, ConditionFailed, KVError, Unavailable
 from ._model import Entry
+from ._route import _Target
+
+if TYPE_CHECKING:
+    from ._events import _Stream
 
 # The errors for some HTTP statuses. Another member may be able to serve a request that was `Unavailable`.
 _ERRORS: dict[int, type[KVError]] = {
@@ -32,10 +36,21 @@ _ADVICE = {
 
 @dataclass(frozen=True)
 class _Answer:
-    endpoint: _Endpoint
+    target: _Target
     status: int
     headers: http.client.HTTPMessage
     body: bytes
+    sent: float
+    """A time of `_now` before the request was sent."""
+    stream: _Stream | None
+
+    @property
+    def endpoint(self) -> _Endpoint:
+        return self.target.route.endpoint
+
+    @property
+    def cluster(self) -> str:
+        return self.headers.get("X-KV-Cluster-Id", "")
 
     @property
     def problem(self) -> dict[str, Any]:
@@ -74,8 +89,8 @@ class _Answer:
     def json(self) -> Any:
         try:
             return json.loads(self.checked().body)
-        except ValueError:
-            raise self.unexpected("is not JSON") from None
+        except ValueError as error:
+            raise self.unexpected("is not JSON") from error
 
     def revision(self) -> int:
         """The revision of the last write to the key."""

@@ -6,7 +6,7 @@ import math
 import os
 import ssl
 from collections.abc import Iterable, Iterator
-from contextlib import contextmanager, suppress
+from contextlib import contextmanager
 from typing import Any, Callable
 
 from ._answer import _condition_failed
@@ -27,11 +27,16 @@ from ._arguments import (
     _timeout_of,
     _ttl_of,
 )
+from ._copy import PrefixCopy
+from ._deadline import _Deadline
 from ._endpoint import DEFAULT_ENDPOINT, _endpoints_of
 from ._environment import _arguments_of
-from ._errors import KVError
-from ._lock import Lock, _acquire
+from ._follower import _Follower, _Following
+from ._keeper import _RELEASE_SECONDS, _grant, _Keeper
+from ._lease import RenewedLease
+from ._lock import Lock, _hold
 from ._login import _Login
+from ._mirror import _leaders
 from ._model import (
     Change,
     Entry,
@@ -44,12 +49,13 @@ from ._model import (
     _status_of_json,
     _version_of_json,
 )
-from ._pool import _now
+from ._request import _post, _Request
+from ._threads import _aside
 from ._token_routes import _TokenRoutes
-from ._transport import _post, _Request, _Transport
+from ._transport import _Transport
 from ._txn import Compare, Delete, Get, Put, TxnResult, _txn_part, _txn_result_of_json
 from ._undo import _Undo
-from ._watch import _watch
+from ._watch import Watch
 
 # A node rejects larger pages.
 _MAX_PAGE_SIZE = 10_000
@@ -75,8 +81,8 @@ class Client(_TokenRoutes, _Undo):
     ) -> None:
         """Creates a client. It connects when the first request is sent.
 
-        `endpoints` are HTTP addresses of members, as a list or separated by commas. `timeout` limits each step of a
-        request. `ssl_context` holds the CA and the client certificate for HTTPS, which it also makes the default
+        `endpoints` are HTTP addresses of members, as a list or separated by commas. `timeout` limits a whole
+        call. `ssl_context` holds the CA and the client certificate for HTTPS, which it also makes the default
         scheme. `user` and `password`, or a `token`, log in to clusters with authentication. `token` can be a
         function, which each request calls to get the current one. Between requests, up to
         `idle_connections` stay open to each endpoint. `url` is a deprecated name for one endpoint.
@@ -105,8 +111,18 @@ class Client(_TokenRoutes, _Undo):
         return [endpoint.url for endpoint in self._transport.endpoints]
 
     def close(self) -> None:
-        """Closes the idle connections. A later request opens a new one."""
+        """Closes the idle connections. A later request opens a new one. Watches and locks continue: see `shutdown`."""
         self._transport.close()
+
+    def shutdown(self) -> None:
+        """Ends all watches, copies, renewed leases, locks and waits for locks, within 5 seconds, and then closes.
+
+        Owners learn of their loss first. Their actions of `on_loss` have up to 2 seconds before the release.
+        """
+        deadline = _Deadline(self._transport.within(_RELEASE_SECONDS))
+        for done in [_aside("shutdown", action) for action in self._transport.at_shutdown]:
+            done.wait(deadline.left())
+        self.close()
 
     def __enter__(self) -> Client:
         return self
@@ -293,15 +309,15 @@ class Client(_TokenRoutes, _Undo):
             "failure": _txn_part("failure", failure, Put, Delete, Get),
         }
         read_only = all("get" in operation for operation in body["success"] + body["failure"])
-        return _txn_result_of_json(self._transport.send(_post("/api/v1/txn", body, read_only=read_only)).json())
+        return _txn_result_of_json(self._transport.send(_post("/api/v1/txn", body, repeatable=read_only)).json())
 
     def watch(
         self, key: Text | None = None, *, prefix: Text | None = None, from_revision: int | None = None
-    ) -> Iterator[Change]:
-        """Returns the changes of a key, or of all keys with a prefix, in order. It waits for new ones, and never ends.
+    ) -> Watch[Change]:
+        """Returns the changes of a key, or of all keys with a prefix, in order. It waits for more until it is closed.
 
-        It starts with the changes of `from_revision`, or with the next change after this call. If the connection
-        breaks, it continues at another endpoint; no change is lost or repeated. Raises `Unavailable` if no endpoint can
+        It starts with the changes of `from_revision`, or with the next change after this call. If its member fails or
+        hangs, it continues at another one; no change is lost or repeated. Raises `Unavailable` if no endpoint can
         serve the watch at its start, and `Compacted` if the changes are no longer available.
         """
         if (key is None) == (prefix is None):
@@ -311,9 +327,25 @@ class Client(_TokenRoutes, _Undo):
             prefix=None if prefix is None else _bytes(prefix),
             from_revision=from_revision,
         )
-        return _watch(self._transport, "/api/v1/watch" + query)
+        state = _Following()
+        follower = _Follower(self._transport, state, query, _bytes(key or prefix or ""))
+        return Watch(self._transport, state, follower.revisions())
+
+    def copy(self, prefix: Text, *, on_change: Callable[[list[Change]], object] | None = None) -> PrefixCopy:
+        """Lists the keys with a prefix, and keeps this copy current until it is closed.
+
+        `on_change` runs in the thread of the copy: with all keys, and then with the changes of each revision. After a
+        compaction, the copy lists the keys again, and passes the differences.
+        """
+        return PrefixCopy(self._transport, _bytes(prefix), on_change)
 
     # --- leases and locks
+
+    def lease(self, ttl: Duration = 30) -> RenewedLease:
+        """Creates a lease, and renews it until it is closed."""
+        seconds = _ttl_of(ttl)
+        lease, requested = _grant(self._transport, seconds, math.inf)
+        return RenewedLease(_Keeper(self._transport, lease, seconds, requested))
 
     def grant_lease(self, ttl: Duration) -> int:
         """Creates a lease that ends after its `ttl` unless it is renewed, and returns its id."""
@@ -324,7 +356,8 @@ class Client(_TokenRoutes, _Undo):
 
         `timeout` replaces the timeout of the client.
         """
-        request = _Request("POST", f"/api/v1/leases/{_lease_id(lease)}/keepalive", timeout=_timeout_of(timeout))
+        path = f"/api/v1/leases/{_lease_id(lease)}/keepalive"
+        request = _Request("POST", path, timeout=_timeout_of(timeout), repeatable=True, patience=0.5)
         return int(self._transport.send(request).json()["ttl"])
 
     def revoke_lease(self, lease: int) -> None:
@@ -341,22 +374,26 @@ class Client(_TokenRoutes, _Undo):
         return [int(lease, 16) for lease in self._transport.get("/api/v1/leases")["leases"]]
 
     @contextmanager
-    def lock(self, name: Text, *, ttl: Duration = 30, timeout: Duration | None = None) -> Iterator[Lock]:
+    def lock(
+        self, name: Text, *, ttl: Duration = 30, timeout: Duration | None = None, value: str = ""
+    ) -> Iterator[Lock]:
         """Holds a lock while the `with` block runs. Raises `LockTimeout` if another client holds it for `timeout`.
 
-        If this process ends, the lock is released after its `ttl`. The last wait is rounded up to a whole second.
+        If this process ends, the lock is released after its `ttl`. The last wait is rounded up to a whole second,
+        and the call ends at most 3 seconds after the timeout. Observers see the `value`.
         """
         patience = math.inf if timeout is None else _seconds("timeout", timeout)
-        requested = _now()
-        lease = self.grant_lease(ttl)
-        lock = Lock(self, lease, _ttl_of(ttl), requested)
-        try:
-            lock.revision = _acquire(self._transport, name, lease, _now() + patience)
-            yield lock
-        finally:
-            lock.stop()
-            with suppress(KVError):  # the lease ends by itself
-                self.revoke_lease(lease)
+        if not isinstance(value, str):
+            raise TypeError(f"the value of a lock is str, not {type(value).__name__}")
+        yield from _hold(self, name, value, _ttl_of(ttl), patience)
+
+    def observe(self, name: Text) -> Watch[Entry | None]:
+        """Returns the owner of a lock, which is the leader of an election, and then each next one. None means nobody.
+
+        The `text` of the entry is the owner's value, and its `create_revision` the fencing token.
+        """
+        state = _Following()
+        return Watch(self._transport, state, _leaders(self._transport, state, _bytes(name)))
 
     # --- the cluster
 

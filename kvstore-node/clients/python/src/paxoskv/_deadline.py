@@ -1,54 +1,86 @@
-"""Limits the time for a whole response. The timeout of a socket starts again with each byte."""
+"""Limits the time for a whole call. The timeout of a socket starts again with each byte."""
 
 from __future__ import annotations
 
 import http.client
 import io
+import math
 import socket
 import time
-from typing import Any
+from contextlib import suppress
+from typing import Any, Callable
 
-# Each part of this size has the time of the timeout, so that a large response can arrive over a slow link.
+# Sockets and locks reject very long timeouts, so a longer wait has several parts.
+_LONGEST_WAIT = 86400.0
+
+# Each part of this size starts the timeout again, so that a large response can arrive over a slow link.
 _PART_BYTES = 16 << 10
 
 
-class _PacedInput(io.RawIOBase):
-    def __init__(self, link: socket.socket, timeout: float) -> None:
-        self._link = link
-        self._input = link.makefile("rb", buffering=0)
-        self._timeout = timeout
-        self._begin_part()
+class _Deadline:
+    def __init__(self, seconds: float | None) -> None:
+        """None means no limit."""
+        self._seconds = math.inf if seconds is None else seconds
+        self.restart()
 
-    def _begin_part(self) -> None:
+    def restart(self) -> None:
+        self._end = time.monotonic() + self._seconds
+
+    def left(self) -> float:
+        return min(max(0.0, self._end - time.monotonic()), _LONGEST_WAIT)
+
+    def socket_timeout(self) -> float:
+        if left := self.left():
+            return left
+        raise socket.timeout("timed out")
+
+
+class _Input(io.RawIOBase):
+    """The bytes of a response, up to a deadline."""
+
+    def __init__(self, link: socket.socket, deadline: _Deadline) -> None:
+        self._link = link
+        self._file = link.makefile("rb", buffering=0)  # keeps the socket open until the response is closed
         self._missing = _PART_BYTES
-        self._deadline = time.monotonic() + self._timeout
+        self.deadline = deadline
+        self.received = -math.inf
+        self.meanwhile: Callable[[], float] = lambda: math.inf
+        """Runs before each wait for bytes, and returns the seconds after which it must run again."""
 
     def readable(self) -> bool:
         return True
 
     def readinto(self, buffer: Any) -> int:
-        left = self._deadline - time.monotonic()
-        if left <= 0:
-            raise socket.timeout("timed out")
-        self._link.settimeout(left)
-        count = self._input.readinto(buffer) or 0
-        self._link.settimeout(self._timeout)
-        self._missing -= count
+        while True:
+            self._link.settimeout(min(max(self.meanwhile(), 0.001), self.deadline.socket_timeout()))
+            try:
+                count = self._link.recv_into(buffer)
+            except socket.timeout as error:
+                if error.errno is not None:  # TCP has given up
+                    raise
+            else:
+                self._count(count)
+                return count
+
+    def _count(self, received: int) -> None:
+        self.received = time.monotonic()
+        self._missing -= received
         if self._missing <= 0:
-            self._begin_part()
-        return count
+            self._missing = _PART_BYTES
+            self.deadline.restart()
+
+    def response(self, sock: socket.socket, debuglevel: int = 0, method: str | None = None) -> http.client.HTTPResponse:
+        response = http.client.HTTPResponse(sock, debuglevel, method)
+        response.fp.close()
+        response.fp = io.BufferedReader(self)
+        return response
+
+    def interrupt(self) -> None:
+        """Wakes the thread that reads. The method of a TLS socket would take its session away from that thread."""
+        with suppress(OSError):  # it is closed already
+            socket.socket.shutdown(self._link, socket.SHUT_RDWR)
 
     def close(self) -> None:
-        self._input.close()
+        self.meanwhile = lambda: math.inf  # a cycle of references would keep a dropped client connected
+        self._file.close()
         super().close()
-
-
-class _PacedResponse(http.client.HTTPResponse):
-    """A response that uses the timeout of its socket as a deadline."""
-
-    def __init__(self, sock: socket.socket, debuglevel: int = 0, method: str | None = None) -> None:
-        super().__init__(sock, debuglevel, method)
-        timeout = sock.gettimeout()
-        if timeout is not None:
-            self.fp.close()
-            self.fp = io.BufferedReader(_PacedInput(sock, timeout))

@@ -8,8 +8,10 @@ import socket
 import ssl
 import urllib.parse
 from collections.abc import Iterable
-from typing import Callable
+from typing import Any, Callable
 from weakref import WeakKeyDictionary
+
+from ._deadline import _Deadline
 
 DEFAULT_ENDPOINT = "http://localhost:4000"
 DEFAULT_URL = DEFAULT_ENDPOINT  # deprecated
@@ -19,17 +21,35 @@ _WRONG_PORT = "use the HTTP port of a PaxosKV node (4000 by default), not its gR
 # Returns the successor of a context, if it has one. A context that other threads use must not be changed.
 _RENEWALS: WeakKeyDictionary[ssl.SSLContext, Callable[[], ssl.SSLContext | None]] = WeakKeyDictionary()
 
+# The timeout of a TLS socket starts again with each record of this size.
+_RECORD_BYTES = 16 << 10
 
-class _AbsoluteConnection(http.client.HTTPSConnection):
-    """Resolves a name with its final dot, but omits the dot in TLS, where it is invalid."""
 
-    def __init__(self, host: str, port: int, timeout: float | None, context: ssl.SSLContext | None) -> None:
-        self._tls = context or ssl.create_default_context()
-        super().__init__(host, port, timeout=timeout, context=self._tls)
+class _Link(http.client.HTTPConnection):
+    """A connection to one of the addresses of a name."""
+
+    address: str
+    deadline: _Deadline
 
     def connect(self) -> None:
-        http.client.HTTPConnection.connect(self)
-        self.sock = self._tls.wrap_socket(self.sock, server_hostname=self.host[:-1])
+        self.sock = socket.create_connection((self.address, self.port), self.deadline.socket_timeout())
+        self.sock.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)
+
+    def send(self, data: Any) -> None:
+        for start in range(0, len(data), _RECORD_BYTES):
+            self.sock.settimeout(self.deadline.socket_timeout())
+            super().send(data[start : start + _RECORD_BYTES])
+
+
+class _SecureLink(http.client.HTTPSConnection, _Link):
+    """The certificate must have the name, not the address. TLS omits its final dot, which is invalid there."""
+
+    def connect(self) -> None:
+        name, self.host = self.host, self.host.removesuffix(".")
+        try:
+            super().connect()
+        finally:
+            self.host = name
 
 
 class _Endpoint:
@@ -61,16 +81,26 @@ class _Endpoint:
         self._port = port or (443 if self._secure else 80)
         self._has_port = port is not None
 
-    def connect(self, timeout: float | None, context: ssl.SSLContext | None) -> http.client.HTTPConnection:
+    @property
+    def is_one_machine(self) -> bool:
+        """Whether that is known without DNS."""
+        return re.fullmatch(r"localhost|[0-9.]+|.*:.*", self._host) is not None
+
+    def resolve(self) -> list[str]:
+        """Returns the addresses of the name. Raises OSError if it has none."""
+        found: list[Any] = [each[4] for each in socket.getaddrinfo(self._host, self._port, type=socket.SOCK_STREAM)]
+        return [f"{each[0]}%{each[3]}" if len(each) > 3 and each[3] else each[0] for each in found]
+
+    def connect(self, address: str, deadline: _Deadline, context: ssl.SSLContext | None) -> _Link:
         """Opens a connection. Raises OSError if that fails."""
-        connection: http.client.HTTPConnection
+        connection: _Link
         if self._secure:
             if context is not None and context in _RENEWALS:
                 context = _RENEWALS[context]() or context
-            secure = _AbsoluteConnection if self._host.endswith(".") else http.client.HTTPSConnection
-            connection = secure(self._host, self._port, timeout=timeout, context=context)
+            connection = _SecureLink(self._host, self._port, context=context)
         else:
-            connection = http.client.HTTPConnection(self._host, self._port, timeout=timeout)
+            connection = _Link(self._host, self._port)
+        connection.address, connection.deadline = address, deadline
         try:
             connection.connect()
         except BaseException:

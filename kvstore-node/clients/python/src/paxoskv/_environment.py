@@ -78,10 +78,10 @@ def _context_of(authorities: str | None, certificate: str | None, key: str | Non
     try:
         context = ssl.create_default_context(cafile=authorities)
     except OSError as error:
-        raise ValueError(f"cannot read certificates in PEM format from PAXOSKV_CACERT={authorities}: {error}") from None
+        raise ValueError(f"cannot read certificates in PEM format from PAXOSKV_CACERT={authorities}: {error}") from error
     try:
         if certificate:
             context.load_cert_chain(certificate, key)
     except OSError as error:
-        raise ValueError(f"cannot use PAXOSKV_CERT={certificate} with PAXOSKV_KEY={key or ''}: {error}") from None
+        raise ValueError(f"cannot use PAXOSKV_CERT={certificate} with PAXOSKV_KEY={key or ''}: {error}") from error
     return context

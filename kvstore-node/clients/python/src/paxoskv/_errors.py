@@ -28,6 +28,10 @@ class LockTimeout(KVError):
     """Another client held the lock for all of the time."""
 
 
+class LeaseLost(KVError):
+    """A lease or its lock is gone, or may be about to expire. Stop the work that depends on it."""
+
+
 class Unavailable(KVError):
     """No endpoint could serve the request. Nothing was written."""
 

@@ -1,103 +1,90 @@
-"""Acquires a lock, and keeps its lease alive."""
+"""Holds a lock, and notices its loss."""
 
 from __future__ import annotations
 
-import logging
-import math
-import threading
-import time
+from collections.abc import Iterable, Iterator
+from contextlib import suppress
+from dataclasses import replace
 from typing import TYPE_CHECKING
 
-from ._arguments import Text, _bytes, _lease_id, _query, _quoted
-from ._errors import KVError, LockTimeout, OutcomeUnknown, Unavailable
-from ._model import _entry_of_json
-from ._pool import _now
-from ._transport import _post, _Transport
-from ._watch import RETRY_PAUSE
+from ._arguments import Text, _base64, _query
+from ._contender import _LOCK_GRACE, _Contender
+from ._deadline import _Deadline
+from ._keeper import _for_lease, _grant, _Keeper
+from ._lease import _Held
+from ._model import Entry
+from ._request import _Request
+from ._threads import _aside, _spawn
+from ._txn import Compare, Delete, Get, Put, TxnResult
 
 if TYPE_CHECKING:
     from ._client import Client
 
-# One request waits for a lock for at most this time, in seconds.
-LOCK_WAIT = 10
+# How often an owner reads the key of its lock, in seconds.
+_KEY_INTERVAL = 1.0
 
 
-class Lock:
-    """A lock that this process holds. A thread renews its lease."""
+class Lock(_Held):
+    """A lock that this process holds. Threads renew its lease, and check that its key exists."""
 
     def __init__(self, client: Client, lease: int, ttl: int, requested: float) -> None:
+        super().__init__(_Keeper(client._transport, lease, ttl, requested))
         self.revision = 0
         """Grows with each owner. Send it along with writes to other systems, which can then reject an earlier owner."""
+        self.lease = lease
+        """Keys with this lease end with the lock."""
+        self.raw_key = b""
         self._client = client
-        self._lease = lease
-        self._ttl = ttl
-        self._renewed = requested
-        self._stopped = threading.Event()
-        threading.Thread(target=self._renew, name="paxoskv-lock", daemon=True).start()
 
-    def is_held(self) -> bool:
-        """Whether the lock cannot have ended yet. Check this before a step that must not run twice at a time."""
-        return not self._stopped.is_set() and _now() - self._renewed < self._ttl
+    @property
+    def key(self) -> str:
+        """The key whose existence is the lock."""
+        return self.raw_key.decode("utf-8")
+
+    @property
+    def fence(self) -> Compare:
+        """A condition that holds only while this lock is held."""
+        return Compare(self.raw_key, "create_revision", "=", self.revision)
+
+    def txn(self, compare: Iterable[Compare] = (), success: Iterable[Put | Delete | Get] = ()) -> TxnResult:
+        """Like `Client.txn`, but if the lock is gone, it writes nothing and raises `LeaseLost`."""
+        self._keeper.require()
+        result = self._client.txn([self.fence, *compare], success, [Get(self.raw_key, keys_only=True)])
+        if result:
+            return result
+        self._found(next(iter(result.results[0].entries), None))
+        self._keeper.require()
+        return replace(result, results=())
 
     def stop(self) -> None:
         """Stops renewing the lease."""
-        self._stopped.set()
+        self._keeper.stop()
 
-    def _renew(self) -> None:
-        """Renews the lease. The limits leave enough time to try other members if some do not answer."""
-        pause = self._ttl / 5
-        while not self._stopped.wait(pause):
-            started = _now()
-            try:
-                self._client.renew_lease(self._lease, timeout=self._ttl / 6)
-                self._renewed = started
-                pause = self._ttl / 5
-            except (Unavailable, OutcomeUnknown):
-                pause = self._ttl / 20
-            except KVError:
-                self.stop()  # the lease has ended
+    def _found(self, entry: Entry | None) -> None:
+        if entry is None or (entry.create_revision, entry.lease) != (self.revision, self.lease):
+            self._keeper.lose(f"the key {self.key!r} of its lock was deleted or replaced")
 
-
-def _acquire(transport: _Transport, name: Text, lease: int, deadline: float) -> int:
-    """Waits for a lock, and returns its revision."""
-    first = True
-    interrupted = False
-    while True:
-        wait = math.ceil(min(LOCK_WAIT, max(0.0, deadline - _now())))
-        timeout = None if transport.timeout is None else transport.timeout + wait
-        request = _post(f"/api/v1/locks/{_quoted(name)}?wait={wait}", {"lease": _lease_id(lease)}, timeout)
-        try:
-            return int(transport.send(request).json()["revision"])
-        except OutcomeUnknown:
-            if _now() >= deadline:
-                raise
-            time.sleep(RETRY_PAUSE)  # a retry is safe: the lease has one place in the queue
-        except Unavailable:
-            # A wait ends when the certificate of its connection expires. A new connection may have a renewed one.
-            if interrupted or _now() >= deadline:
-                raise
-            interrupted = True
-            transport.close()
-        except KVError as error:
-            interrupted = False
-            if error.code != "locked":
-                raise
-            if _now() >= deadline:
-                reason = _blocking_key(transport, name) or f"another client holds the lock {name!r}"
-                raise LockTimeout(reason, error.status, error.code) from None
-            if first and (blocked := _blocking_key(transport, name)):
-                logging.getLogger("paxoskv").warning(blocked)
-            first = False
+    def _check_key(self) -> None:
+        keeper = self._keeper
+        request = _Request("GET", "/api/v1/kv" + _query(key_base64=_base64(self.raw_key)), stop=keeper.ended)
+        request = replace(_for_lease(request, keeper.ttl, 5), urgent=False)
+        while not keeper.wait(_KEY_INTERVAL):
+            with suppress(Exception):  # whether a failure lasts too long is up to the renewals
+                answer = keeper.transport.send(request)
+                self._found(None if answer.code == "key_not_found" else answer.entry(self.raw_key))
 
 
-def _blocking_key(transport: _Transport, name: Text) -> str | None:
-    """The oldest key below the name of a lock owns it. Describes that key if it has no lease, and so never expires."""
+def _hold(client: Client, name: Text, value: str, ttl: int, timeout: float) -> Iterator[Lock]:
+    patience, limit = _Deadline(timeout), _Deadline(max(timeout, 0) + _LOCK_GRACE)
+    lease, requested = _grant(client._transport, ttl, limit.left())
+    lock = Lock(client, lease, ttl, requested)
     try:
-        page = transport.get("/api/v1/kv" + _query(prefix=_bytes(name) + b"/", keys_only=True))
-    except KVError:
-        return None
-    owner = min(map(_entry_of_json, page["items"]), key=lambda entry: entry.create_revision, default=None)
-    if owner is None or owner.lease:
-        return None
-    key = owner.raw_key.decode("utf-8", "backslashreplace")
-    return f"the key {key!r} has no lease and blocks the lock {name!r}; delete the key, or give the lock another name"
+        lock.raw_key, lock.revision = _Contender(lock._keeper, name, value, patience, limit).acquire()
+    except BaseException:
+        _aside("release", lock._keeper.release).wait(limit.left())
+        raise
+    try:
+        _spawn("lock", lock._check_key)
+        yield lock
+    finally:
+        lock._keeper.release()

@@ -38,6 +38,17 @@ class _Login:
         elif token is not None:
             self.headers = _bearer(token)
 
+    def of_function(self, function: Callable[[], str]) -> dict[str, str]:
+        """Uses the last token while the function has none, as when its file is being replaced."""
+        try:
+            token = function()
+            if token.strip() or not self.headers:
+                self.headers = _bearer(token)
+        except Exception:
+            if not self.headers:
+                raise
+        return self.headers
+
 
 def _bearer(token: str) -> dict[str, str]:
     token = token.lstrip("\ufeff").strip()  # a token is often read from a file

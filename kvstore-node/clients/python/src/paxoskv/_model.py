@@ -42,6 +42,8 @@ class Change:
     """The key with its new value; None if it was deleted."""
     time: datetime | None = field(default=None, compare=False)
     """The second in which the revision was written; None if that is unknown."""
+    ends_revision: bool = field(default=True, compare=False, repr=False)
+    """False if more changes of the same revision follow in a watch."""
 
     @property
     def key(self) -> str:

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import http.client
 import os
 import select
 import time
@@ -10,6 +9,8 @@ import weakref
 from collections import deque
 from contextlib import suppress
 from dataclasses import dataclass
+
+from ._endpoint import _Link
 
 # A server or proxy may close an idle connection just when a request is sent. A read is then sent again, but the outcome
 # of a write is unknown. Therefore a write takes only a connection that was idle for less than any usual idle timeout.
@@ -28,7 +29,7 @@ def _now() -> float:
 
 @dataclass
 class _Connection:
-    link: http.client.HTTPConnection
+    link: _Link
     process: int
     opened: float
     last_used: float
@@ -62,14 +63,15 @@ class _Pool:
         """A pickled or copied client starts without connections."""
         return _Pool, (self._size,)
 
-    def take(self, for_write: bool) -> _Connection | None:
+    def take(self, address: str, for_write: bool) -> _Connection | None:
         """Removes the connection that was used last and is still usable."""
+        idle_limit = _WRITE_IDLE_SECONDS if for_write else _READ_IDLE_SECONDS
         while True:
             try:
                 connection = self._idle.pop()
             except IndexError:
                 return None
-            if connection.is_usable(_WRITE_IDLE_SECONDS if for_write else _READ_IDLE_SECONDS):
+            if connection.link.address == address and connection.is_usable(idle_limit):
                 return connection
             connection.link.close()
 

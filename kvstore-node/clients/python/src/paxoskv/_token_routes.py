@@ -3,8 +3,10 @@
 from __future__ import annotations
 
 from ._arguments import Text, _bytes, _quoted
+from ._attempt import _MAYBE_APPLIED
 from ._errors import OutcomeUnknown, TokenConflict, Unavailable
-from ._transport import _MAYBE_APPLIED, _Request, _Transport
+from ._request import _Request
+from ._transport import _Transport
 
 
 class _TokenRoutes:
@@ -33,8 +35,8 @@ class _TokenRoutes:
         answer = self._transport.send(_Request("GET", "/kvstore_next")).checked()
         try:
             return int(answer.body)
-        except ValueError:
-            raise answer.unexpected("is no token") from None
+        except ValueError as error:
+            raise answer.unexpected("is no token") from error
 
     def set(self, key: Text, value: Text, token: int) -> None:
         """Deprecated: use `put`. Writes a key, or deletes it if the value is empty. Raises `TokenConflict`."""
@@ -42,7 +44,7 @@ class _TokenRoutes:
             answer = self._transport.send(_Request("PUT", f"/kvstore/{_quoted(key)}?token={token:d}", _bytes(value)))
         except OutcomeUnknown as error:
             if error.status == 503:  # on these routes, it means that nothing was done
-                raise Unavailable(str(error).removesuffix(_MAYBE_APPLIED), error.status) from None
+                raise Unavailable(str(error).removesuffix(_MAYBE_APPLIED), error.status) from error
             raise
         if answer.status == 409:
             raise TokenConflict(answer.reason, answer.status)

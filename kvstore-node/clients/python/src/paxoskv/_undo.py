@@ -7,9 +7,11 @@ from dataclasses import dataclass
 from typing import Any
 
 from ._arguments import Point, Text, _bytes, _point_of, _query
+from ._deadline import _Deadline
 from ._errors import KVError, OutcomeUnknown, Unavailable
 from ._model import Entry, _entry_of_json, _field
-from ._transport import _Request, _Transport
+from ._request import _Request
+from ._transport import _Transport
 
 _MAX_DIFF_PAGE_SIZE = 1000
 _UNDOING = {"created": "delete", "changed": "reset", "deleted": "restore"}
@@ -163,9 +165,11 @@ def _revert(transport: _Transport, diff: Diff) -> RevertResult:
 def _revert_part(transport: _Transport, query: str) -> Any:
     """Repeats a part with an unknown outcome, once for each endpoint. A node does not write a reverted key again."""
     lost: list[OutcomeUnknown] = []
-    while len(lost) <= len(transport.endpoints):
+    deadline = _Deadline(transport.timeout)
+    while not lost or (len(lost) <= len(transport.endpoints) and deadline.left()):
+        timeout = deadline.left() / min(2, len(transport.endpoints))  # a member that hangs leaves time for the next
         try:
-            return transport.send(_Request("POST", "/api/v1/revert" + query)).json()
+            return transport.send(_Request("POST", "/api/v1/revert" + query, timeout=timeout)).json()
         except OutcomeUnknown as error:
             lost.append(error)
         except KVError as error:

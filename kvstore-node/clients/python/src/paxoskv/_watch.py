@@ -1,135 +1,122 @@
-"""Follows a stream of changes from one endpoint to the next."""
+"""An endless iterator that any thread can stop."""
 
 from __future__ import annotations
 
-import http.client
-import itertools
-import json
-import logging
-import time
-from collections.abc import Iterable, Iterator
-from contextlib import closing
-from dataclasses import dataclass, replace
-from typing import Any
+import weakref
+from collections import deque
+from collections.abc import Generator
+from concurrent import futures
+from contextlib import suppress
+from typing import Any, Generic, TypeVar
 
-from ._answer import _ERRORS, _Answer, _detail_of
-from ._endpoint import _Endpoint
-from ._errors import Compacted, KVError, Unavailable
-from ._model import Change, _entry_of_json, _field, _time_of_json
+from ._arguments import Duration, _seconds
+from ._deadline import _Deadline
+from ._follower import _Following
+from ._threads import _spawn
 from ._transport import _Transport
 
-# A member sends something on each watch every 15 seconds.
-WATCH_TIMEOUT = 45.0
-
-# The pause before a watch or a request for a lock is repeated, in seconds.
-RETRY_PAUSE = 0.5
-
-# A watch logs a warning after this many failures in a row.
-_FAILURES_TO_WARN = 20
+Result = TypeVar("Result")
 
 
-@dataclass
-class _Event:
-    kind: str = "message"
-    id: str = ""
-    data: str = ""
-    cluster: str = ""
+class Watch(Generator[Result, None, None], Generic[Result]):
+    """The result of `Client.watch` and `Client.observe`. One thread at a time reads it, and any thread may close it.
 
+    It receives, reconnects and checks its member only while it is read.
+    """
 
-def _watch(transport: _Transport, path: str) -> Iterator[Change]:
-    """Starts a watch, and returns its changes."""
-    events = transport.first_served(lambda endpoint: _started(_events(transport, endpoint, path, {})))
-    return _changes(transport, path, events)
+    def __init__(self, transport: _Transport, state: _Following, source: Generator[list[Result], None, None]) -> None:
+        self._state = state
+        self._source = source
+        self._reading: futures.Future[list[Result]] | None = None
 
+        def close() -> None:
+            transport.at_shutdown.discard(close)
+            state.stop.set()
+            with suppress(ValueError):  # the thread that reads closes the connection
+                source.close()
 
-def _started(events: Iterator[_Event]) -> Iterator[_Event]:
-    """Waits for the first event. A node sends it at once, with the revision before the first change."""
-    first = next(events, None)
-    if first is None:
-        raise Unavailable("the watch ended before its first event")
-    return itertools.chain([first], events)
+        self._close = close
+        self._items: deque[Result] = deque()
+        transport.at_shutdown.add(close)
+        weakref.finalize(self, close)
+        self._receive()
+        state.confirm()
 
+    def __next__(self) -> Result:
+        while not self.closed:
+            if self._items:
+                return self._items.popleft()
+            self._receive()
+        raise StopIteration
 
-def _changes(transport: _Transport, path: str, events: Iterator[_Event]) -> Iterator[Change]:
-    last = cluster = ""
-    failures = 0
-    while True:
+    def poll(self, timeout: Duration) -> list[Result]:
+        """Returns the rest of this revision or all of the next one; nothing after the timeout, or if it is closed."""
+        deadline = _Deadline(_seconds("timeout", timeout))
+        while not self._items and not self.closed:
+            self._reading = self._reading or _read_ahead(self._source, self._state)
+            if futures.wait([self._reading], deadline.left()).done:
+                self._receive()
+            elif not deadline.left():
+                break
+        items, self._items = self._items, deque()
+        return [] if self.closed else list(items)
+
+    def _receive(self) -> None:
+        reading, self._reading = self._reading, None
         try:
-            for event in events:
-                failures = 0
-                cluster = _same_cluster(cluster, event.cluster)
-                last = event.id or last
-                if event.kind == "message":
-                    yield from _changes_of(json.loads(event.data))
-        except Unavailable as reason:  # the next endpoint continues
-            failures += 1
-            if failures == _FAILURES_TO_WARN:
-                logging.getLogger("paxoskv").warning("no endpoint serves a watch, retrying: %s", reason)
-        except KVError as error:
-            if error.code not in ("invalid_token", "login_required") or not transport.forget_token():
-                raise
-        time.sleep(RETRY_PAUSE)
-        events = _events(transport, transport.next_endpoint(), path, {"Last-Event-ID": last})
+            self._items.extend(reading.result() if reading else _next_batch(self._source, self._state))
+        except BaseException:
+            self.close()
+            raise
+
+    @property
+    def closed(self) -> bool:
+        return self._state.stop.is_set()
+
+    def is_stale(self) -> bool:
+        """Whether it may be behind: it has no member, or that has not shown for 10 seconds that it is current."""
+        return self._state.is_stale()
+
+    def close(self) -> None:
+        """Ends the iteration, also in a thread that waits."""
+        self._close()
+
+    def send(self, value: None) -> Result:
+        return next(self)
+
+    def throw(self, *error: Any) -> Result:
+        self.close()
+        return self._source.throw(*error)[0]
+
+    def __enter__(self) -> Watch[Result]:
+        return self
+
+    def __exit__(self, *error: object) -> None:
+        self.close()
 
 
-def _same_cluster(known: str, found: str) -> str:
-    """The revisions of another cluster do not continue a watch. Older nodes do not name their cluster."""
-    if known and found and known != found:
-        advice = "check the endpoints, and read the keys again"
-        raise Compacted(f"the watch began in cluster {known}, but reached cluster {found}; {advice}", code="compacted")
-    return known or found
-
-
-def _events(transport: _Transport, endpoint: _Endpoint, path: str, headers: dict[str, str]) -> Iterator[_Event]:
-    """Reads server-sent events from one endpoint until the connection ends."""
-    timeout = max(transport.timeout or 0, WATCH_TIMEOUT)
+def _next_batch(source: Generator[list[Result], None, None], state: _Following) -> list[Result]:
     try:
-        for may_log_in in (True, False):
-            sent = {**transport.credentials(endpoint), **headers}
-            with closing(endpoint.connect(timeout, transport.context)) as connection:
-                connection.request("GET", endpoint.path + path, headers=sent)
-                with connection.getresponse() as response:
-                    if response.status == 401 and may_log_in and transport.forget_token():
-                        continue
-                    if response.status != 200:
-                        _Answer(endpoint, response.status, response.headers, response.read()).checked()
-                    cluster = response.headers.get("X-KV-Cluster-Id", "")
-                    for event in _parse_events(response):
-                        yield replace(_unless_problem(event), cluster=cluster)
-                    return
-    except (OSError, http.client.HTTPException) as error:
-        raise Unavailable(f"the connection failed: {endpoint.explain(error)}") from error
+        return next(source)
+    except Exception:
+        if state.stop.is_set():
+            return []
+        raise
+    finally:
+        if state.stop.is_set():
+            with suppress(ValueError):  # the thread that has stopped it does the same
+                source.close()
 
 
-def _unless_problem(event: _Event) -> _Event:
-    if event.kind != "problem":
-        return event
-    problem = json.loads(event.data)
-    status = int(problem["status"])
-    raise _ERRORS.get(status, KVError)(f"{_detail_of(problem)} (HTTP {status})", status, problem.get("code"))
+def _read_ahead(source: Generator[list[Result], None, None], state: _Following) -> futures.Future[list[Result]]:
+    """The thread does not refer to the watch, so a watch that is dropped still ends."""
+    batch: futures.Future[list[Result]] = futures.Future()
 
+    def read() -> None:
+        try:
+            batch.set_result(_next_batch(source, state))
+        except Exception as error:
+            batch.set_exception(error)
 
-def _parse_events(lines: Iterable[bytes]) -> Iterator[_Event]:
-    event = _Event()
-    for raw in lines:
-        if not raw.endswith(b"\n"):  # the connection broke, possibly inside a character
-            return
-        line = raw.decode("utf-8").rstrip("\r\n")
-        name, _, value = line.partition(":")
-        value = value.removeprefix(" ")
-        if name == "event":
-            event.kind = value
-        elif name == "id":
-            event.id = value
-        elif name == "data":
-            event.data += value
-        elif not line:
-            if event.data or event.id:
-                yield event
-            event = _Event()
-
-
-def _changes_of(revision: dict[str, Any]) -> Iterator[Change]:
-    for change in revision["changes"]:
-        entry = _entry_of_json(change) if change["type"] == "put" else None
-        yield Change(int(revision["revision"]), _field(change, "key"), entry, _time_of_json(revision))
+    _spawn("watch", read)
+    return batch

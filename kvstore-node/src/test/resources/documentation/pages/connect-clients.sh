@@ -9,4 +9,5 @@ pip() {
   cp -R kvstore-node/clients/python copy/kvstore-node/clients
   (cd copy && ../python/bin/pip "$@" --no-index --find-links ../packages)
   python/bin/python -c 'import paxoskv'
+  ls python/lib/python3*/site-packages/paxoskv/py.typed
 }

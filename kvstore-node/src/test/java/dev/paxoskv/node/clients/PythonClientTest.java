@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -22,9 +23,9 @@ class PythonClientTest {
 
     @Test
     void testsOfPythonClientPass() throws Exception {
-        assumeTrue(isPythonPresent(), "skipped: no python3 of 3.9 or later on the PATH");
+        assumeTrue(isPythonPresent(temporary), "skipped: no python3 of 3.9 or later on the PATH");
 
-        Run run = python("-B", "-W", "error", "-m", "unittest", "discover", "-v");
+        Run run = python(temporary, Map.of(), "-B", "-W", "error", "-m", "unittest", "discover", "-v");
 
         assertThat(run.exitCode()).as(run.output()).isZero();
         assertThat(run.output())
@@ -32,9 +33,9 @@ class PythonClientTest {
                 .contains("test_any_text_is_a_key", "test_released_arguments_are_accepted");
     }
 
-    private boolean isPythonPresent() throws InterruptedException {
+    static boolean isPythonPresent(Path temporary) throws InterruptedException {
         try {
-            return python("-c", "import sys; sys.exit(sys.version_info < (3, 9))")
+            return python(temporary, Map.of(), "-c", "import sys; sys.exit(sys.version_info < (3, 9))")
                             .exitCode()
                     == 0;
         } catch (IOException e) {
@@ -42,10 +43,11 @@ class PythonClientTest {
         }
     }
 
-    private Run python(String... arguments) throws IOException, InterruptedException {
+    static Run python(Path temporary, Map<String, String> variables, String... arguments) throws IOException, InterruptedException {
         Path output = temporary.resolve("python.out");
         ProcessBuilder builder = new ProcessBuilder("python3");
         builder.command().addAll(List.of(arguments));
+        builder.environment().putAll(variables);
         Process process = builder.directory(CLIENT.toFile())
                 .redirectErrorStream(true)
                 .redirectOutput(output.toFile())
@@ -56,5 +58,5 @@ class PythonClientTest {
         return new Run(process.exitValue(), Files.readString(output, UTF_8));
     }
 
-    private record Run(int exitCode, String output) {}
+    record Run(int exitCode, String output) {}
 }

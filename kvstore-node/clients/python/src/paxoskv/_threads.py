@@ -1,0 +1,94 @@
+"""Starts and stops work in the background."""
+
+from __future__ import annotations
+
+import logging
+import math
+import os
+import queue
+import threading
+from collections.abc import Iterator
+from contextlib import contextmanager, suppress
+from typing import Callable
+
+from ._deadline import _Deadline
+
+_LOG = logging.getLogger("paxoskv")
+
+
+def _spawn(name: str, work: Callable[[], object]) -> threading.Thread:
+    thread = threading.Thread(target=work, name="paxoskv-" + name, daemon=True)
+    thread.start()
+    return thread
+
+
+def _aside(name: str, work: Callable[[], object]) -> _Signal:
+    """Starts work that has a deadline, and returns its end. If Python starts no thread, as at exit, it runs here."""
+    done = _Signal()
+
+    def run() -> None:
+        try:
+            work()
+        finally:
+            done.set()
+
+    try:
+        _spawn(name, run)
+    except RuntimeError:
+        run()
+    return done
+
+
+class _Actions:
+    """Functions to call at an event. A forked or unpickled copy does not have those of its origin."""
+
+    def __init__(self) -> None:
+        self._processes: dict[Callable[[], object], int] = {}
+
+    def __reduce__(self) -> tuple[type[_Actions], tuple[()]]:
+        return _Actions, ()
+
+    def add(self, action: Callable[[], object]) -> None:
+        self._processes[action] = os.getpid()
+
+    def discard(self, action: Callable[[], object]) -> None:
+        self._processes.pop(action, None)
+
+    def __iter__(self) -> Iterator[Callable[[], object]]:
+        return (action for action, process in self._processes.copy().items() if process == os.getpid())
+
+
+class _Signal:
+    """An event that can also interrupt other waits. It has no lock, so a handler of a Unix signal may set it."""
+
+    def __init__(self) -> None:
+        self._set = False
+        self._actions = _Actions()
+
+    def is_set(self) -> bool:
+        return self._set
+
+    def set(self) -> None:
+        self._set = True
+        for action in self._actions:
+            action()
+
+    @contextmanager
+    def calls(self, action: Callable[[], object]) -> Iterator[None]:
+        """Calls an action at least once if the signal is set before the block ends."""
+        self._actions.add(action)
+        try:
+            if self._set:
+                action()
+            yield
+        finally:
+            self._actions.discard(action)
+
+    def wait(self, seconds: float = math.inf) -> bool:
+        deadline = _Deadline(seconds)
+        woken: queue.SimpleQueue[None] = queue.SimpleQueue()
+        with self.calls(lambda: woken.put(None)):
+            while not self._set and deadline.left():
+                with suppress(queue.Empty):
+                    woken.get(timeout=deadline.left())
+        return self._set

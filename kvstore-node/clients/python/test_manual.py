@@ -1,0 +1,75 @@
+"""Runs the code of the manual and the recipes against the empty cluster at TEST_ENDPOINTS, as PythonManualIT does."""
+
+from __future__ import annotations
+
+import contextlib
+import io
+import os
+import re
+import subprocess
+import sys
+import tempfile
+import threading
+import unittest
+from pathlib import Path
+from unittest import mock
+
+from paxoskv import Client, OutcomeUnknown
+
+HERE = Path(__file__).resolve().parent
+ENDPOINTS = os.environ.get("TEST_ENDPOINTS", "")
+
+
+@unittest.skipUnless(ENDPOINTS, "needs a cluster")
+class ManualTest(unittest.TestCase):
+    def test_each_block_prints_what_its_comments_say(self) -> None:
+        manual = (HERE.parents[2] / "src-docs/reference/python.md").read_text(encoding="utf-8")
+        manual = manual.replace("localhost:4000,localhost:4001,localhost:4002", ENDPOINTS)
+        manual = manual.replace('"-2m"', "revision").replace('"5s"', '"60s"')  # the cluster is new, and may be slow
+        names: dict = {}
+        for block in re.findall(r"(?s)```python\n(.*?)```", manual):
+            with contextlib.redirect_stdout(io.StringIO()) as output:
+                exec(block, names)
+            if expected := re.findall(r"print\(.*\)  # (.*)", block):
+                self.assertEqual(expected, output.getvalue().splitlines(), block)
+
+        client = names["client"]
+        put = client.put
+
+        def lose_the_response(*arguments: str, if_revision: int) -> None:
+            put(*arguments, if_revision=if_revision)
+            raise OutcomeUnknown("lost")
+
+        with mock.patch.object(client, "put", lose_the_response):
+            self.assertTrue(names["claim"](client, "orders/8", put("orders/8", "open")))
+        self.assertEqual(2, client.get("orders/8").version)
+
+    @contextlib.contextmanager
+    def recipe(self, name: str):
+        command = [sys.executable, "-B", "-u", HERE.parent / f"examples/python/{name}.py"]
+        environment = {**os.environ, "PYTHONPATH": str(HERE), "PAXOSKV_ENDPOINTS": ENDPOINTS}
+        with (
+            tempfile.TemporaryDirectory() as directory,
+            subprocess.Popen(command, cwd=directory, env=environment, stdout=subprocess.PIPE, text=True) as process,
+        ):
+            limit = threading.Timer(60, process.kill)
+            limit.start()
+            try:
+                yield process.stdout
+            finally:
+                limit.cancel()
+                process.kill()
+
+    def test_the_recipes_start_again_after_a_loss(self) -> None:
+        client = Client(ENDPOINTS)
+        with self.recipe("lock") as output:
+            self.assertIn("fencing token", output.readline())
+        with self.recipe("elect") as output:
+            self.assertIn("leading", output.readline())
+            client.delete_range("elections/")
+            self.assertIn("leading", output.readline())
+        with self.recipe("cache") as copy, self.recipe("register") as output:
+            key = output.readline().split()[1]
+            self.assertTrue(any(key in line for line in copy))
+            client.revoke_lease(client.get(key).lease)
+            self.assertIn("registered", output.readline())
