@@ -454,6 +454,8 @@ class _Input(io.RawIOBase):
         self._missing = _PART_BYTES
         self.deadline = deadline
         self.received = -math.inf
+        self.idle = False
+        """Whether the last wait has ended without bytes."""
         self.meanwhile: Callable[[], float] = lambda: math.inf
         """Runs before each wait for bytes, and returns the seconds after which it must run again."""
 
@@ -468,12 +470,14 @@ class _Input(io.RawIOBase):
             except socket.timeout as error:
                 if error.errno is not None:  # TCP has given up
                     raise
+                self.idle = True
             else:
                 self._count(count)
                 return count
 
     def _count(self, received: int) -> None:
         self.received = time.monotonic()
+        self.idle = False
         self._missing -= received
         if self._missing <= 0:
             self._missing = _PART_BYTES
@@ -912,7 +916,8 @@ def _context_of(authorities: str | None, certificate: str | None, key: str | Non
     try:
         context = ssl.create_default_context(cafile=authorities)
     except OSError as error:
-        raise ValueError(f"cannot read certificates in PEM format from PAXOSKV_CACERT={authorities}: {error}") from error
+        reason = f"cannot read certificates in PEM format from PAXOSKV_CACERT={authorities}: {error}"
+        raise ValueError(reason) from error
     try:
         if certificate:
             context.load_cert_chain(certificate, key)
@@ -1095,8 +1100,11 @@ class _Routes:
         return (several or len(self._all) > 1) and not self._trust.left()
 
     def in_order(self, first: _Target | None = None) -> list[_Route]:
-        index = self._all.index(first.route if first else self._preferred)
+        index = self.position(first.route if first else self._preferred)
         return self._all[index:] + self._all[:index]
+
+    def position(self, route: _Route) -> int:
+        return self._all.index(route)
 
     def prefer(self, target: _Target) -> None:
         self._preferred = target.route
@@ -1486,7 +1494,7 @@ class _Failover:
         self._guard = threading.Lock()
         self._over = False
         self._reports: queue.SimpleQueue[tuple[_Attempt, _Answer | Exception | None] | None] = queue.SimpleQueue()
-        self._failures: dict[str, Unavailable] = {}
+        self._failures: dict[tuple[int, str], Unavailable] = {}
         self._doubted: _Answer | None = None
         self._result: _Answer | Exception | None = None
 
@@ -1597,7 +1605,7 @@ class _Failover:
 
     def _failed(self, attempt: _Attempt, reason: Unavailable) -> None:
         address = f" ({attempt.address})" if len(attempt.route.addresses) > 1 and attempt.address else ""
-        self._failures[attempt.route.endpoint.url + address] = reason
+        self._failures[self._routes.position(attempt.route), attempt.route.endpoint.url + address] = reason
         if attempt.found_closed:
             self._round = [other for other in self._round if other is not attempt]
 
@@ -1629,7 +1637,7 @@ class _Failover:
             self._result = self._doubted
             return
         last = max(reversed(self._failures.values()), key=lambda failure: failure.status is not None)
-        reasons = "; ".join(f"{member}: {failure}" for member, failure in self._failures.items())
+        reasons = "; ".join(f"{member}: {failure}" for (_, member), failure in sorted(self._failures.items()))
         self._result = Unavailable("no endpoint could serve the request: " + reasons, last.status, last.code)
         self._result.__cause__ = last
 
@@ -1761,10 +1769,10 @@ class _Transport:
 # A member sends something on each watch every 15 seconds, and at most 30 seconds after a change.
 WATCH_TIMEOUT = 45.0
 
-# The seconds without a change after which a member must show that it is still part of a quorum.
+# How often a member must show that it is still part of a quorum, in seconds.
 _CHECK_INTERVAL = 3.0
 
-# The seconds without a change or such a check after which a watch is stale.
+# A watch is stale unless it is known to have all changes that are older than this, in seconds.
 _STALE_SECONDS = 10.0
 
 # How long a watch waits for a token that works.
@@ -1783,9 +1791,10 @@ class _Following:
     def is_stale(self) -> bool:
         return self.stop.is_set() or _now() - self._confirmed > _STALE_SECONDS
 
-    def confirm(self) -> None:
+    def confirm(self, since: float | None = None) -> None:
+        """Records that all changes before this time, or before now, were delivered."""
         self.error = self._warning = None
-        self._confirmed = _now()
+        self._confirmed = _now() if since is None else since
 
     def fail(self, error: Exception) -> None:
         self.error = error
@@ -1811,6 +1820,8 @@ class _Follower:
         self._cluster = cluster
         self._last = ""
         self._check = _Deadline(None)
+        self._goal: tuple[int, float] | None = None
+        """A revision that the stream may not have reached yet, and a time at which the cluster had no newer one."""
 
     def revisions(self) -> Generator[list[Change], None, None]:
         """Yields an empty list when the watch has started, and then the changes of each revision."""
@@ -1880,7 +1891,7 @@ class _Follower:
         source.deadline = _Deadline(None)
         source.meanwhile = lambda: self._meanwhile(answer.target, source)
         self._check = _Deadline(_CHECK_INTERVAL / 3)
-        backlog = int(answer.headers.get("X-KV-Revision", 0))
+        self._goal = None
         expected = 0
         with self._state.stop.calls(source.interrupt):
             for event in answer.stream:
@@ -1888,11 +1899,9 @@ class _Follower:
                 if event.kind == "message":
                     revision = json.loads(event.data)
                     self._seen = max(self._seen, int(revision["revision"]))
-                    if int(revision["revision"]) >= backlog:
-                        self._state.confirm()
                     yield _changes_of(revision)
+                    self._reached(int(revision["revision"]))
                     source.received = time.monotonic()  # the time that the caller took is no silence of the member
-                    self._check = _Deadline(_CHECK_INTERVAL)
                 elif event.kind == "progress" and event.id:
                     # Behind a load balancer, other members answer the checks.
                     if int(event.id) < expected:
@@ -1901,15 +1910,22 @@ class _Follower:
                     source.received = time.monotonic()
         raise Unavailable(f"{answer.endpoint.url} ended the watch")
 
+    def _reached(self, revision: int) -> None:
+        if self._goal is not None and revision >= self._goal[0]:
+            self._state.confirm(self._goal[1])
+            self._goal = None
+
     def _meanwhile(self, member: _Target, source: _Input) -> float:
+        if source.idle:  # the other revisions have changed other keys
+            self._reached(self._seen)
         if not self._check.left():
-            silence = time.monotonic() - source.received
+            silence, asked = time.monotonic() - source.received, _now()
             if silence > WATCH_TIMEOUT:
                 raise Unavailable(f"{member.route.endpoint.url} has sent nothing for {WATCH_TIMEOUT:g} seconds")
             if self._is_current(member) and silence < WATCH_TIMEOUT * 2 / 3:
-                self._state.confirm()
+                self._goal = self._goal or (self._seen, asked)
             self._check = _Deadline(_CHECK_INTERVAL)
-        return self._check.left()
+        return _CHECK_INTERVAL / 6 if self._goal else self._check.left()
 
     def _is_current(self, member: _Target) -> bool:
         """A member that hangs keeps its streams open, but fails a linearizable read. Raises to leave the member."""
@@ -2206,9 +2222,16 @@ class Diff:
         self._page_size = page_size
 
     def __iter__(self) -> Iterator[Difference]:
+        return (_difference_of_json(item) for page in self._pages() for item in page["items"])
+
+    def is_atomic(self) -> bool:
+        """Whether a revert is one transaction, which it never is with older nodes. Requests all pages."""
+        return any(page.get("atomic") for page in self._pages())
+
+    def _pages(self) -> Iterator[Any]:
         page = self._first
         while True:
-            yield from map(_difference_of_json, page["items"])
+            yield page
             if not page.get("cursor"):
                 return
             page = self._transport.get("/api/v1/diff" + _query(limit=self._page_size, cursor=page["cursor"]))
@@ -2244,8 +2267,8 @@ class _Undo:
         """Compares a prefix or a `key` at the points `since` and `until` (now), as the plan for a `revert`.
 
         For the points, see `revision_at`. `undo` replaces `since`: it selects the keys that this one revision changed.
-        `only_deleted` selects those that are missing at the newer point. A revert skips keys that had or have a lease,
-        unless `include_leased` is set.
+        `only_deleted` selects those that were deleted in between and are still missing, with their last values. A
+        revert skips keys that had or have a lease, unless `include_leased` is set.
         """
         if (since is None) == (undo is None):
             raise ValueError("diff requires either since or undo")
@@ -2270,8 +2293,8 @@ class _Undo:
     def revert(self, diff: Diff) -> RevertResult:
         """Writes the older state of a diff back. Keys that were written after `diff.revision` are left alone.
 
-        A revert is not atomic, so some keys may be reverted after any error but `Unavailable`. To finish it, call this
-        method again with the same diff. A new diff would also undo what other clients have written in the meantime.
+        After any error but `Unavailable`, keys may be reverted: even just some, unless `diff.is_atomic()`. To finish,
+        call this method again with the same diff. A new diff would also undo what others have written since.
         """
         if not isinstance(diff, Diff):
             raise TypeError(f"expected the result of diff(), not {type(diff).__name__}")
@@ -2466,7 +2489,7 @@ class Watch(Generator[Result, None, None], Generic[Result]):
         return self._state.stop.is_set()
 
     def is_stale(self) -> bool:
-        """Whether it may be behind: it has no member, or that has not shown for 10 seconds that it is current."""
+        """Whether it may be behind: it has lost its member, or may lack changes that are 10 seconds old."""
         return self._state.is_stale()
 
     def close(self) -> None:
@@ -2729,7 +2752,7 @@ class PrefixCopy:
             return self._revision >= revision
 
     def is_stale(self) -> bool:
-        """Whether it may be behind: it has no member, or that has not shown for 10 seconds that it is current."""
+        """Whether it may be behind: it has lost its member, or may lack changes that are 10 seconds old."""
         return self._state.is_stale()
 
     @property

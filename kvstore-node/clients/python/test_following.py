@@ -86,6 +86,18 @@ class WatchTest(WithStreams):
         self.stream().wfile.write(b"event: progress\nid: 12\n\n" * 2)
         self.assertEqual("12", self.stream().headers["Last-Event-ID"])
 
+    def test_a_watch_that_still_delivers_old_changes_is_stale(self) -> None:
+        self.patch("_now", lambda: 0)
+        self.patch("_CHECK_INTERVAL", 0.03)
+        self.all_answer(lambda method, path: ok({"revision": "20"}) if "count_only" in path else None)
+        watch = self.client.watch("k")
+        stream = self.stream()
+        stream.emit(10, put("k"))
+        stream.emit(11, put("k"))
+        self.patch("_now", lambda: 11)
+        self.assertEqual([10, 11, True], [next(watch).revision, next(watch).revision, watch.is_stale()])
+        self.until(lambda: not watch.poll(0) and not watch.is_stale())
+
     def test_a_watch_ends_if_the_revision_goes_back(self) -> None:
         self.patch("_CHECK_INTERVAL", 0.03)
         watch = self.client.watch("k")

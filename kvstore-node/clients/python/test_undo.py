@@ -107,6 +107,12 @@ class RevertTest(WithAnswers):
             self.assertEqual(5, self.revert(part(2, cursor="A"), lost).reverted)
             self.assertEqual(["POST /api/v1/revert?cursor=A"], other.requests)
 
+    def test_the_last_page_says_whether_a_revert_is_atomic(self) -> None:
+        empty = {"from_revision": "5", "revision": "9", "items": []}
+        for last, atomic in ({"atomic": True}, True), ({"atomic": False}, False), ({}, False):
+            self.answer_with(ok({**empty, "cursor": "A"}), ok({**empty, **last}))
+            self.assertIs(atomic, self.client.diff("a", since=5).is_atomic())
+
     def test_retries_end(self) -> None:
         with self.assertRaises(OutcomeUnknown):
             self.revert(LOST, LOST, part(1))

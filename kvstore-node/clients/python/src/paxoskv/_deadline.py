@@ -44,6 +44,8 @@ class _Input(io.RawIOBase):
         self._missing = _PART_BYTES
         self.deadline = deadline
         self.received = -math.inf
+        self.idle = False
+        """Whether the last wait has ended without bytes."""
         self.meanwhile: Callable[[], float] = lambda: math.inf
         """Runs before each wait for bytes, and returns the seconds after which it must run again."""
 
@@ -58,12 +60,14 @@ class _Input(io.RawIOBase):
             except socket.timeout as error:
                 if error.errno is not None:  # TCP has given up
                     raise
+                self.idle = True
             else:
                 self._count(count)
                 return count
 
     def _count(self, received: int) -> None:
         self.received = time.monotonic()
+        self.idle = False
         self._missing -= received
         if self._missing <= 0:
             self._missing = _PART_BYTES

@@ -78,7 +78,8 @@ def _context_of(authorities: str | None, certificate: str | None, key: str | Non
     try:
         context = ssl.create_default_context(cafile=authorities)
     except OSError as error:
-        raise ValueError(f"cannot read certificates in PEM format from PAXOSKV_CACERT={authorities}: {error}") from error
+        reason = f"cannot read certificates in PEM format from PAXOSKV_CACERT={authorities}: {error}"
+        raise ValueError(reason) from error
     try:
         if certificate:
             context.load_cert_chain(certificate, key)

@@ -46,7 +46,7 @@ class _Failover:
         self._guard = threading.Lock()
         self._over = False
         self._reports: queue.SimpleQueue[tuple[_Attempt, _Answer | Exception | None] | None] = queue.SimpleQueue()
-        self._failures: dict[str, Unavailable] = {}
+        self._failures: dict[tuple[int, str], Unavailable] = {}
         self._doubted: _Answer | None = None
         self._result: _Answer | Exception | None = None
 
@@ -157,7 +157,7 @@ class _Failover:
 
     def _failed(self, attempt: _Attempt, reason: Unavailable) -> None:
         address = f" ({attempt.address})" if len(attempt.route.addresses) > 1 and attempt.address else ""
-        self._failures[attempt.route.endpoint.url + address] = reason
+        self._failures[self._routes.position(attempt.route), attempt.route.endpoint.url + address] = reason
         if attempt.found_closed:
             self._round = [other for other in self._round if other is not attempt]
 
@@ -189,7 +189,7 @@ class _Failover:
             self._result = self._doubted
             return
         last = max(reversed(self._failures.values()), key=lambda failure: failure.status is not None)
-        reasons = "; ".join(f"{member}: {failure}" for member, failure in self._failures.items())
+        reasons = "; ".join(f"{member}: {failure}" for (_, member), failure in sorted(self._failures.items()))
         self._result = Unavailable("no endpoint could serve the request: " + reasons, last.status, last.code)
         self._result.__cause__ = last
 

@@ -24,10 +24,10 @@ from ._transport import RETRY_PAUSE, _Transport
 # A member sends something on each watch every 15 seconds, and at most 30 seconds after a change.
 WATCH_TIMEOUT = 45.0
 
-# The seconds without a change after which a member must show that it is still part of a quorum.
+# How often a member must show that it is still part of a quorum, in seconds.
 _CHECK_INTERVAL = 3.0
 
-# The seconds without a change or such a check after which a watch is stale.
+# A watch is stale unless it is known to have all changes that are older than this, in seconds.
 _STALE_SECONDS = 10.0
 
 # How long a watch waits for a token that works.
@@ -46,9 +46,10 @@ class _Following:
     def is_stale(self) -> bool:
         return self.stop.is_set() or _now() - self._confirmed > _STALE_SECONDS
 
-    def confirm(self) -> None:
+    def confirm(self, since: float | None = None) -> None:
+        """Records that all changes before this time, or before now, were delivered."""
         self.error = self._warning = None
-        self._confirmed = _now()
+        self._confirmed = _now() if since is None else since
 
     def fail(self, error: Exception) -> None:
         self.error = error
@@ -74,6 +75,8 @@ class _Follower:
         self._cluster = cluster
         self._last = ""
         self._check = _Deadline(None)
+        self._goal: tuple[int, float] | None = None
+        """A revision that the stream may not have reached yet, and a time at which the cluster had no newer one."""
 
     def revisions(self) -> Generator[list[Change], None, None]:
         """Yields an empty list when the watch has started, and then the changes of each revision."""
@@ -143,7 +146,7 @@ class _Follower:
         source.deadline = _Deadline(None)
         source.meanwhile = lambda: self._meanwhile(answer.target, source)
         self._check = _Deadline(_CHECK_INTERVAL / 3)
-        backlog = int(answer.headers.get("X-KV-Revision", 0))
+        self._goal = None
         expected = 0
         with self._state.stop.calls(source.interrupt):
             for event in answer.stream:
@@ -151,11 +154,9 @@ class _Follower:
                 if event.kind == "message":
                     revision = json.loads(event.data)
                     self._seen = max(self._seen, int(revision["revision"]))
-                    if int(revision["revision"]) >= backlog:
-                        self._state.confirm()
                     yield _changes_of(revision)
+                    self._reached(int(revision["revision"]))
                     source.received = time.monotonic()  # the time that the caller took is no silence of the member
-                    self._check = _Deadline(_CHECK_INTERVAL)
                 elif event.kind == "progress" and event.id:
                     # Behind a load balancer, other members answer the checks.
                     if int(event.id) < expected:
@@ -164,15 +165,22 @@ class _Follower:
                     source.received = time.monotonic()
         raise Unavailable(f"{answer.endpoint.url} ended the watch")
 
+    def _reached(self, revision: int) -> None:
+        if self._goal is not None and revision >= self._goal[0]:
+            self._state.confirm(self._goal[1])
+            self._goal = None
+
     def _meanwhile(self, member: _Target, source: _Input) -> float:
+        if source.idle:  # the other revisions have changed other keys
+            self._reached(self._seen)
         if not self._check.left():
-            silence = time.monotonic() - source.received
+            silence, asked = time.monotonic() - source.received, _now()
             if silence > WATCH_TIMEOUT:
                 raise Unavailable(f"{member.route.endpoint.url} has sent nothing for {WATCH_TIMEOUT:g} seconds")
             if self._is_current(member) and silence < WATCH_TIMEOUT * 2 / 3:
-                self._state.confirm()
+                self._goal = self._goal or (self._seen, asked)
             self._check = _Deadline(_CHECK_INTERVAL)
-        return self._check.left()
+        return _CHECK_INTERVAL / 6 if self._goal else self._check.left()
 
     def _is_current(self, member: _Target) -> bool:
         """A member that hangs keeps its streams open, but fails a linearizable read. Raises to leave the member."""

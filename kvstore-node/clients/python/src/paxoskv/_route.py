@@ -49,8 +49,11 @@ class _Routes:
         return (several or len(self._all) > 1) and not self._trust.left()
 
     def in_order(self, first: _Target | None = None) -> list[_Route]:
-        index = self._all.index(first.route if first else self._preferred)
+        index = self.position(first.route if first else self._preferred)
         return self._all[index:] + self._all[:index]
+
+    def position(self, route: _Route) -> int:
+        return self._all.index(route)
 
     def prefer(self, target: _Target) -> None:
         self._preferred = target.route

@@ -60,9 +60,16 @@ class Diff:
         self._page_size = page_size
 
     def __iter__(self) -> Iterator[Difference]:
+        return (_difference_of_json(item) for page in self._pages() for item in page["items"])
+
+    def is_atomic(self) -> bool:
+        """Whether a revert is one transaction, which it never is with older nodes. Requests all pages."""
+        return any(page.get("atomic") for page in self._pages())
+
+    def _pages(self) -> Iterator[Any]:
         page = self._first
         while True:
-            yield from map(_difference_of_json, page["items"])
+            yield page
             if not page.get("cursor"):
                 return
             page = self._transport.get("/api/v1/diff" + _query(limit=self._page_size, cursor=page["cursor"]))
@@ -98,8 +105,8 @@ class _Undo:
         """Compares a prefix or a `key` at the points `since` and `until` (now), as the plan for a `revert`.
 
         For the points, see `revision_at`. `undo` replaces `since`: it selects the keys that this one revision changed.
-        `only_deleted` selects those that are missing at the newer point. A revert skips keys that had or have a lease,
-        unless `include_leased` is set.
+        `only_deleted` selects those that were deleted in between and are still missing, with their last values. A
+        revert skips keys that had or have a lease, unless `include_leased` is set.
         """
         if (since is None) == (undo is None):
             raise ValueError("diff requires either since or undo")
@@ -124,8 +131,8 @@ class _Undo:
     def revert(self, diff: Diff) -> RevertResult:
         """Writes the older state of a diff back. Keys that were written after `diff.revision` are left alone.
 
-        A revert is not atomic, so some keys may be reverted after any error but `Unavailable`. To finish it, call this
-        method again with the same diff. A new diff would also undo what other clients have written in the meantime.
+        After any error but `Unavailable`, keys may be reverted: even just some, unless `diff.is_atomic()`. To finish,
+        call this method again with the same diff. A new diff would also undo what others have written since.
         """
         if not isinstance(diff, Diff):
             raise TypeError(f"expected the result of diff(), not {type(diff).__name__}")

@@ -74,7 +74,7 @@ class Watch(Generator[Result, None, None], Generic[Result]):
         return self._state.stop.is_set()
 
     def is_stale(self) -> bool:
-        """Whether it may be behind: it has no member, or that has not shown for 10 seconds that it is current."""
+        """Whether it may be behind: it has lost its member, or may lack changes that are 10 seconds old."""
         return self._state.is_stale()
 
     def close(self) -> None:
