@@ -1567,9 +1567,10 @@ class _Failover:
         return _GLANCE
 
     def _step(self, wait: float) -> None:
-        report = None
-        with suppress(queue.Empty):
-            report = self._reports.get(timeout=wait)
+        try:
+            report = self._reports.get(timeout=wait) if wait or not self._reports.empty() else None
+        except queue.Empty:
+            report = None
         if report is not None:
             self._judge(*report)
         elif self._request.stop and self._request.stop.is_set():

@@ -6,7 +6,7 @@ import queue
 import socket
 import ssl
 import threading
-from contextlib import nullcontext, suppress
+from contextlib import nullcontext
 from typing import Callable
 
 from ._answer import _Answer
@@ -119,9 +119,10 @@ class _Failover:
         return _GLANCE
 
     def _step(self, wait: float) -> None:
-        report = None
-        with suppress(queue.Empty):
-            report = self._reports.get(timeout=wait)
+        try:
+            report = self._reports.get(timeout=wait) if wait or not self._reports.empty() else None
+        except queue.Empty:
+            report = None
         if report is not None:
             self._judge(*report)
         elif self._request.stop and self._request.stop.is_set():
