@@ -53,7 +53,7 @@ record JavaApplication(String endpoints, Duration timeout, Duration ttl) {
             perform(words[1].equals("new") ? connect() : running, task, words);
             say(task, "ended ok");
         } catch (RuntimeException | InterruptedException failure) {
-            System.getLogger(task).log(System.Logger.Level.WARNING, task, failure);
+            System.err.println(task + ": " + failure);
             say(task, switch (failure) {
                 case CompactedException _ -> "ended compacted";
                 case UnknownOutcomeException _ -> "ended unknown";

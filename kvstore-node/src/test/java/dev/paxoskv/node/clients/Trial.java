@@ -156,13 +156,17 @@ final class Trial implements AutoCloseable {
             assertThat(witness.lockOwner(key(application, task))).isEmpty();
         });
         expectCall(client, "put", (application, task) -> {
-            // A running client cannot know that the member which has just served it has failed.
-            if (client.equals("running") && application.events(task, "ended").contains("unknown")) {
-                assertThat(witness.history(key(application, task))).hasSizeLessThan(2);
-            } else {
-                assertThat(application.events(task, "ended")).containsExactly("ok");
-                assertThat(witness.history(key(application, task))).hasSize(1);
+            String last = task;
+            // A running client cannot know that the member which has just served it has failed, but it must learn that.
+            if (client.equals("running") && !application.await(task, "ended").equals("ok")) {
+                String outcome = application.await(task, "ended");
+                assertThat(outcome).isIn("unknown", "unavailable");
+                assertThat(witness.history(key(application, task))).hasSizeLessThanOrEqualTo(outcome.equals("unknown") ? 1 : 0);
+                last = "next-put";
+                application.start(last, "running put " + key(application, last));
             }
+            assertThat(application.await(last, "ended")).isEqualTo("ok");
+            assertThat(witness.history(key(application, last))).hasSize(1);
         });
     }
 
