@@ -76,7 +76,8 @@ class SharedLockIT {
         if (round % 2 == 0) {
             Collections.swap(members, 0, members.indexOf(leader));
         }
-        List<Failure> failures = List.of(Failure.values()[round % 3], Failure.values()[(round + round / 3) % 3]);
+        List<Failure> kinds = List.of(Failure.values());
+        List<Failure> failures = List.of(kinds.get(round % 3), kinds.get((round + round / 3) % 3));
         List<Member> cutOff = new ArrayList<>();
         for (int index = 0; index < 2; index++) {
             switch (failures.get(index)) {
