@@ -1,7 +1,7 @@
 package dev.paxoskv.node.cli.insight;
 
 import dev.paxoskv.client.error.PaxosKvException;
-import dev.paxoskv.client.internal.http.Call;
+import dev.paxoskv.client.internal.http.ClusterCalls;
 import dev.paxoskv.client.internal.http.RestClient;
 import dev.paxoskv.client.internal.wire.Alarm;
 import dev.paxoskv.client.internal.wire.MemberStatus;
@@ -11,7 +11,6 @@ import dev.paxoskv.client.internal.wire.TimelineReport.Deleted;
 import dev.paxoskv.client.internal.wire.TimelineReport.Happened;
 import dev.paxoskv.node.cli.client.ClientCommand;
 import dev.paxoskv.node.cli.client.PlacementReport;
-import dev.paxoskv.node.cli.client.RestPaths;
 import dev.paxoskv.node.cli.client.Survey;
 import dev.paxoskv.node.cli.common.CommandFailure;
 import dev.paxoskv.node.cli.common.Console;
@@ -41,7 +40,6 @@ import picocli.CommandLine.Mixin;
             "  paxoskv diagnose"
         })
 public final class DiagnoseCommand extends ClientCommand {
-    static final Call STATUS = Call.get(RestPaths.CLUSTER + "/status");
 
     private static final int EVENTS = 10;
     private static final int DELETIONS = 5;
@@ -72,7 +70,7 @@ public final class DiagnoseCommand extends ClientCommand {
     private void printEvents(URI node) {
         List<Happened> events;
         try (RestClient client = endpoints.connect(node)) {
-            events = client.send(Call.get(RestPaths.CLUSTER + "/timeline").with("seconds", 1), TimelineReport.class)
+            events = client.send(ClusterCalls.timeline(1), TimelineReport.class)
                     .events();
         } catch (CommandFailure | PaxosKvException olderNode) {
             return; // the status is complete without them

@@ -3,7 +3,7 @@ package dev.paxoskv.node.cli.insight;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.paxoskv.client.internal.http.Call;
+import dev.paxoskv.client.internal.http.ClusterCalls;
 import dev.paxoskv.client.internal.http.RestClient;
 import dev.paxoskv.client.internal.wire.Alarm;
 import dev.paxoskv.client.internal.wire.StatusReport;
@@ -11,7 +11,6 @@ import dev.paxoskv.client.internal.wire.Wire;
 import dev.paxoskv.client.model.Cluster;
 import dev.paxoskv.node.cli.client.ClusterIds;
 import dev.paxoskv.node.cli.client.Received;
-import dev.paxoskv.node.cli.client.RestPaths;
 import dev.paxoskv.node.cli.client.Survey;
 import java.net.URI;
 import java.util.Collections;
@@ -35,9 +34,9 @@ record Diagnosis(URI judge, Received<StatusReport> report) {
     /** What one endpoint says about itself, and about all members. */
     record View(Cluster node, Received<StatusReport> report) {
         static View ask(RestClient endpoint) {
-            Received<StatusReport> report = Received.of(endpoint.send(DiagnoseCommand.STATUS), StatusReport.class);
+            Received<StatusReport> report = Received.of(endpoint.send(ClusterCalls.STATUS), StatusReport.class);
             return new View(
-                    Received.of(endpoint.send(Call.get(RestPaths.CLUSTER)), Cluster.class)
+                    Received.of(endpoint.send(ClusterCalls.VIEW), Cluster.class)
                             .value(),
                     report);
         }

@@ -2,12 +2,13 @@ package dev.paxoskv.node.cli.keys;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.paxoskv.client.internal.http.Call;
+import dev.paxoskv.client.internal.http.KeyCalls;
 import dev.paxoskv.client.internal.http.RestClient;
+import dev.paxoskv.client.model.Bytes;
 import dev.paxoskv.client.model.HistoryPage;
 import dev.paxoskv.node.cli.client.ClientCommand;
 import dev.paxoskv.node.cli.client.OneLine;
 import dev.paxoskv.node.cli.client.Received;
-import dev.paxoskv.node.cli.client.RestPaths;
 import dev.paxoskv.node.cli.common.CommandFailure;
 import dev.paxoskv.node.cli.common.Console;
 import dev.paxoskv.node.cli.common.ExitCode;
@@ -66,8 +67,7 @@ public final class HistoryCommand extends ClientCommand {
         long left = limit;
         String cursor = null;
         do {
-            Call call = Call.get(RestPaths.HISTORY)
-                    .with("key", key)
+            Call call = KeyCalls.history(Bytes.of(key))
                     .with("limit", Math.min(left, PAGE))
                     .with("cursor", cursor);
             Received<HistoryPage> page = Received.of(client.send(call), HistoryPage.class);

@@ -8,6 +8,8 @@ import dev.paxoskv.client.ReadOptions;
 import dev.paxoskv.client.error.UnavailableException;
 import dev.paxoskv.client.internal.http.Answer;
 import dev.paxoskv.client.internal.http.Call;
+import dev.paxoskv.client.internal.http.ClusterCalls;
+import dev.paxoskv.client.internal.http.KeyCalls;
 import dev.paxoskv.client.internal.http.Problem;
 import dev.paxoskv.client.internal.http.RestClient;
 import dev.paxoskv.client.internal.wire.RevisionTime;
@@ -20,7 +22,6 @@ import dev.paxoskv.client.model.HistoryPage;
 import dev.paxoskv.client.model.TxnResult;
 import dev.paxoskv.node.cli.client.BulkWrites;
 import dev.paxoskv.node.cli.client.EndpointOptions;
-import dev.paxoskv.node.cli.client.RestPaths;
 import dev.paxoskv.node.cli.common.Console;
 import dev.paxoskv.node.input.PointInTime;
 import dev.paxoskv.node.revert.Batches;
@@ -54,7 +55,7 @@ final class ClusterKeys implements Batches.Store, AutoCloseable {
     }
 
     String clusterId() {
-        return client.send(Call.get(RestPaths.CLUSTER).flag("confirmed", true), Cluster.class)
+        return client.send(ClusterCalls.CONFIRMED_VIEW, Cluster.class)
                 .clusterId();
     }
 
@@ -76,14 +77,14 @@ final class ClusterKeys implements Batches.Store, AutoCloseable {
     long revisionAt(PointInTime point) {
         return point instanceof PointInTime.Revision(long revision)
                 ? revision
-                : history.send(Call.get(RestPaths.REVISION).with("at", point.text()), RevisionTime.class)
+                : history.send(KeyCalls.revision(point.text(), null), RevisionTime.class)
                         .revision();
     }
 
     /** Returns when a revision was written. Empty if the cluster does not know that, or is too old to say it. */
     OptionalLong timeOf(long revision) {
         try {
-            Answer answer = client.answer(Call.get(RestPaths.REVISION).with("at", revision));
+            Answer answer = client.answer(KeyCalls.revision(revision, null));
             Instant time = answer.isSuccess() ? answer.as(RevisionTime.class).time() : null;
             return time == null ? OptionalLong.empty() : OptionalLong.of(time.toEpochMilli());
         } catch (UnavailableException _) {
@@ -115,7 +116,7 @@ final class ClusterKeys implements Batches.Store, AutoCloseable {
 
     /** Returns the oldest revision that can be read. The history of a key tells it without further permissions. */
     long oldestRevision(Selection selection) {
-        Call call = Call.get(RestPaths.HISTORY).with("key", Bytes.of(selection.start())).with("limit", 1);
+        Call call = KeyCalls.history(Bytes.of(selection.start())).with("limit", 1);
         return Math.max(1, client.send(call, HistoryPage.class).compactRevision());
     }
 
