@@ -129,7 +129,9 @@ public final class FakeNode implements AutoCloseable {
 
     private void handle(HttpExchange exchange) throws IOException {
         byte[] body = exchange.getRequestBody().readAllBytes();
-        Reply reply = exchange.getRequestURI().getPath().equals("/q/health/ready") ? Reply.json("{}") : answer(exchange, body);
+        Reply reply = exchange.getRequestURI().getPath().equals("/q/health/ready")
+                ? Reply.json("{}")
+                : answer(exchange, body);
         if (reply.status() != 0) {
             reply.headers().forEach(exchange.getResponseHeaders()::set);
             boolean bare = reply.body().length == 0;

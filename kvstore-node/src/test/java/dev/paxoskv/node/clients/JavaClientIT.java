@@ -255,8 +255,10 @@ class JavaClientIT {
         URI node = URI.create("https://127.0.0.1:" + cluster.member(0).ports().http());
         var tls = TlsContexts.of(TlsContexts.trusting(Pem.certificates(TestCertificates.NODE.authority())), null);
         String header = "X-KV-Cluster-Id";
-        try (RestClient rest = new RestClient(() -> new Http(tls.getSocketFactory(), PATIENCE), List.of(node), Terms.LIBRARY)) {
-            String id = rest.ask(node, KeyCalls.count(KeyCalls.LIST).header(header, "*")).header(header);
+        try (RestClient rest =
+                new RestClient(() -> new Http(tls.getSocketFactory(), PATIENCE), List.of(node), Terms.LIBRARY)) {
+            String id = rest.ask(node, KeyCalls.count(KeyCalls.LIST).header(header, "*"))
+                    .header(header);
             assertThat(id).isEqualTo(kv.admin().cluster().clusterId());
             Call put = KeyCalls.inPath(Bytes.of("own")).put(new byte[1]);
             for (Call call : List.of(put, LeaseCalls.grant(60))) {

@@ -132,7 +132,11 @@ class JavaRecipesIT {
         observer.await("instance-" + candidate.process().pid() + " leads");
         service.process().destroy();
         String web = "services/web/instance-" + service.process().pid() + "=localhost:8080";
-        assertThat(cache.await("{services/db=up}").output().lines().map(line -> line.replace("stale: ", "")).distinct())
+        assertThat(cache.await("{services/db=up}")
+                        .output()
+                        .lines()
+                        .map(line -> line.replace("stale: ", ""))
+                        .distinct())
                 .containsExactly("{}", "{" + web + "}", "{services/db=up, " + web + "}", "{services/db=up}");
     }
 
@@ -143,13 +147,18 @@ class JavaRecipesIT {
         HttpServer proxy = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         try (TestCluster cluster = new TestCluster(1, directory)) {
             Member member = cluster.start().awaitLeader();
-            URI node = URI.create("http://" + member.ports().host() + ":" + member.ports().http());
+            URI node = URI.create(
+                    "http://" + member.ports().host() + ":" + member.ports().http());
             AtomicBoolean dropped = new AtomicBoolean();
             proxy.createContext("/", exchange -> relay(exchange, node, dropped));
             proxy.start();
             endpoints = "localhost:" + proxy.getAddress().getPort();
 
-            assertThat(start("retry").await("outcome of a write is unknown").process().waitFor()).isZero();
+            assertThat(start("retry")
+                            .await("outcome of a write is unknown")
+                            .process()
+                            .waitFor())
+                    .isZero();
             assertThat(start("retry").process().waitFor()).isZero();
 
             try (PaxosKvClient kv = PaxosKvClient.builder(node.toString()).build()) {
@@ -161,9 +170,15 @@ class JavaRecipesIT {
     }
 
     private static void relay(HttpExchange exchange, URI node, AtomicBoolean dropped) throws IOException {
-        try (exchange; Http http = new Http(null, PATIENCE)) {
+        try (exchange;
+                Http http = new Http(null, PATIENCE)) {
             String path = exchange.getRequestURI().toString();
-            HttpReply reply = http.send(node, exchange.getRequestMethod(), path, exchange.getRequestBody().readAllBytes(), Map.of("Content-Type", "application/json"));
+            HttpReply reply = http.send(
+                    node,
+                    exchange.getRequestMethod(),
+                    path,
+                    exchange.getRequestBody().readAllBytes(),
+                    Map.of("Content-Type", "application/json"));
             byte[] body = reply.body().readAllBytes();
             if (!path.endsWith("/txn") || dropped.getAndSet(true)) {
                 reply.headers().forEach(exchange.getResponseHeaders()::set);

@@ -69,7 +69,10 @@ public final class Diff {
             throw keys == 0
                     ? e
                     : new UnknownOutcomeException(
-                            "the revert has stopped after " + keys + " keys: " + e.getMessage(), e.status(), e.code(), e);
+                            "the revert has stopped after " + keys + " keys: " + e.getMessage(),
+                            e.status(),
+                            e.code(),
+                            e);
         }
     }
 }

@@ -42,7 +42,11 @@ public final class ElectionObserver implements AutoCloseable {
     public Optional<LockOwner> leader() {
         return queue.entries().stream()
                 .min(Comparator.comparingLong(Entry::createRevision))
-                .map(first -> new LockOwner(first.key(), Objects.requireNonNullElse(first.lease(), NO_LEASE), first.createRevision(), first.value()));
+                .map(first -> new LockOwner(
+                        first.key(),
+                        Objects.requireNonNullElse(first.lease(), NO_LEASE),
+                        first.createRevision(),
+                        first.value()));
     }
 
     /** Whether the leader may have changed unnoticed, as in {@link PrefixCopy#isStale}. */

@@ -27,7 +27,8 @@ public final class FencedLock implements AutoCloseable {
         this.claim = claim;
     }
 
-    static Optional<FencedLock> acquire(RestClient rest, Resources resources, String name, Duration wait, LockOptions options)
+    static Optional<FencedLock> acquire(
+            RestClient rest, Resources resources, String name, Duration wait, LockOptions options)
             throws InterruptedException {
         LockWait waiting = new LockWait(rest, wait);
         LeaseRenewal renewal = hold(rest, options.ttl, waiting.limit());

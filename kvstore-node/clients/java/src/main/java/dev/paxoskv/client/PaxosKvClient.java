@@ -94,8 +94,7 @@ public final class PaxosKvClient implements AutoCloseable {
 
     /** Writes a key, and returns the revision of the write. */
     public long put(Bytes key, Bytes value, WriteOptions options) {
-        return rest.send(options.addTo(calls(key).put(value.toByteArray())))
-                .number("X-KV-Revision");
+        return rest.send(options.addTo(calls(key).put(value.toByteArray()))).number("X-KV-Revision");
     }
 
     public boolean delete(String key) {
@@ -184,15 +183,13 @@ public final class PaxosKvClient implements AutoCloseable {
 
     /** Returns the revision that the store had at a time. */
     public long revisionAt(Instant time) {
-        return rest.send(KeyCalls.revision(time, null), RevisionTime.class)
-                .revision();
+        return rest.send(KeyCalls.revision(time, null), RevisionTime.class).revision();
     }
 
     /** Returns the second in which a revision was written, if the store knows it. */
     public Optional<Instant> timeOf(long revision) {
-        return Optional.ofNullable(
-                rest.send(KeyCalls.revision(Arguments.revision(revision), null), RevisionTime.class)
-                        .time());
+        return Optional.ofNullable(rest.send(KeyCalls.revision(Arguments.revision(revision), null), RevisionTime.class)
+                .time());
     }
 
     /** Compares two states of a key or a prefix. {@link Diff#revert} undoes the differences. */
@@ -229,7 +226,8 @@ public final class PaxosKvClient implements AutoCloseable {
      * @param listener runs in the thread of the observer: at its start, and when its leader or its staleness changes
      */
     public ElectionObserver observe(String name, Consumer<ElectionObserver> listener) {
-        return ElectionObserver.start(newCopy(Keys.prefix(Arguments.name(name) + "/")), Objects.requireNonNull(listener));
+        return ElectionObserver.start(
+                newCopy(Keys.prefix(Arguments.name(name) + "/")), Objects.requireNonNull(listener));
     }
 
     public PrefixCopy copy(Keys keys) {

@@ -117,7 +117,8 @@ public final class PrefixCopy implements AutoCloseable {
         long listed = System.nanoTime();
         WatchMonitor monitor = WatchMonitor.of(rest, keys.keyOrPrefix());
         monitor.saw(pages.revision());
-        EventStream changes = new EventStream(rest, KeyCalls.changes(watch, pages.revision() + 1, false), monitor, new Freshness(monitor));
+        EventStream changes = new EventStream(
+                rest, KeyCalls.changes(watch, pages.revision() + 1, false), monitor, new Freshness(monitor));
         changes.setMaxEventBytes(new WatchOptions().maxEventBytes);
         Map<Bytes, Entry> all = new TreeMap<>();
         pages.forEach(entry -> all.put(entry.key(), entry));
@@ -152,7 +153,15 @@ public final class PrefixCopy implements AutoCloseable {
                 if (change.deleted()) {
                     entries.remove(change.key());
                 } else {
-                    entries.put(change.key(), new Entry(change.key(), change.value(), change.createRevision(), change.modRevision(), change.version(), change.lease()));
+                    entries.put(
+                            change.key(),
+                            new Entry(
+                                    change.key(),
+                                    change.value(),
+                                    change.createRevision(),
+                                    change.modRevision(),
+                                    change.version(),
+                                    change.lease()));
                 }
             }
             moveTo(event.revision());

@@ -35,7 +35,9 @@ final class Resources {
     private synchronized List<Thread> startClosing() {
         if (!closed) {
             closed = true;
-            closers = open.values().stream().map(closer -> Daemons.start("paxoskv-close", closer)).toList();
+            closers = open.values().stream()
+                    .map(closer -> Daemons.start("paxoskv-close", closer))
+                    .toList();
         }
         return closers;
     }

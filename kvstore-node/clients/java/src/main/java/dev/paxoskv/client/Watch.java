@@ -39,17 +39,18 @@ public final class Watch implements AutoCloseable {
         long current = monitor.begin(); // the member of the stream may be lagging
         received = options.fromRevision == 0 ? current : options.fromRevision - 1;
         Consumer<String> outages = options.outages != null ? options.outages : this::log;
-        EventStream events = new EventStream(rest, KeyCalls.changes(call, received + 1, options.previous), monitor, new EventStream.Listener() {
-            @Override
-            public void outage(String reasons) {
-                outages.accept(reasons);
-            }
+        EventStream events = new EventStream(
+                rest, KeyCalls.changes(call, received + 1, options.previous), monitor, new EventStream.Listener() {
+                    @Override
+                    public void outage(String reasons) {
+                        outages.accept(reasons);
+                    }
 
-            @Override
-            public void progress(long revision) {
-                advance(revision);
-            }
-        });
+                    @Override
+                    public void progress(long revision) {
+                        advance(revision);
+                    }
+                });
         events.setMaxEventBytes(options.maxEventBytes);
         reader = Daemons.create("paxoskv-watch", () -> events.read(data -> offer(data.as(WatchEvent.class))));
         reader.setUncaughtExceptionHandler((thread, cause) -> fail(cause));

@@ -77,8 +77,18 @@ class HangingMembersTest extends TwoNodes {
     void aRenewalPassesTwoMembersThatHang() throws Exception {
         CompletableFuture<Long> renewed = new CompletableFuture<>();
         try (ScriptedNode third = new ScriptedNode();
-                RestClient rest = new RestClient(() -> new Http(null, PATIENCE), Stream.of(first, second, third).map(node -> URI.create(node.url())).toList(), Terms.LIBRARY);
-                LeaseRenewal renewal = LeaseRenewal.start(rest, "1f", Duration.ofSeconds(30), System.nanoTime() - TimeUnit.SECONDS.toNanos(10), renewed::complete)) {
+                RestClient rest = new RestClient(
+                        () -> new Http(null, PATIENCE),
+                        Stream.of(first, second, third)
+                                .map(node -> URI.create(node.url()))
+                                .toList(),
+                        Terms.LIBRARY);
+                LeaseRenewal renewal = LeaseRenewal.start(
+                        rest,
+                        "1f",
+                        Duration.ofSeconds(30),
+                        System.nanoTime() - TimeUnit.SECONDS.toNanos(10),
+                        renewed::complete)) {
             third.answers(json("{'ttl':'30'}"));
             renewal.onExpiry(() -> renewed.complete(0L));
 
@@ -90,7 +100,8 @@ class HangingMembersTest extends TwoNodes {
     @Test
     void theTimeoutOfACallBoundsEachKindOfCall() {
         List.of(first, second).forEach(node -> node.readiness(SILENCE));
-        try (PaxosKvClient client = builder().callTimeout(Duration.ofMillis(100)).build()) {
+        try (PaxosKvClient client =
+                builder().callTimeout(Duration.ofMillis(100)).build()) {
             assertThatThrownBy(() -> client.get("a")).isInstanceOf(UnavailableException.class);
             assertThatThrownBy(() -> client.put("a", "1")).isInstanceOf(UnavailableException.class);
             assertThatThrownBy(() -> client.watch(Keys.of("a"))).isInstanceOf(UnavailableException.class);
@@ -101,8 +112,13 @@ class HangingMembersTest extends TwoNodes {
 
     @Test
     void aWriteThatTimesOutHasAnUnknownOutcomeAndACause() {
-        try (PaxosKvClient client = PaxosKvClient.builder(first.url()).timeout(PATIENCE).callTimeout(Duration.ofSeconds(1)).build()) {
-            assertThatThrownBy(() -> client.put("a", "1")).isInstanceOf(UnknownOutcomeException.class).hasCauseInstanceOf(SocketTimeoutException.class);
+        try (PaxosKvClient client = PaxosKvClient.builder(first.url())
+                .timeout(PATIENCE)
+                .callTimeout(Duration.ofSeconds(1))
+                .build()) {
+            assertThatThrownBy(() -> client.put("a", "1"))
+                    .isInstanceOf(UnknownOutcomeException.class)
+                    .hasCauseInstanceOf(SocketTimeoutException.class);
         }
     }
 }

@@ -38,7 +38,8 @@ class LeaseTest extends TwoNodes {
     }
 
     private void keyIs(String entry) {
-        List.of(first, second).forEach(node -> node.always("POST /api/v1/txn", json("{'results':[{'items':[" + entry + "]}]}")));
+        List.of(first, second)
+                .forEach(node -> node.always("POST /api/v1/txn", json("{'results':[{'items':[" + entry + "]}]}")));
     }
 
     private RestClient ofFirst() {
@@ -155,7 +156,9 @@ class LeaseTest extends TwoNodes {
 
     @Test
     void aFailedCheckOfTheKeyIsNoLoss() throws Exception {
-        try (ScriptedNode node = new ScriptedNode(); PaxosKvClient client = PaxosKvClient.builder(node.url()).timeout(PATIENCE).build()) {
+        try (ScriptedNode node = new ScriptedNode();
+                PaxosKvClient client =
+                        PaxosKvClient.builder(node.url()).timeout(PATIENCE).build()) {
             node.answers(GRANTED, ACQUIRED, problem(403, "permission_denied", "none"));
             node.always(REVOCATION, json("{}"));
             FencedLock lock = client.tryLock("job", PATIENCE).orElseThrow();
@@ -216,6 +219,8 @@ class LeaseTest extends TwoNodes {
     void aContenderWithoutALeaseStopsWaiting() {
         first.answers(GRANTED, LOCKED, problem(404, "lease_not_found", "none"), json("{}"));
 
-        assertThatThrownBy(() -> kv.tryLock("job", PATIENCE)).isInstanceOf(LeaseLostException.class).hasCauseInstanceOf(NotFoundException.class);
+        assertThatThrownBy(() -> kv.tryLock("job", PATIENCE))
+                .isInstanceOf(LeaseLostException.class)
+                .hasCauseInstanceOf(NotFoundException.class);
     }
 }

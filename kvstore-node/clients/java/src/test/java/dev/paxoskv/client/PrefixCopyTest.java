@@ -16,7 +16,8 @@ import java.util.concurrent.LinkedBlockingQueue;
 import org.junit.jupiter.api.Test;
 
 class PrefixCopyTest extends TwoNodes {
-    private static final String LISTED = json("{'revision':'4','items':[{'key':'e/b','value':'B','create_revision':'2'}]}");
+    private static final String LISTED =
+            json("{'revision':'4','items':[{'key':'e/b','value':'B','create_revision':'2'}]}");
     private static final String JOINS = "{'type':'put','key':'e/a','value':'A','create_revision':'5'}";
     private static final String LEAVES = "{'type':'delete','key':'e/b'}";
 
@@ -31,7 +32,10 @@ class PrefixCopyTest extends TwoNodes {
     }
 
     private PrefixCopy copy() {
-        return kv.copy(Keys.prefix("e/"), copy -> seen.add(copy.entries().stream().map(Entry::value).toList() + (copy.isStale() ? " stale" : "")));
+        return kv.copy(
+                Keys.prefix("e/"),
+                copy -> seen.add(
+                        copy.entries().stream().map(Entry::value).toList() + (copy.isStale() ? " stale" : "")));
     }
 
     private void assertSees(String... states) throws InterruptedException {
@@ -69,7 +73,8 @@ class PrefixCopyTest extends TwoNodes {
     @Test
     void isStaleUntilItHasCaughtUp() throws InterruptedException {
         first.answers(LISTED, STREAM + progress(4) + CLOSE);
-        second.answers(STREAM.replace("OK", "OK\r\nX-KV-Revision: 6") + progress(4) + event(5, JOINS) + event(6, LEAVES));
+        second.answers(
+                STREAM.replace("OK", "OK\r\nX-KV-Revision: 6") + progress(4) + event(5, JOINS) + event(6, LEAVES));
         PrefixCopy copy = copy();
 
         assertSees("[B]", "[B] stale", "[A, B] stale", "[A] stale", "[A]");
@@ -90,7 +95,11 @@ class PrefixCopyTest extends TwoNodes {
     void anObserverSeesEachLeaderOnce() throws InterruptedException {
         first.answers(LISTED, STREAM + event(5, JOINS) + event(6, LEAVES) + event(7, LEAVES.replace("e/b", "e/a")));
 
-        kv.observe("e", election -> seen.add(election.leader().map(leader -> leader.value() + "@" + leader.revision()).orElse("none")));
+        kv.observe(
+                "e",
+                election -> seen.add(election.leader()
+                        .map(leader -> leader.value() + "@" + leader.revision())
+                        .orElse("none")));
 
         assertSees("B@2", "A@5", "none");
     }

@@ -151,7 +151,8 @@ class WatchTest extends TwoNodes {
             return reads.get() == 3 ? "" : "t" + reads;
         };
         try (PaxosKvClient user = PaxosKvClient.builder(first.url()).token(file).build()) {
-            assertThat(next(user.watch(Keys.of("a"), new WatchOptions().onOutage(reasons -> {})))).isEqualTo(5);
+            assertThat(next(user.watch(Keys.of("a"), new WatchOptions().onOutage(reasons -> {}))))
+                    .isEqualTo(5);
         }
         assertThat(first.requests().subList(0, 3)).allMatch(request -> request.contains("Bearer t1\r\n"));
     }
@@ -160,13 +161,18 @@ class WatchTest extends TwoNodes {
     void aFallenRevisionRevealsAnotherClusterWithoutAnId() {
         first.answers(AT_4, STREAM.replace("OK", "OK\r\nX-KV-Revision: 1") + progress(4), json("{'revision':'1'}"));
 
-        assertThatThrownBy(() -> next(kv.watch(Keys.of("a")))).isInstanceOf(CompactedException.class).hasMessageContaining("from 4 to 1");
+        assertThatThrownBy(() -> next(kv.watch(Keys.of("a"))))
+                .isInstanceOf(CompactedException.class)
+                .hasMessageContaining("from 4 to 1");
     }
 
     @Test
     void endsWhenAnotherClusterHasTakenOverAllEndpoints() {
         String foreign = problem(503, "wrong_cluster", "none");
-        first.answers(response(200, "X-KV-Cluster-Id: 0a", "{'revision':'4'}"), foreign, STREAM.replace("OK", "OK\r\nX-KV-Cluster-Id: 0b") + change(5));
+        first.answers(
+                response(200, "X-KV-Cluster-Id: 0a", "{'revision':'4'}"),
+                foreign,
+                STREAM.replace("OK", "OK\r\nX-KV-Cluster-Id: 0b") + change(5));
         second.answers(foreign);
 
         assertThatThrownBy(() -> next(kv.watch(Keys.of("a")))).isInstanceOf(CompactedException.class);
@@ -194,7 +200,8 @@ class WatchTest extends TwoNodes {
             }
         };
         try (RestClient rest = new RestClient(() -> new Http(null, PATIENCE), nodes, Terms.LIBRARY)) {
-            new EventStream(rest, KeyCalls.WATCH, new WatchMonitor(rest, interval, client -> 9), listener).read(data -> false);
+            new EventStream(rest, KeyCalls.WATCH, new WatchMonitor(rest, interval, client -> 9), listener)
+                    .read(data -> false);
         }
         assertThat(breaks).hasSize(1);
         assertThat(breaks.get(0)).hasMessageContaining(first.url()).cause().hasMessageStartingWith("the node ");

@@ -13,7 +13,10 @@ record ClusterHeader(Services services) {
         if (wanted == null) {
             return true;
         }
-        String own = services.status().genesis().map(genesis -> genesis.cluster().toString()).orElse(null);
+        String own = services.status()
+                .genesis()
+                .map(genesis -> genesis.cluster().toString())
+                .orElse(null);
         if (own == null) {
             return true;
         }

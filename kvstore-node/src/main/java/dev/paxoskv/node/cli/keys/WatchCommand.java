@@ -86,7 +86,8 @@ public final class WatchCommand extends ClientCommand {
         }
         Call call = KeyCalls.changes(KeyCalls.select(KeyCalls.WATCH, single, start, null, null), fromRevision, false);
         try (RestClient client = endpoints.connect()) {
-            WatchMonitor monitor = WatchMonitor.of(client, Bytes.of(Objects.requireNonNull(single != null ? single : start)));
+            WatchMonitor monitor =
+                    WatchMonitor.of(client, Bytes.of(Objects.requireNonNull(single != null ? single : start)));
             EventStream events = new EventStream(client, call, monitor, new Waiting(console, FOR_EVER)::say);
             events.requireStart();
             events.read(this::print);

@@ -75,9 +75,11 @@ public final class ElectCommand extends ClientCommand {
     }
 
     private void observe() throws InterruptedException {
-        try (PaxosKvClient client = endpoints.client(); ElectionObserver election = client.observe(name, this::report)) {
+        try (PaxosKvClient client = endpoints.client();
+                ElectionObserver election = client.observe(name, this::report)) {
             while (!console.out().checkError()) {
-                if (election.failure().orElse(null) instanceof PaxosKvException denied && (denied.status() == 401 || denied.status() == 403)) {
+                if (election.failure().orElse(null) instanceof PaxosKvException denied
+                        && (denied.status() == 401 || denied.status() == 403)) {
                     throw denied;
                 }
                 TimeUnit.MILLISECONDS.sleep(LOOK_MILLIS);
@@ -86,7 +88,10 @@ public final class ElectCommand extends ClientCommand {
     }
 
     private void report(ElectionObserver election) {
-        election.failure().ifPresent(failure -> console.err().println("warning: " + OneLine.of(String.valueOf(failure.getMessage())) + "; the leader may be outdated"));
+        election.failure()
+                .ifPresent(failure -> console.err()
+                        .println("warning: " + OneLine.of(String.valueOf(failure.getMessage()))
+                                + "; the leader may be outdated"));
         LockOwner leader = election.leader().orElse(null);
         if (leader != null && !leader.equals(printed)) {
             print(text(leader.value()));
@@ -99,7 +104,9 @@ public final class ElectCommand extends ClientCommand {
         if (!value.isText()) {
             return Base64.getEncoder().encodeToString(value.toByteArray());
         }
-        return value.text().chars().anyMatch(c -> c != '\t' && Character.isISOControl(c)) ? OneLine.of(value) : value.text();
+        return value.text().chars().anyMatch(c -> c != '\t' && Character.isISOControl(c))
+                ? OneLine.of(value)
+                : value.text();
     }
 
     private void print(String line) {

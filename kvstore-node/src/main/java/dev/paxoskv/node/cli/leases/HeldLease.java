@@ -54,7 +54,9 @@ final class HeldLease implements AutoCloseable {
 
     /** Waits until this lease owns a lock. */
     LockWire.Acquired acquire(String name, String value) throws InterruptedException {
-        return new LockWait(client, ChronoUnit.FOREVER.getDuration()).acquire(name, value, renewal, this::warn).orElseThrow();
+        return new LockWait(client, ChronoUnit.FOREVER.getDuration())
+                .acquire(name, value, renewal, this::warn)
+                .orElseThrow();
     }
 
     private void warn(String text) {

@@ -72,11 +72,16 @@ final class Job {
             if (deadline != null && System.nanoTime() - deadline >= 0) {
                 left.forEach(ProcessHandle::destroyForcibly);
                 warnOnce(said, "the lock is lost; killed the processes", left);
-            } else if (stopped && Collections.disjoint(signaled, left)) { // spares what a handler of the signal starts to clean up
+            } else if (stopped
+                    && Collections.disjoint(signaled, left)) { // spares what a handler of the signal starts to clean up
                 left.forEach(ProcessHandle::destroy);
                 signaled.addAll(left);
             } else if (deadline == null && slow) {
-                warnOnce(said, (stopped ? "" : "the program has ended; start a daemon with setsid; ") + "holding the lock until the end of the processes", left);
+                warnOnce(
+                        said,
+                        (stopped ? "" : "the program has ended; start a daemon with setsid; ")
+                                + "holding the lock until the end of the processes",
+                        left);
             }
             pause(slow && !stopped ? RUNNING_LOOK : ENDING_LOOK);
         }
@@ -90,7 +95,8 @@ final class Job {
 
     private void warnOnce(Set<String> said, String text, List<ProcessHandle> left) {
         if (said.add(text)) { // a full pipe must not delay the next signal
-            String line = text + " " + left.stream().limit(10).map(ProcessHandle::pid).toList();
+            String line =
+                    text + " " + left.stream().limit(10).map(ProcessHandle::pid).toList();
             Daemons.await(List.of(Daemons.start("paxoskv-job-warning", () -> warnings.accept(line))), ENDING_LOOK);
         }
     }

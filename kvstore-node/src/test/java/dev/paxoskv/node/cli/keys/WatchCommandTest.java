@@ -58,14 +58,15 @@ class WatchCommandTest {
     /** The connection fails within the response: a chunk is announced, but does not arrive. */
     @Test
     void anotherNodeContinuesAfterABrokenConnection() throws Exception {
-        String broken = "HTTP/1.1 200 OK\r\nContent-Type: text/event-stream\r\nTransfer-Encoding: chunked\r\n\r\n%x\r\n%s\r\nff\r\n"
-                .formatted((START + PUT).length(), START + PUT);
+        String broken =
+                "HTTP/1.1 200 OK\r\nContent-Type: text/event-stream\r\nTransfer-Encoding: chunked\r\n\r\n%x\r\n%s\r\nff\r\n"
+                        .formatted((START + PUT).length(), START + PUT);
         second.answering(200, STREAM, DELETE);
         try (ServerSocket server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             Thread.ofVirtual().start(() -> {
- answerOnce(server, "HTTP/1.1 204 Ready\r\nConnection: close\r\n\r\n");
- answerOnce(server, broken);
-});
+                answerOnce(server, "HTTP/1.1 204 Ready\r\nConnection: close\r\n\r\n");
+                answerOnce(server, broken);
+            });
 
             CommandLineRun run = CommandLineRun.of(
                     "watch",

@@ -34,7 +34,9 @@ class JobTest {
 
     /** A zombie has no command. */
     private Optional<ProcessHandle> worker() throws IOException {
-        return ProcessHandle.of(Long.parseLong(Files.readString(directory.resolve("pid")).strip())).filter(process -> process.info().command().isPresent());
+        return ProcessHandle.of(Long.parseLong(
+                        Files.readString(directory.resolve("pid")).strip()))
+                .filter(process -> process.info().command().isPresent());
     }
 
     @AfterEach
@@ -43,7 +45,13 @@ class JobTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {WORKER, "env -i " + WORKER, "(" + WORKER + " &); sleep 300", "(setsid " + WORKER + " &); sleep 300"})
+    @ValueSource(
+            strings = {
+                WORKER,
+                "env -i " + WORKER,
+                "(" + WORKER + " &); sleep 300",
+                "(setsid " + WORKER + " &); sleep 300"
+            })
     void stoppingEndsChildrenOrphansAndDaemons(String script) throws IOException {
         start(script + "; touch next").stop();
 
@@ -63,7 +71,10 @@ class JobTest {
 
     @Test
     void waitsForBackgroundWork() throws Exception {
-        assertThat(start(WORKER.replace("exec sleep 300", "while [ -d /proc/$PPID ]; do :; done; sleep 0.3; touch done") + THEN_EXIT).await()).isEqualTo(7);
+        assertThat(start(WORKER.replace("exec sleep 300", "while [ -d /proc/$PPID ]; do :; done; sleep 0.3; touch done")
+                                + THEN_EXIT)
+                        .await())
+                .isEqualTo(7);
         assertThat(directory.resolve("done")).exists();
         assertThat(worker()).isEmpty();
     }

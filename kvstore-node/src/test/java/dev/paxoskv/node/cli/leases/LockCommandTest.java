@@ -57,7 +57,8 @@ class LockCommandTest {
         grant(600);
         node.answeringTo("DELETE /api/v1/leases/1", 200, REVOKED, () -> endedAtRelease.complete(Files.exists(ended)));
         String program = "trap 'sleep 1; touch " + ended + "; exit' TERM; echo started; while :; do sleep 0.1; done";
-        Process command = CommandLineProcess.of("lock", "--endpoints", node.url(), "m", "--", "sh", "-c", script, program)
+        Process command = CommandLineProcess.of(
+                        "lock", "--endpoints", node.url(), "m", "--", "sh", "-c", script, program)
                 .start();
         assertThat(command.inputReader().readLine()).isEqualTo("started");
 
@@ -84,7 +85,8 @@ class LockCommandTest {
 
     @Test
     void namesAnOrdinaryKeyThatBlocksTheLock() {
-        String blocked = "{\"code\":\"locked\",\"detail\":\"" + Problem.lockedByKey("m/a").detail() + "\"}";
+        String blocked = "{\"code\":\"locked\",\"detail\":\""
+                + Problem.lockedByKey("m/a").detail() + "\"}";
         node.answeringTo("POST /api/v1/locks/m", 409, blocked).answeringTo("POST /api/v1/locks/m", 409, blocked);
         grant(600);
         node.answeringTo("DELETE /api/v1/leases/1", 200, REVOKED);
@@ -109,7 +111,8 @@ class LockCommandTest {
 
     @Test
     void aCandidateCannotFakeALine() {
-        node.answeringTo("GET /api/v1/kv", 200, "{\"revision\":\"6\",\"items\":[{\"key\":\"m/1\",\"value\":\"a\\nb\"}]}");
+        node.answeringTo(
+                "GET /api/v1/kv", 200, "{\"revision\":\"6\",\"items\":[{\"key\":\"m/1\",\"value\":\"a\\nb\"}]}");
         for (int i = 0; i < 100; i++) {
             node.answeringTo("GET /api/v1/kv", 403, "{}").answeringTo("GET /api/v1/watch", 403, "{}");
         }

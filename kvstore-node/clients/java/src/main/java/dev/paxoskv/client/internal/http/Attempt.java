@@ -5,7 +5,11 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** What has come of a request to one member. */
-record Attempt(Route route, long startNanos, @Nullable Answer answer, @Nullable Throwable failure) {
+record Attempt(
+        Route route,
+        long startNanos,
+        @Nullable Answer answer,
+        @Nullable Throwable failure) {
     /** Returns the response, or throws the failure in the current thread. */
     Answer get() throws IOException {
         if (failure instanceof IOException e) {

@@ -12,8 +12,7 @@ public final class Backoff {
     /** Pauses for at most this time. Returns false if the thread is interrupted, and leaves it so. */
     public boolean pause(long mostNanos) {
         try {
-            TimeUnit.NANOSECONDS.sleep(
-                    Math.min(mostNanos, nextNanos()));
+            TimeUnit.NANOSECONDS.sleep(Math.min(mostNanos, nextNanos()));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }

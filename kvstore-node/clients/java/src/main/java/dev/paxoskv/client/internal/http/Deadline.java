@@ -13,7 +13,9 @@ final class Deadline {
     }
 
     long left() {
-        return Math.min(strictlyLeft(), Math.max(leftOf(limits.whole().plus(limits.hold()), start), leftOf(limits.timeout(), extended)));
+        return Math.min(
+                strictlyLeft(),
+                Math.max(leftOf(limits.whole().plus(limits.hold()), start), leftOf(limits.timeout(), extended)));
     }
 
     private long strictlyLeft() {

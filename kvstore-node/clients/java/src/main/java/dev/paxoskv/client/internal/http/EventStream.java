@@ -86,7 +86,8 @@ public final class EventStream {
                 if (!follow(route, receiver, rejections)) {
                     return;
                 }
-                listener.broken(new UnavailableException("the watch has left " + route.endpoint(), 0, rejections.code(), rejections.cause()));
+                listener.broken(new UnavailableException(
+                        "the watch has left " + route.endpoint(), 0, rejections.code(), rejections.cause()));
             }
             if (client.isStopped()) {
                 throw new UnavailableException("the watch has ended: " + client.stopReason(), 0, "");
@@ -122,7 +123,8 @@ public final class EventStream {
                 try {
                     if (reply.status() != 200) {
                         byte[] problem = reply.body().readNBytes(LONGEST_PROBLEM);
-                        rejections.add(route, passing(new Answer(route.endpoint(), reply.status(), reply.headers(), problem)));
+                        rejections.add(
+                                route, passing(new Answer(route.endpoint(), reply.status(), reply.headers(), problem)));
                         return true;
                     }
                     start(route, reply, http);

@@ -119,7 +119,9 @@ final class Failover {
 
     /** A retry that the deadline cuts short would make a certain outcome unknown. */
     private boolean isTooLate(Round round) {
-        return !mayHedge() && slowestRejection > 0 && deadline.left() < client.stepNanos() + (round.isReady() ? 0 : slowestRejection);
+        return !mayHedge()
+                && slowestRejection > 0
+                && deadline.left() < client.stepNanos() + (round.isReady() ? 0 : slowestRejection);
     }
 
     /** A large value, or a part of a revert or an import, has the whole timeout at each member. */
@@ -130,7 +132,8 @@ final class Failover {
     /** The timeouts of a socket cannot keep a strict limit, so only that needs another thread. */
     private @Nullable Attempt attempt(Route route, Call bound) {
         if (client.limits().strict() == null) {
-            Duration left = Duration.ofNanos(deadline.left()).minus(client.limits().hold());
+            Duration left =
+                    Duration.ofNanos(deadline.left()).minus(client.limits().hold());
             return (isBulk() ? client : client.hurried(left)).attempt(route, bound, deadline::extend);
         }
         try (Race race = new Race(client, bound, deadline, () -> List.of(route))) {

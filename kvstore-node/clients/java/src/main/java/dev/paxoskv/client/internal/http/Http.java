@@ -64,7 +64,9 @@ public final class Http implements Closeable {
         address = route.address();
         resolver = host -> routes.resolve(route, host);
         Login used = call.target().equals(ClusterCalls.NODE_READY.target()) ? Login.NONE : login;
-        return used.send(this::send, new Login.Request(route.endpoint(), call.method(), call.target(), call.body(), call.headers()));
+        return used.send(
+                this::send,
+                new Login.Request(route.endpoint(), call.method(), call.target(), call.body(), call.headers()));
     }
 
     private HttpReply send(Login.Request request) throws IOException {
@@ -127,7 +129,8 @@ public final class Http implements Closeable {
 
     /** Opens a TCP connection to an endpoint. Its reads have the same timeout. */
     public static Socket connect(URI endpoint, int timeoutMillis) throws IOException {
-        return HttpConnection.connect(Routes.Resolver.SYSTEM, Endpoints.host(endpoint), Endpoints.port(endpoint), timeoutMillis, false);
+        return HttpConnection.connect(
+                Routes.Resolver.SYSTEM, Endpoints.host(endpoint), Endpoints.port(endpoint), timeoutMillis, false);
     }
 
     /** Fails the current request and all later ones. Any thread may call this. */

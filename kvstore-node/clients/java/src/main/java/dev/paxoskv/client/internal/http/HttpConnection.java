@@ -60,7 +60,12 @@ final class HttpConnection implements Closeable, HttpBody.Connection {
 
     /** Connects to the first address of the host that accepts a connection. */
     static HttpConnection open(
-            URI endpoint, @Nullable SSLSocketFactory tls, Duration timeout, Duration connectTimeout, boolean direct, Routes.Resolver resolver)
+            URI endpoint,
+            @Nullable SSLSocketFactory tls,
+            Duration timeout,
+            Duration connectTimeout,
+            boolean direct,
+            Routes.Resolver resolver)
             throws IOException {
         boolean secure = Endpoints.isSecure(endpoint);
         String name = Endpoints.host(endpoint);
@@ -85,7 +90,8 @@ final class HttpConnection implements Closeable, HttpBody.Connection {
         transport.whileSilent(interval, check);
     }
 
-    static PacedSocket connect(Routes.Resolver resolver, String host, int port, int timeoutMillis, boolean direct) throws IOException {
+    static PacedSocket connect(Routes.Resolver resolver, String host, int port, int timeoutMillis, boolean direct)
+            throws IOException {
         IOException failure = null;
         for (InetAddress address : addresses(resolver, host)) {
             try {

@@ -30,7 +30,10 @@ public final class KeyCalls {
 
     /** The same, but names it in the query if a proxy would change the path. */
     public static OneKey throughProxies(Bytes key) {
-        return UNSAFE_IN_PATH.matcher("/" + key).find() ? new OneKey(KV + "?key_base64=" + Base64.getUrlEncoder().withoutPadding().encodeToString(key.toByteArray())) : inPath(key);
+        return UNSAFE_IN_PATH.matcher("/" + key).find()
+                ? new OneKey(KV + "?key_base64="
+                        + Base64.getUrlEncoder().withoutPadding().encodeToString(key.toByteArray()))
+                : inPath(key);
     }
 
     public static Call ifRevision(Call write, @Nullable Long modRevision) {
@@ -46,7 +49,8 @@ public final class KeyCalls {
     }
 
     /** Adds a key, a prefix or a range, as texts or {@link Bytes}. */
-    public static Call select(Call call, @Nullable Object key, @Nullable Object prefix, @Nullable Object start, @Nullable Object end) {
+    public static Call select(
+            Call call, @Nullable Object key, @Nullable Object prefix, @Nullable Object start, @Nullable Object end) {
         return call.with("key", key).with("prefix", prefix).with("start", start).with("end", end);
     }
 
@@ -69,7 +73,11 @@ public final class KeyCalls {
     }
 
     public static Call search(String text, @Nullable Object prefix, @Nullable String in, @Nullable Boolean ignoreCase) {
-        return Call.get("/api/v1/search").with("q", text).with("prefix", prefix).with("in", in).with("ignore_case", ignoreCase);
+        return Call.get("/api/v1/search")
+                .with("q", text)
+                .with("prefix", prefix)
+                .with("in", in)
+                .with("ignore_case", ignoreCase);
     }
 
     public static Call txn(byte[] json) {
@@ -79,7 +87,8 @@ public final class KeyCalls {
     /** Reads a key without its value. The result has the revision of the store even if the key does not exist. */
     public static Call peek(Bytes key) {
         TxnBody.Get get = new TxnBody.Get(new TxnBody.Keys(key, null, null, null), null, true);
-        return txn(Wire.write(new TxnBody(List.of(), List.of(new TxnBody.Step(null, null, get)), List.of()))).readOnly();
+        return txn(Wire.write(new TxnBody(List.of(), List.of(new TxnBody.Step(null, null, get)), List.of())))
+                .readOnly();
     }
 
     /** Lets a watch start at a revision, and show the versions that its changes replaced. */

@@ -12,7 +12,11 @@ import org.jspecify.annotations.Nullable;
  * @param strict ends even a large transfer; null if nothing does
  * @param hold for which a member keeps the request on purpose; it is added to the timeouts
  */
-record Limits(Duration timeout, @Nullable Duration retryTime, @Nullable Duration strict, Duration hold) {
+record Limits(
+        Duration timeout,
+        @Nullable Duration retryTime,
+        @Nullable Duration strict,
+        Duration hold) {
     private static final long LEAST_STEP_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
     private static final int MOST_MEMBERS = 7;
 

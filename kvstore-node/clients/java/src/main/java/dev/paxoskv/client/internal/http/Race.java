@@ -24,7 +24,13 @@ import org.jspecify.annotations.Nullable;
  */
 final class Race implements AutoCloseable {
     /** Has at most one thread for each route and waiting caller. */
-    private static final ExecutorService THREADS = new ThreadPoolExecutor(0, Integer.MAX_VALUE, 10, TimeUnit.SECONDS, new SynchronousQueue<>(), task -> Daemons.create("paxoskv-request", task));
+    private static final ExecutorService THREADS = new ThreadPoolExecutor(
+            0,
+            Integer.MAX_VALUE,
+            10,
+            TimeUnit.SECONDS,
+            new SynchronousQueue<>(),
+            task -> Daemons.create("paxoskv-request", task));
 
     private final RestClient client;
     private final Call call;
@@ -62,7 +68,8 @@ final class Race implements AutoCloseable {
         nextStart = System.nanoTime();
         try {
             while (!client.isStopped() && deadline.left() > 0 && advance()) {
-                Attempt ended = finished.poll(Math.min(deadline.left(), nextStart - System.nanoTime()), TimeUnit.NANOSECONDS);
+                Attempt ended =
+                        finished.poll(Math.min(deadline.left(), nextStart - System.nanoTime()), TimeUnit.NANOSECONDS);
                 if (ended != null && running.remove(ended.route()) != null) {
                     return ended;
                 }
@@ -78,8 +85,11 @@ final class Race implements AutoCloseable {
         if (nextStart - System.nanoTime() > 0 || !finished.isEmpty()) {
             return true;
         }
-        List<Route> idle = routes.get().stream().filter(route -> !running.containsKey(route)).toList();
-        Optional<Route> due = idle.stream().filter(route -> !round.contains(route)).findFirst();
+        List<Route> idle = routes.get().stream()
+                .filter(route -> !running.containsKey(route))
+                .toList();
+        Optional<Route> due =
+                idle.stream().filter(route -> !round.contains(route)).findFirst();
         boolean mayRepeat = repeats && deadline.leftForRetries() > 0;
         if (due.isPresent() && (mayRepeat || !repeating)) {
             start(due.get());

@@ -38,7 +38,9 @@ final class Rejections {
             text = earlier.text(); // the deadline cuts the last retry short
         }
         Throwable inner = failure.getCause();
-        boolean absent = inner instanceof ConnectException || inner instanceof NoRouteToHostException || inner instanceof UnknownHostException;
+        boolean absent = inner instanceof ConnectException
+                || inner instanceof NoRouteToHostException
+                || inner instanceof UnknownHostException;
         leave(route, new Reason(text, absent), failure);
     }
 
@@ -64,12 +66,17 @@ final class Rejections {
             return false;
         }
         int routes = client.routes().all().size();
-        return 2 * foreign.size() > routes || reasons.values().stream().filter(Reason::absent).count() >= routes;
+        return 2 * foreign.size() > routes
+                || reasons.values().stream().filter(Reason::absent).count() >= routes;
     }
 
     /** Returns an indented line for each reason, each after a line end. */
     String lines() {
-        return reasons.entrySet().stream().map(each -> "\n  " + each.getKey().endpoint() + ": " + each.getValue().text()).distinct().collect(Collectors.joining());
+        return reasons.entrySet().stream()
+                .map(each -> "\n  " + each.getKey().endpoint() + ": "
+                        + each.getValue().text())
+                .distinct()
+                .collect(Collectors.joining());
     }
 
     @Nullable Exception cause() {

@@ -61,7 +61,11 @@ public final class RestClient implements AutoCloseable {
 
     /** Shortens the timeout, and tries each endpoint once. It is for callers that have a deadline and repeat requests. */
     public RestClient hurried(Duration longest) {
-        return with(Limits.shorter(timeout(), longest), limits.retryTime() == null ? null : Duration.ZERO, limits.strict(), limits.hold());
+        return with(
+                Limits.shorter(timeout(), longest),
+                limits.retryTime() == null ? null : Duration.ZERO,
+                limits.strict(),
+                limits.hold());
     }
 
     /** Tries the endpoints again for this time, and also passes over those that are overloaded, or are no nodes. */
@@ -142,7 +146,9 @@ public final class RestClient implements AutoCloseable {
                 byte[] part = reply.body().readNBytes(PacedSocket.PART_BYTES);
                 if (part.length > MAX_ANSWER_BYTES - received.size()) {
                     throw new PaxosKvException(
-                        "the answer of " + route.endpoint() + " is larger than " + MAX_ANSWER_BYTES + " bytes", reply.status(), "");
+                            "the answer of " + route.endpoint() + " is larger than " + MAX_ANSWER_BYTES + " bytes",
+                            reply.status(),
+                            "");
                 }
                 received.writeBytes(part);
                 if (part.length < PacedSocket.PART_BYTES) {
@@ -158,7 +164,9 @@ public final class RestClient implements AutoCloseable {
         long start = System.nanoTime();
         try {
             Answer answer = ask(route, call, progress);
-            if (limits.retryTime() != null && answer.status() == 401 && Problem.of(answer).code().equals("invalid_token")) {
+            if (limits.retryTime() != null
+                    && answer.status() == 401
+                    && Problem.of(answer).code().equals("invalid_token")) {
                 answer = ask(route, call, progress);
             }
             return new Attempt(route, start, answer, null);

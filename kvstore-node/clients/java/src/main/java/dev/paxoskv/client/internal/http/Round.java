@@ -50,7 +50,9 @@ final class Round {
     }
 
     private List<Route> untried() {
-        return client.routes().all().stream().filter(route -> !tried.contains(route)).toList();
+        return client.routes().all().stream()
+                .filter(route -> !tried.contains(route))
+                .toList();
     }
 
     private @Nullable Route probe(Deadline deadline, boolean hurries) {

@@ -81,7 +81,10 @@ final class Routes {
         if (!endpoints.contains(endpoint)) {
             return found;
         }
-        List<InetAddress> known = Stream.concat(addresses.getOrDefault(endpoint, found).stream().filter(found::contains), found.stream()).distinct().toList();
+        List<InetAddress> known = Stream.concat(
+                        addresses.getOrDefault(endpoint, found).stream().filter(found::contains), found.stream())
+                .distinct()
+                .toList();
         addresses.put(endpoint, known);
         routes = endpoints.stream().flatMap(this::routesOf).toList();
         preferred = routes.contains(preferred) ? preferred : new Route(preferred.endpoint(), 0);
@@ -90,13 +93,17 @@ final class Routes {
 
     /** The addresses of IPv4 and those of IPv6 lead to the same members. */
     private Stream<Route> routesOf(URI endpoint) {
-        int count = families(addresses.getOrDefault(endpoint, List.of())).stream().mapToInt(List::size).max().orElse(1);
+        int count = families(addresses.getOrDefault(endpoint, List.of())).stream()
+                .mapToInt(List::size)
+                .max()
+                .orElse(1);
         return IntStream.range(0, count).mapToObj(index -> new Route(endpoint, index));
     }
 
     private static List<List<InetAddress>> families(List<InetAddress> all) {
         Map<Integer, List<InetAddress>> byLength = new LinkedHashMap<>();
-        all.forEach(address -> byLength.computeIfAbsent(address.getAddress().length, length -> new ArrayList<>()).add(address));
+        all.forEach(address -> byLength.computeIfAbsent(address.getAddress().length, length -> new ArrayList<>())
+                .add(address));
         return List.copyOf(byLength.values());
     }
 

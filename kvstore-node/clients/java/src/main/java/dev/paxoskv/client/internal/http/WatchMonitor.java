@@ -38,7 +38,8 @@ public final class WatchMonitor {
     /** Creates the usual checks. They read the first watched key, because the user may have no other permission. */
     public static WatchMonitor of(RestClient client, Bytes keyOrPrefix) {
         Call read = KeyCalls.peek(keyOrPrefix.size() == 0 ? Bytes.of(new byte[1]) : keyOrPrefix);
-        return new WatchMonitor(client, CHECK_INTERVAL, used -> used.send(read, TxnResult.class).revision());
+        return new WatchMonitor(
+                client, CHECK_INTERVAL, used -> used.send(read, TxnResult.class).revision());
     }
 
     /** Returns the revision of the cluster before the watch starts. Fails like any read. */
@@ -65,8 +66,11 @@ public final class WatchMonitor {
             return 0; // without a quorum, no other member has newer changes
         }
         if (current < highest) {
-            throw new CompactedException("the revision has fallen from " + highest + " to " + current
-                    + ", so this is another cluster; check the endpoints, and read the keys again", 0, "compacted");
+            throw new CompactedException(
+                    "the revision has fallen from " + highest + " to " + current
+                            + ", so this is another cluster; check the endpoints, and read the keys again",
+                    0,
+                    "compacted");
         }
         saw(current);
         return current;
@@ -90,7 +94,9 @@ public final class WatchMonitor {
     void silent(Route route) throws IOException {
         int status;
         try {
-            status = client.hurried(CHECK_TIMEOUT).ask(route, ClusterCalls.NODE_READY, () -> {}).status();
+            status = client.hurried(CHECK_TIMEOUT)
+                    .ask(route, ClusterCalls.NODE_READY, () -> {})
+                    .status();
         } catch (IOException e) {
             throw new IOException("the node does not answer: " + client.reason(e), e);
         }

@@ -72,12 +72,14 @@ public final class LeaseRenewal implements AutoCloseable {
     public static LeaseRenewal hold(RestClient client, long seconds, Duration patience) {
         long since = System.nanoTime();
         // fails like a read, because a lease whose id was lost has no keys, and expires
-        LeaseWire.Granted granted = client.within(patience).send(LeaseCalls.grant(seconds).readOnly(), LeaseWire.Granted.class);
+        LeaseWire.Granted granted =
+                client.within(patience).send(LeaseCalls.grant(seconds).readOnly(), LeaseWire.Granted.class);
         Duration ttl = Duration.ofSeconds(granted.ttl());
         long spent = System.nanoTime() - since;
         if (spent > ttl.toNanos() / 3) { // a failover has delayed the grant
             since += spent;
-            client.within(patience.minusNanos(spent)).send(LeaseCalls.renew(granted.id()).readOnly());
+            client.within(patience.minusNanos(spent))
+                    .send(LeaseCalls.renew(granted.id()).readOnly());
         }
         return start(client, granted.id(), ttl.minus(ttl.dividedBy(10)), since, renewed -> {});
     }
@@ -118,7 +120,9 @@ public final class LeaseRenewal implements AutoCloseable {
                 do {
                     Thread.sleep(KEY_CHECK_INTERVAL.toMillis());
                 } while (isValid() && !isGone(lock));
-                lose("lease " + id + " has lost its lock: the key was deleted or replaced, or the lease has ended", null);
+                lose(
+                        "lease " + id + " has lost its lock: the key was deleted or replaced, or the lease has ended",
+                        null);
             } catch (InterruptedException e) {
                 // the end
             }
@@ -127,8 +131,11 @@ public final class LeaseRenewal implements AutoCloseable {
 
     private boolean isGone(LockWire.Acquired lock) {
         try {
-            List<TxnResult.Result> results = client.send(KeyCalls.peek(lock.key()), TxnResult.class).results();
-            return !results.isEmpty() && results.get(0).items().stream().noneMatch(entry -> entry.createRevision() == lock.revision() && id.equals(entry.lease()));
+            List<TxnResult.Result> results =
+                    client.send(KeyCalls.peek(lock.key()), TxnResult.class).results();
+            return !results.isEmpty()
+                    && results.get(0).items().stream()
+                            .noneMatch(entry -> entry.createRevision() == lock.revision() && id.equals(entry.lease()));
         } catch (RuntimeException e) {
             return false; // during an outage, the TTL decides
         }
@@ -195,7 +202,9 @@ public final class LeaseRenewal implements AutoCloseable {
 
     private void expire() {
         RuntimeException cause = failure;
-        lose("lease " + id + " expired: " + (cause == null ? "no node has renewed it in time" : cause.getMessage()), cause);
+        lose(
+                "lease " + id + " expired: " + (cause == null ? "no node has renewed it in time" : cause.getMessage()),
+                cause);
     }
 
     /** Reports a loss now, and waits at most this time for the actions of {@link #onExpiry}. */
@@ -268,7 +277,8 @@ public final class LeaseRenewal implements AutoCloseable {
             Backoff backoff = new Backoff();
             boolean again = true;
             while (again && left.getAsLong() > 0) {
-                again = mustRevokeAgain(through.hurried(time).within(Duration.ofNanos(left.getAsLong()))) && backoff.pause(left.getAsLong());
+                again = mustRevokeAgain(through.hurried(time).within(Duration.ofNanos(left.getAsLong())))
+                        && backoff.pause(left.getAsLong());
             }
         } catch (RuntimeException e) {
             // the renewal has stopped
@@ -284,7 +294,8 @@ public final class LeaseRenewal implements AutoCloseable {
             through.retrying(REVOKE_RETRY).send(LeaseCalls.revoke(id).hedged());
             return false;
         } catch (PaxosKvException e) {
-            return e.code().equals("invalid_token") || (e.status() == 0 && !e.code().isEmpty());
+            return e.code().equals("invalid_token")
+                    || (e.status() == 0 && !e.code().isEmpty());
         }
     }
 

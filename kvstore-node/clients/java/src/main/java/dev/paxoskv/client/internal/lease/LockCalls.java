@@ -17,7 +17,10 @@ public final class LockCalls {
 
     /** Fails like a read, because a place in the queue that the caller does not know of ends with the lease. */
     static Call acquire(String name, LockWire.Contender contender, long waitSeconds) {
-        return Call.write("POST", path(name)).with("wait", waitSeconds).json(contender).readOnly();
+        return Call.write("POST", path(name))
+                .with("wait", waitSeconds)
+                .json(contender)
+                .readOnly();
     }
 
     private static String path(String name) {

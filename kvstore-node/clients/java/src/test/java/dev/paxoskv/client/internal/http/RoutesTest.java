@@ -32,8 +32,12 @@ class RoutesTest {
     void eachAddressOfANameIsAMember(boolean writes) throws IOException {
         List<InetAddress> both = List.of(address("127.0.0.1"), address("127.0.0.2"));
         try (ScriptedNode frozen = new ScriptedNode(both.get(0), 0);
-                ScriptedNode healthy = new ScriptedNode(both.get(1), URI.create(frozen.url()).getPort());
-                RestClient rest = new RestClient(() -> new Http(null, Duration.ofSeconds(10)), new Routes(List.of(URI.create(frozen.url())), host -> both), Terms.LIBRARY)) {
+                ScriptedNode healthy =
+                        new ScriptedNode(both.get(1), URI.create(frozen.url()).getPort());
+                RestClient rest = new RestClient(
+                        () -> new Http(null, Duration.ofSeconds(10)),
+                        new Routes(List.of(URI.create(frozen.url())), host -> both),
+                        Terms.LIBRARY)) {
             frozen.readiness(SILENCE);
             healthy.answers(json("{}"));
 
