@@ -93,7 +93,8 @@ public final class Comparison {
         byte[] to = KeyRange.of(start, end).to();
         byte[] key = history.view().firstStoredKey(start, to);
         for (long revision : new long[] {older, newer}) { // fails unless both can be read
-            var _ = history.ranges().apply(Range.of(start, Keys.successor(start)).withKeysOnly().withRevision(revision));
+            var _ = history.ranges()
+                    .apply(Range.of(start, Keys.successor(start)).withKeysOnly().withRevision(revision));
         }
         List<Difference> differences = new ArrayList<>();
         long bytes = 0;

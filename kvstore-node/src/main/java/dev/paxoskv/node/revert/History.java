@@ -24,7 +24,9 @@ public record History(ReadView view, Function<Range, RangeReply> ranges) {
     /** Returns the last state of a key that was deleted after one revision and is missing at another one; else null. */
     @Nullable KeyValue beforeDeletion(byte[] key, long older, long newer) {
         VersionCursor versions = view.history(key, newer);
-        boolean deleted = versions.next() && versions.info().version() == 0 && versions.info().modRevision() > older;
+        boolean deleted = versions.next()
+                && versions.info().version() == 0
+                && versions.info().modRevision() > older;
         return deleted ? view.before(key, versions.info().modRevision()) : null;
     }
 }

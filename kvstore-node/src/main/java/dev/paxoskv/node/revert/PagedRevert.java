@@ -91,7 +91,10 @@ public record PagedRevert(Comparison plan, Pass pass, boolean includeLeased, Gat
     }
 
     private List<Step> steps(List<Difference> differences) {
-        return differences.stream().filter(each -> !skips(each)).map(Difference::undo).toList();
+        return differences.stream()
+                .filter(each -> !skips(each))
+                .map(Difference::undo)
+                .toList();
     }
 
     /** Returns the gathered steps and these in the order of execution; null if a cursor has lied about their size. */
@@ -117,7 +120,8 @@ public record PagedRevert(Comparison plan, Pass pass, boolean includeLeased, Gat
     }
 
     private PagedRevert begin(Pass next) {
-        return new PagedRevert(Comparison.of(plan.older(), plan.newer(), plan.selection()), next, includeLeased, Gathered.NOTHING);
+        return new PagedRevert(
+                Comparison.of(plan.older(), plan.newer(), plan.selection()), next, includeLeased, Gathered.NOTHING);
     }
 
     private @Nullable PagedRevert after(Comparison.Page page) {
@@ -170,7 +174,8 @@ public record PagedRevert(Comparison plan, Pass pass, boolean includeLeased, Gat
                 if (!current.gathered.sizeWith(steps).isOneTransaction()) {
                     return current.begin(Pass.FREE);
                 }
-                all = current.gathered.plus(steps, steps.size() < page.differences().size(), current.plan, history);
+                all = current.gathered.plus(
+                        steps, steps.size() < page.differences().size(), current.plan, history);
                 if (page.rest() != null) {
                     return new PagedRevert(page.rest(), Pass.GATHER, current.includeLeased, all);
                 }

@@ -29,7 +29,11 @@ public final class Mistakes {
     /** Any 24 seeds in a row have all modes. */
     public Mistakes(int seed) {
         Random random = new Random(seed * 0x9e3779b97f4a7c15L);
-        selection = new Selection(List.of("", "k/", "k/1").get(seed % 3).getBytes(UTF_8), seed % 3 == 2, (seed & 1) != 0, (seed & 2) != 0);
+        selection = new Selection(
+                List.of("", "k/", "k/1").get(seed % 3).getBytes(UTF_8),
+                seed % 3 == 2,
+                (seed & 1) != 0,
+                (seed & 2) != 0);
         includeLeased = (seed & 4) != 0;
         older = 4 + random.nextInt(8);
         int newest = older + 2 + random.nextInt(selection.oneRevision() ? 4 : 16);
@@ -53,7 +57,8 @@ public final class Mistakes {
                 boolean leased = random.nextInt(8) == 0;
                 String value = (leased ? LEASED : "") + "v".repeat(random.nextInt(9));
                 state.put(key, value);
-                writes.add(new Operation.Put(key.getBytes(UTF_8), value.getBytes(UTF_8), leased ? LEASE : 0, false, false, false));
+                writes.add(new Operation.Put(
+                        key.getBytes(UTF_8), value.getBytes(UTF_8), leased ? LEASE : 0, false, false, false));
             }
         }
         if (!keys.isEmpty()) {
@@ -89,7 +94,8 @@ public final class Mistakes {
         for (String key : KEYS) {
             String now = result.get(key);
             String then = states.get(source(key)).get(key);
-            boolean leased = Objects.toString(now).startsWith(LEASED) || Objects.toString(then).startsWith(LEASED);
+            boolean leased = Objects.toString(now).startsWith(LEASED)
+                    || Objects.toString(then).startsWith(LEASED);
             if ((selection.oneKey() ? key.equals(prefix) : key.startsWith(prefix)) && (includeLeased || !leased)) {
                 result.compute(key, (_, _) -> then);
             }
@@ -104,7 +110,9 @@ public final class Mistakes {
         while (last > older && !touched.get(last).contains(key)) {
             last--;
         }
-        if (last == older || (selection.oneRevision() && last != older + 1) || (selection.onlyDeleted() && states.getLast().containsKey(key))) {
+        if (last == older
+                || (selection.oneRevision() && last != older + 1)
+                || (selection.onlyDeleted() && states.getLast().containsKey(key))) {
             return newest;
         }
         return selection.onlyDeleted() ? last - 1 : older;

@@ -160,10 +160,12 @@ final class LocalCluster {
         ProcessBuilder builder = new ProcessBuilder(command);
         Path retention = data.resolve(RETENTION_FILE);
         if (Files.exists(retention) && !isRetentionInProperties()) {
-            builder.environment().putIfAbsent("PAXOSKV_COMPACTION_RETENTION", TextReader.readString(retention, MAX_FILE_CHARS).strip());
+            builder.environment()
+                    .putIfAbsent(
+                            "PAXOSKV_COMPACTION_RETENTION",
+                            TextReader.readString(retention, MAX_FILE_CHARS).strip());
         }
-        Process process = builder
-                .redirectErrorStream(true)
+        Process process = builder.redirectErrorStream(true)
                 .redirectOutput(ProcessBuilder.Redirect.appendTo(log(index).toFile()))
                 .start();
         process.getOutputStream().close();

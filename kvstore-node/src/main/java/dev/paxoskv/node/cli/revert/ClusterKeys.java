@@ -108,14 +108,18 @@ final class ClusterKeys implements Batches.Store, AutoCloseable {
      * NoHistoryException}. Returns the revision at which they are missing.
      */
     long deletedSince(long revision, Selection selection, Consumer<KeyValue> receiver) {
-        Pages<DiffPage.Item> items = PaxosKvClient.over(history).diff(selected(selection), DiffOptions.since(revision).onlyDeleted()).items();
+        Pages<DiffPage.Item> items = PaxosKvClient.over(history)
+                .diff(selected(selection), DiffOptions.since(revision).onlyDeleted())
+                .items();
         items.forEach(item -> receiver.accept(Objects.requireNonNull(entry(item.key(), item.before()))));
         return items.revision();
     }
 
     /** Returns the oldest revision that can be read. The history of a key tells it without further permissions. */
     long oldestRevision(Selection selection) {
-        Call call = Call.get(RestPaths.HISTORY).with("key", Bytes.of(selection.start())).with("limit", 1);
+        Call call = Call.get(RestPaths.HISTORY)
+                .with("key", Bytes.of(selection.start()))
+                .with("limit", 1);
         return Math.max(1, client.send(call, HistoryPage.class).compactRevision());
     }
 

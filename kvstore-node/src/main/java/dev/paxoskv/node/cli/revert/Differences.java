@@ -135,7 +135,13 @@ final class Differences {
                 });
             }
             try {
-                archive.changes(selection.prefix(), Optional.of(new PointInTime.Revision(revision)), Optional.empty(), clock, work, last);
+                archive.changes(
+                        selection.prefix(),
+                        Optional.of(new PointInTime.Revision(revision)),
+                        Optional.empty(),
+                        clock,
+                        work,
+                        last);
             } catch (DamagedFileException damage) {
                 warn(damage.getMessage() + "; the archive shows no writes from there on");
             }
@@ -152,18 +158,21 @@ final class Differences {
         String risk = "; a key that was written and deleted there gets an older value, or stays missing";
         long oldest = client.oldestRevision(selection);
         if (archived < oldest) {
-            warn("neither the archive nor the cluster has the changes of revisions " + (archived + 1) + " to " + oldest + risk);
+            warn("neither the archive nor the cluster has the changes of revisions " + (archived + 1) + " to " + oldest
+                    + risk);
         }
         try {
             return client.deletedSince(Math.max(archived, oldest), selection, deleted);
         } catch (NoHistoryException _) { // a retry could lose the same race forever
-            warn("the cluster has just compacted changes after revision " + archived + ", where the archive ends" + risk);
+            warn("the cluster has just compacted changes after revision " + archived + ", where the archive ends"
+                    + risk);
             return null;
         }
     }
 
     /** Damage after the revision hides only later changes, like a gap. */
-    private ArchivedRevision changesOf(long undone, Archive archive, boolean isOwn, Clock clock, Path work) throws IOException {
+    private ArchivedRevision changesOf(long undone, Archive archive, boolean isOwn, Clock clock, Path work)
+            throws IOException {
         ArchivedRevision changes = new ArchivedRevision(undone, this::warn);
         try {
             archive.changes(selection.prefix(), Optional.of(point), Optional.empty(), clock, work, changes);
@@ -212,7 +221,8 @@ final class Differences {
             description = PointArguments.describe(point, revision)
                     + (point instanceof PointInTime.Revision ? ", " + when : "");
             if (selection.followsDeletions() && !begun) {
-                warn("there is no deletion of " + selected() + " to undo; check the spelling and the point" + (selection.oneKey() ? ", or use --prefix" : ""));
+                warn("there is no deletion of " + selected() + " to undo; check the spelling and the point"
+                        + (selection.oneKey() ? ", or use --prefix" : ""));
             }
         }
     }

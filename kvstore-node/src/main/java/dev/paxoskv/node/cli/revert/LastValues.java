@@ -47,7 +47,9 @@ final class LastValues implements ChangeLog.Reader, Closeable {
         this.warnings = warnings;
         file = FileChannel.open(
                 Files.createTempFile(Files.createDirectories(work), "paxoskv-revert-", ".values"),
-                StandardOpenOption.READ, StandardOpenOption.WRITE, StandardOpenOption.DELETE_ON_CLOSE);
+                StandardOpenOption.READ,
+                StandardOpenOption.WRITE,
+                StandardOpenOption.DELETE_ON_CLOSE);
     }
 
     /** Replaces what is known of a key. */
@@ -64,7 +66,13 @@ final class LastValues implements ChangeLog.Reader, Closeable {
             end += place.room();
         }
         places.put(entry.key(), place);
-        ByteBuffer bytes = ByteBuffer.allocate(length).put(entry.value()).putLong(entry.createRevision()).putLong(entry.modRevision()).putLong(entry.version()).putLong(entry.lease()).flip();
+        ByteBuffer bytes = ByteBuffer.allocate(length)
+                .put(entry.value())
+                .putLong(entry.createRevision())
+                .putLong(entry.modRevision())
+                .putLong(entry.version())
+                .putLong(entry.lease())
+                .flip();
         try {
             while (bytes.hasRemaining()) {
                 file.write(bytes, place.position() + bytes.position());
@@ -76,7 +84,9 @@ final class LastValues implements ChangeLog.Reader, Closeable {
 
     /** Returns all keys in their order. */
     Iterator<KeyValue> keys() {
-        return places.entrySet().stream().map(each -> read(each.getKey(), each.getValue())).iterator();
+        return places.entrySet().stream()
+                .map(each -> read(each.getKey(), each.getValue()))
+                .iterator();
     }
 
     private KeyValue read(byte[] key, Place place) {
@@ -123,7 +133,8 @@ final class LastValues implements ChangeLog.Reader, Closeable {
     @Override
     public void skipped(Gap gap) {
         afterGap = true;
-        warnings.accept("the archive has a gap " + gap.text() + "; a key that was written and deleted there gets an older value, or stays missing");
+        warnings.accept("the archive has a gap " + gap.text()
+                + "; a key that was written and deleted there gets an older value, or stays missing");
     }
 
     @Override

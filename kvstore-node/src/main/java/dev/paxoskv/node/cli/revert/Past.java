@@ -119,7 +119,9 @@ final class Past {
                     ExitCode.ERROR, "the cluster compacted its history during the comparison; run the command again");
         }
         long revision = differences.revision();
-        String reason = revision == 0 ? differences.point().text() + " is before the history" : "revision " + revision + " is compacted";
+        String reason = revision == 0
+                ? differences.point().text() + " is before the history"
+                : "revision " + revision + " is compacted";
         return new CommandFailure(
                 ExitCode.ERROR,
                 reason + ": the cluster reaches back to " + differences.reach()

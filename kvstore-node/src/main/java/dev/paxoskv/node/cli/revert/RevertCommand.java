@@ -121,7 +121,9 @@ public final class RevertCommand extends ClientCommand {
             String point = plan(client, file);
             console.err().println("the plan goes back to " + point);
             if (!size.isOneTransaction()) {
-                console.err().println("warning: this revert is not atomic: it exceeds one transaction (128 keys, 1.5 MiB), so clients can see a part of it");
+                console.err()
+                        .println(
+                                "warning: this revert is not atomic: it exceeds one transaction (128 keys, 1.5 MiB), so clients can see a part of it");
             } else if (size.steps() > 1) {
                 console.err().println("the plan fits one transaction");
             }
@@ -234,7 +236,9 @@ public final class RevertCommand extends ClientCommand {
                 @Override
                 public void divides() {
                     if (!warned) {
-                        console.err().println("warning: this revert is not atomic: the cluster admits only smaller transactions than the default");
+                        console.err()
+                                .println(
+                                        "warning: this revert is not atomic: the cluster admits only smaller transactions than the default");
                     }
                     warned = true;
                 }

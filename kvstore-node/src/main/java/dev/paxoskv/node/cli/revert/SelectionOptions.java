@@ -20,7 +20,9 @@ final class SelectionOptions {
     @Option(names = "--prefix", paramLabel = "TEXT", description = "Select the keys with this prefix; '' for all.")
     private @Nullable String prefix;
 
-    @Option(names = "--only-deleted", description = "Select only keys that were deleted since and are still missing, with their last values.")
+    @Option(
+            names = "--only-deleted",
+            description = "Select only keys that were deleted since and are still missing, with their last values.")
     private boolean onlyDeleted;
 
     @Option(

@@ -93,7 +93,8 @@ class RevertCommandTest extends HttpTestBase {
         }
         String before = done("export");
         done("del --prefix b");
-        assertThat(answering("n\n", "revert --prefix b --to 1101").errors()).containsSubsequence("is not atomic", "[y/N]");
+        assertThat(answering("n\n", "revert --prefix b --to 1101").errors())
+                .containsSubsequence("is not atomic", "[y/N]");
 
         assertThat(done("revert --prefix b --to 1101 --yes")).contains("... and 1080 more", "reverted 1100 keys");
         assertThat(done("export")).isEqualTo(before);
@@ -227,7 +228,8 @@ class RevertCommandTest extends HttpTestBase {
         makeMistakes();
         done("compact 4");
 
-        assertThat(paxoskv("revert --prefix app/ --to 3 --yes").errors()).contains("compacted", "reaches back to revision 4", "Add --archive", "compaction.retention");
+        assertThat(paxoskv("revert --prefix app/ --to 3 --yes").errors())
+                .contains("compacted", "reaches back to revision 4", "Add --archive", "compaction.retention");
         assertThat(paxoskv("revert --prefix app/ --to 99 --yes").errors()).contains("HTTP 400");
         for (String options : List.of(
                 "--undo 1",
@@ -361,9 +363,11 @@ class RevertCommandTest extends HttpTestBase {
             archiving.step();
             archiving.write(Operation.DeleteRange.of(new byte[] {'a'}));
         }
-        List.of("put a old", "put a last", "del a", "put b 1", "put b 2", "compact 6").forEach(RevertCommandTest::done);
+        List.of("put a old", "put a last", "del a", "put b 1", "put b 2", "compact 6")
+                .forEach(RevertCommandTest::done);
 
-        CommandLineRun run = paxoskv("revert a --to 2 --only-deleted --yes --archive " + location + " --work-dir " + directory);
+        CommandLineRun run =
+                paxoskv("revert a --to 2 --only-deleted --yes --archive " + location + " --work-dir " + directory);
 
         assertThat(run.errors()).contains("has a gap", "revisions 5 to 6");
         assertThat(done("get a")).isEqualTo("last");

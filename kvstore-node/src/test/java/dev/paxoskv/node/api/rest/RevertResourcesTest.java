@@ -167,14 +167,18 @@ class RevertResourcesTest extends HttpTestBase {
         }
         JsonObject page = json(diff("from=1101"));
         assertThat(page.containsKey("atomic")).isFalse();
-        assertThat(json(diff("cursor=" + page.getString("cursor"))).getBoolean("atomic")).isTrue();
+        assertThat(json(diff("cursor=" + page.getString("cursor"))).getBoolean("atomic"))
+                .isTrue();
         page = json(diff("from=1100"));
-        assertThat(json(diff("cursor=" + page.getString("cursor"))).getBoolean("atomic")).isFalse();
+        assertThat(json(diff("cursor=" + page.getString("cursor"))).getBoolean("atomic"))
+                .isFalse();
 
         JsonObject first = json(revert("prefix=&to=1101&plan_revision=1112"));
 
         assertThat(first.getInteger("reverted")).isZero();
-        assertThat(json(revert("cursor=" + first.getString("cursor"))).getMap()).containsEntry("reverted", 128).doesNotContainKey("cursor");
+        assertThat(json(revert("cursor=" + first.getString("cursor"))).getMap())
+                .containsEntry("reverted", 128)
+                .doesNotContainKey("cursor");
         assertThat(json(request().get("/api/v1/kv")).getString("revision")).isEqualTo("1113");
     }
 
@@ -197,7 +201,9 @@ class RevertResourcesTest extends HttpTestBase {
         assertProblem(as("write").get("/api/v1/diff?prefix=app/&from=3"), 403, "permission_denied");
         assertProblem(as("read").get("/api/v1/diff?from=3"), 403, "permission_denied");
         assertProblem(as("read").get("/api/v1/diff?from=3&only_deleted"), 403, "permission_denied");
-        assertThat(json(as("read").get("/api/v1/diff?prefix=app/&from=3&only_deleted")).getJsonArray("items")).hasSize(1);
+        assertThat(json(as("read").get("/api/v1/diff?prefix=app/&from=3&only_deleted"))
+                        .getJsonArray("items"))
+                .hasSize(1);
         assertProblem(as("write").post("/api/v1/revert?" + ALL), 403, "permission_denied");
         assertProblem(as("read").post("/api/v1/revert?" + ALL), 403, "permission_denied");
         assertThat(json(as("read").get("/api/v1/diff?prefix=app/&from=3")).getJsonArray("items"))
@@ -237,7 +243,8 @@ class RevertResourcesTest extends HttpTestBase {
         store.write(new Operation.Compact(4)).join();
         assertProblem(diff("cursor=" + ofDiff), 410, "compacted");
         assertProblem(revert(ALL + "&only_deleted"), 410, "compacted");
-        assertThat(assertProblem(revert(ALL), 410, "compacted").getString("detail")).contains("compaction.retention");
+        assertThat(assertProblem(revert(ALL), 410, "compacted").getString("detail"))
+                .contains("compaction.retention");
         assertThat(json(request().get("/api/v1/kv")).getString("revision")).isEqualTo("6");
     }
 

@@ -44,9 +44,11 @@ class UndoModesTest extends HttpTestBase {
         Selection keys = model.plan().selection();
         long older = model.plan().older();
 
-        json(request().post("/api/v1/revert?" + (keys.oneKey() ? "key=" : "prefix=") + new String(keys.prefix(), UTF_8)
-                + (keys.oneRevision() ? "&undo=" + (older + 1) : "&to=" + older) + "&plan_revision=" + model.plan().newer()
-                + "&only_deleted=" + keys.onlyDeleted() + "&include_leased=" + model.includeLeased()));
+        json(request()
+                .post("/api/v1/revert?" + (keys.oneKey() ? "key=" : "prefix=") + new String(keys.prefix(), UTF_8)
+                        + (keys.oneRevision() ? "&undo=" + (older + 1) : "&to=" + older) + "&plan_revision="
+                        + model.plan().newer()
+                        + "&only_deleted=" + keys.onlyDeleted() + "&include_leased=" + model.includeLeased()));
 
         assertUndone(model);
     }
@@ -90,7 +92,8 @@ class UndoModesTest extends HttpTestBase {
     private String revert(Mistakes model, List<String> source) {
         Selection keys = model.plan().selection();
         long older = model.plan().older();
-        List<String> command = new ArrayList<>(List.of("revert", "--yes", "--endpoints=" + serverUrl(), "--work-dir=" + directory));
+        List<String> command =
+                new ArrayList<>(List.of("revert", "--yes", "--endpoints=" + serverUrl(), "--work-dir=" + directory));
         command.addAll(source);
         command.add(keys.oneRevision() ? "--undo=" + (older + 1) : "--to=" + older);
         if (!keys.oneKey()) {
@@ -108,7 +111,9 @@ class UndoModesTest extends HttpTestBase {
     private static void assertUndone(Mistakes model) {
         JsonObject all = json(request().get("/api/v1/kv"));
         Map<String, String> found = new TreeMap<>();
-        all.getJsonArray("items").stream().map(JsonObject.class::cast).forEach(item -> found.put(item.getString("key"), item.getString("value")));
+        all.getJsonArray("items").stream()
+                .map(JsonObject.class::cast)
+                .forEach(item -> found.put(item.getString("key"), item.getString("value")));
         assertThat(found).isEqualTo(model.expected());
         assertThat(all.getString("revision")).isEqualTo(Long.toString(model.expectedRevision()));
     }

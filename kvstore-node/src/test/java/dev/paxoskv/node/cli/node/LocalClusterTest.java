@@ -121,7 +121,12 @@ class LocalClusterTest {
     @Test
     void onlyANewClusterGetsAnHourOfHistoryAndKeepsIt() throws IOException {
         Files.writeString(directory.resolve("launcher"), "#!/bin/sh\necho ${PAXOSKV_COMPACTION_RETENTION:-default}\n");
-        Runnable run = () -> cluster.start(1, null).getFirst().handle().onExit().orTimeout(1, TimeUnit.MINUTES).join();
+        Runnable run = () -> cluster.start(1, null)
+                .getFirst()
+                .handle()
+                .onExit()
+                .orTimeout(1, TimeUnit.MINUTES)
+                .join();
 
         run.run();
         run.run();

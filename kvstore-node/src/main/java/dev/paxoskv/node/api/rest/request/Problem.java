@@ -32,8 +32,9 @@ import org.jspecify.annotations.Nullable;
  * @param effect whether the request may have taken effect
  */
 public record Problem(int status, String code, String detail, Effect effect) {
-    private static final String MORE_HISTORY = ". The history reaches as far as compaction.retention (5m by default) and"
-            + " compaction.max-revisions allow. Raise them, or keep older points with 'paxoskv archive run'";
+    private static final String MORE_HISTORY =
+            ". The history reaches as far as compaction.retention (5m by default) and"
+                    + " compaction.max-revisions allow. Raise them, or keep older points with 'paxoskv archive run'";
 
     /** Problem types are identifiers (RFC 4151), not addresses. */
     private static final String TYPE = "tag:paxoskv.dev,2026:";
@@ -171,7 +172,11 @@ public record Problem(int status, String code, String detail, Effect effect) {
             case VALUE_TOO_LARGE ->
                 none(413, name, "a value is limited to 1.5 MiB, or to the max-request-bytes of all members");
             case COMPACTED ->
-                none(410, name, "the revision was compacted; read a newer one, or restart the list without a cursor" + MORE_HISTORY);
+                none(
+                        410,
+                        name,
+                        "the revision was compacted; read a newer one, or restart the list without a cursor"
+                                + MORE_HISTORY);
             case FUTURE_REVISION ->
                 none(400, name, "the revision does not exist yet; the current one is " + failure.revision());
             case LEASE_NOT_FOUND -> none(404, name, "the lease does not exist");

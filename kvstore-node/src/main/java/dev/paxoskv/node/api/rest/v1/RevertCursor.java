@@ -84,7 +84,8 @@ final class RevertCursor {
     }
 
     private static byte[] bytesOf(Gathered gathered) {
-        ByteBuffer out = ByteBuffer.allocate(2 + Integer.BYTES + MARK_BYTES * gathered.marks().size())
+        ByteBuffer out = ByteBuffer.allocate(
+                        2 + Integer.BYTES + MARK_BYTES * gathered.marks().size())
                 .put((byte) gathered.size().steps())
                 .putInt((int) gathered.size().bytes())
                 .put((byte) gathered.marks().size());
@@ -98,7 +99,8 @@ final class RevertCursor {
         for (int left = Byte.toUnsignedInt(in.get()); left > 0; left--) {
             marks.add(new Gathered.Mark(in.getLong(), in.getInt()));
         }
-        if (marks.size() > size.steps() || marks.stream().anyMatch(mark -> mark.revision() <= older || mark.revision() > newer)) {
+        if (marks.size() > size.steps()
+                || marks.stream().anyMatch(mark -> mark.revision() <= older || mark.revision() > newer)) {
             throw new IllegalArgumentException("the marks are not of this plan");
         }
         return new Gathered(size, marks, hasOthers);
@@ -121,7 +123,9 @@ final class RevertCursor {
             long newer = in.getLong();
             int prefix = in.getInt();
             boolean hasOthers = (flags & OTHERS) != 0;
-            Gathered gathered = (first & WITH_STEPS) != 0 ? gathered(in, older, newer, hasOthers) : new Gathered(PlanSize.EMPTY, List.of(), hasOthers);
+            Gathered gathered = (first & WITH_STEPS) != 0
+                    ? gathered(in, older, newer, hasOthers)
+                    : new Gathered(PlanSize.EMPTY, List.of(), hasOthers);
             byte[] next = new byte[in.remaining()];
             in.get(next);
             if (found == kind && older >= 1 && newer >= older && prefix >= 0 && prefix <= next.length) {
