@@ -62,7 +62,9 @@ final class Subcommands {
     private record Task(String heading, List<String> names) {}
 
     private static final List<Task> TASKS = List.of(
-            new Task("Read and write keys", List.of("put", "get", "del", "keys", "search", "watch", "txn", "export", "import")),
+            new Task(
+                    "Read and write keys",
+                    List.of("put", "get", "del", "keys", "search", "watch", "txn", "export", "import")),
             new Task("Look back and undo", List.of("history", "diff", "revert", "compact")),
             new Task("Coordinate programs", List.of("lease", "lock", "elect", "holders")),
             new Task("Check a cluster", List.of("status", "health", "diagnose", "top", "bench")),
@@ -103,7 +105,9 @@ final class Subcommands {
         StringBuilder text = new StringBuilder();
         for (Task task : TASKS) {
             Map<String, CommandLine.Help> commands = new LinkedHashMap<>(help.subcommands());
-            commands.values().removeIf(command -> !task.names().contains(command.commandSpec().name()));
+            commands.values()
+                    .removeIf(command ->
+                            !task.names().contains(command.commandSpec().name()));
             text.append(help.createHeading("%n" + task.heading() + ":%n")).append(help.commandList(commands));
         }
         return text.toString();

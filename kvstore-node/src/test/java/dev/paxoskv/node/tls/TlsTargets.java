@@ -29,12 +29,21 @@ public final class TlsTargets {
                     .getPublicKey();
             Path revoked = Path.of("src/test/resources/fuzzing/sample.crl");
             return List.of(
-                    new FuzzTarget("client PEM, revocation lists", List.of(Files.readAllBytes(revoked), der(revoked)), Set.of(TlsException.class),
+                    new FuzzTarget(
+                            "client PEM, revocation lists",
+                            List.of(Files.readAllBytes(revoked), der(revoked)),
+                            Set.of(TlsException.class),
                             input -> Pem.revocationLists(Files.write(file, input))),
-                    block("CERTIFICATE", List.of(der(TestCertificates.NODE.certificate())),
-                            pem -> Pem.certificates(pem, file, _ -> {}).forEach(certificate -> CertificateHosts.include(certificate, "localhost"))),
+                    block(
+                            "CERTIFICATE",
+                            List.of(der(TestCertificates.NODE.certificate())),
+                            pem -> Pem.certificates(pem, file, _ -> {})
+                                    .forEach(certificate -> CertificateHosts.include(certificate, "localhost"))),
                     block("PUBLIC KEY", List.of(certified.getEncoded()), pem -> Pem.publicKey(Files.write(file, pem))),
-                    block("PRIVATE KEY", List.of(der(TestCertificates.NODE.key())), pem -> Pem.key(pem, file, certified)),
+                    block(
+                            "PRIVATE KEY",
+                            List.of(der(TestCertificates.NODE.key())),
+                            pem -> Pem.key(pem, file, certified)),
                     block("EC PRIVATE KEY", List.of(), pem -> Pem.key(pem, file, certified)),
                     new FuzzTarget(
                             "certificates",
@@ -56,7 +65,9 @@ public final class TlsTargets {
     private static FuzzTarget block(String label, List<byte[]> samples, FuzzTarget.Parser parser) {
         return new FuzzTarget("client PEM, " + label, samples, Set.of(TlsException.class), der -> {
             String content = Base64.getMimeEncoder().encodeToString(der);
-            parser.parse("-----BEGIN %s-----\n%s\n-----END %s-----\n".formatted(label, content, label).getBytes(UTF_8));
+            parser.parse("-----BEGIN %s-----\n%s\n-----END %s-----\n"
+                    .formatted(label, content, label)
+                    .getBytes(UTF_8));
         });
     }
 

@@ -70,8 +70,7 @@ public final class DiagnoseCommand extends ClientCommand {
     private void printEvents(URI node) {
         List<Happened> events;
         try (RestClient client = endpoints.connect(node)) {
-            events = client.send(ClusterCalls.timeline(1), TimelineReport.class)
-                    .events();
+            events = client.send(ClusterCalls.timeline(1), TimelineReport.class).events();
         } catch (CommandFailure | PaxosKvException olderNode) {
             return; // the status is complete without them
         }

@@ -41,7 +41,8 @@ final class KeyPages {
         long left = limit;
         Call next = query;
         while (true) {
-            Call call = KeyCalls.keysOnly(KeyCalls.below(next, prefix, null), keysOnly).with("limit", Math.min(left, PAGE));
+            Call call = KeyCalls.keysOnly(KeyCalls.below(next, prefix, null), keysOnly)
+                    .with("limit", Math.min(left, PAGE));
             Received<KeyPage> page = Received.of(client.send(call), KeyPage.class);
             boolean wanted = true;
             for (Received<Entry> each : page.each(KeyPage::items)) {

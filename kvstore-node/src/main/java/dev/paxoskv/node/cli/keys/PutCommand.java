@@ -152,6 +152,5 @@ public final class PutCommand extends ClientCommand {
                 converter = Quantities.Seconds.class,
                 description = "Delete the key after this time, such as 30s or 1h.")
         private @Nullable Long ttl;
-
     }
 }

@@ -93,7 +93,8 @@ public final class HealthCommand extends ClientCommand {
     private Health check(URI endpoint, boolean compares) {
         long start = System.nanoTime();
         try {
-            Answer answer = endpoints.ask(endpoint, KeyCalls.inPath(Bytes.of("health")).get());
+            Answer answer =
+                    endpoints.ask(endpoint, KeyCalls.inPath(Bytes.of("health")).get());
             return new Health(endpoint, millisSince(start), errorOf(answer), compares ? clusterOf(endpoint) : "");
         } catch (IOException e) {
             return new Health(endpoint, millisSince(start), Causes.of(e), "");

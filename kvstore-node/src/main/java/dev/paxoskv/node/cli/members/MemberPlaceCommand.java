@@ -89,9 +89,7 @@ public final class MemberPlaceCommand extends ClientCommand {
 
     private Received<Placed> place(RestClient client, URI address, String id) {
         try {
-            Answer answer = client.ask(
-                    address,
-                    ClusterCalls.place(new AdminWire.Place(id, zone, host, priority)));
+            Answer answer = client.ask(address, ClusterCalls.place(new AdminWire.Place(id, zone, host, priority)));
             if (answer.status() == 404) {
                 throw new CommandFailure(ExitCode.ERROR, member + " has a version without placements: upgrade it");
             }

@@ -113,7 +113,8 @@ public final class RoleCommand {
             @Parameters(index = "0", paramLabel = "NAME") String name,
             @Parameters(index = "1", arity = "0..1", paramLabel = "KEY", description = "One key.") @Nullable String key,
             @Mixin Keys keys) {
-        return admin.change(endpoints, keys.addTo(AuthCalls.revokePermission(checked(name)), key), "updated role " + name);
+        return admin.change(
+                endpoints, keys.addTo(AuthCalls.revokePermission(checked(name)), key), "updated role " + name);
     }
 
     @Command(

@@ -165,7 +165,8 @@ public final class UserCommand {
             description = "Print the roles of a user.",
             footer = {"", "Example:", "  paxoskv user get alice"})
     int get(@Mixin EndpointOptions endpoints, @Parameters(paramLabel = "NAME") String name) {
-        return admin.print(
-                AdminCalls.read(endpoints, AuthCalls.user(name), UserInfo.class).value().roles());
+        return admin.print(AdminCalls.read(endpoints, AuthCalls.user(name), UserInfo.class)
+                .value()
+                .roles());
     }
 }
