@@ -85,8 +85,8 @@ public final class Auth {
     }
 
     public void grantPermission(String role, Access access, Keys keys) {
-        rest.send(
-                keys.addTo(AuthCalls.grantPermission(Arguments.inPath(role), access.name().toLowerCase(Locale.ROOT))));
+        rest.send(keys.addTo(
+                AuthCalls.grantPermission(Arguments.inPath(role), access.name().toLowerCase(Locale.ROOT))));
     }
 
     /** Removes the permission for exactly these keys. */

@@ -79,8 +79,10 @@ public final class ArchiveInput {
 
     /** Returns the encryption of the newest snapshot; empty if it cannot be read, for example without the permission. */
     Optional<Encryption> encryptionOf(Archive archive) {
-        String name = archive.cluster() + "/" + archive.catalog().snapshots().getLast().name();
-        try (ArchiveStore store = Objects.requireNonNull(location, "picocli sets it").open();
+        String name = archive.cluster() + "/"
+                + archive.catalog().snapshots().getLast().name();
+        try (ArchiveStore store =
+                        Objects.requireNonNull(location, "picocli sets it").open();
                 BufferedInputStream file = new BufferedInputStream(store.read(name))) {
             return Optional.of(Age.peek(file));
         } catch (IOException | LocationException _) {

@@ -54,7 +54,8 @@ final class ArchiveStatusCommand implements Callable<Integer> {
         input.use(console, archive -> {
             Optional<Encryption> encryption = input.encryptionOf(archive);
             List<String> lines = lines(archive);
-            lines.add("encryption  " + encryption.map(Encryption::text).orElse("unknown: cannot read the newest snapshot"));
+            lines.add("encryption  "
+                    + encryption.map(Encryption::text).orElse("unknown: cannot read the newest snapshot"));
             ObjectNode json = json(archive);
             encryption.ifPresent(known -> SnapshotReport.withEncryption(json, known));
             output.print(console, lines, () -> json);

@@ -36,9 +36,7 @@ record Diagnosis(URI judge, Received<StatusReport> report) {
         static View ask(RestClient endpoint) {
             Received<StatusReport> report = Received.of(endpoint.send(ClusterCalls.STATUS), StatusReport.class);
             return new View(
-                    Received.of(endpoint.send(ClusterCalls.VIEW), Cluster.class)
-                            .value(),
-                    report);
+                    Received.of(endpoint.send(ClusterCalls.VIEW), Cluster.class).value(), report);
         }
 
         StatusReport status() {

@@ -131,8 +131,8 @@ public final class TopCommand extends ClientCommand {
             try {
                 terminal.print(screen(lines(read(client))));
             } catch (CommandFailure | PaxosKvException failure) {
-                terminal.print(screen(
-                                (failure.getMessage() + "\nretrying").lines().toList()));
+                terminal.print(
+                        screen((failure.getMessage() + "\nretrying").lines().toList()));
             }
         }
     }

@@ -109,7 +109,9 @@ final class ClusterKeys implements Batches.Store, AutoCloseable {
      * NoHistoryException}. Returns the revision at which they are missing.
      */
     long deletedSince(long revision, Selection selection, Consumer<KeyValue> receiver) {
-        Pages<DiffPage.Item> items = PaxosKvClient.over(history).diff(selected(selection), DiffOptions.since(revision).onlyDeleted()).items();
+        Pages<DiffPage.Item> items = PaxosKvClient.over(history)
+                .diff(selected(selection), DiffOptions.since(revision).onlyDeleted())
+                .items();
         items.forEach(item -> receiver.accept(Objects.requireNonNull(entry(item.key(), item.before()))));
         return items.revision();
     }

@@ -59,9 +59,7 @@ public final class QuotaCommand {
             footer = {"", "Example:", "  paxoskv quota remove app/"})
     int remove(@Mixin EndpointOptions endpoints, @Parameters(paramLabel = "PREFIX") String prefix) {
         return admin.change(
-                endpoints,
-                StoreCalls.removeQuota(Bytes.of(prefix)),
-                "removed the quota of '" + prefix + "'");
+                endpoints, StoreCalls.removeQuota(Bytes.of(prefix)), "removed the quota of '" + prefix + "'");
     }
 
     @Command(

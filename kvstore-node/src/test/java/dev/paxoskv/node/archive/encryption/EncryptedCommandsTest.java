@@ -93,18 +93,22 @@ class EncryptedCommandsTest {
     void aSnapshotSaysWhichKeyItHas() throws IOException {
         String id = keys("right").lastId();
         try (FakeNode node = servingASnapshot()) {
-            assertThat(run("snapshot save @b --endpoints " + node.url() + KEY).text()).contains("encrypted with key " + id);
+            assertThat(run("snapshot save @b --endpoints " + node.url() + KEY).text())
+                    .contains("encrypted with key " + id);
         }
         succeeds("snapshot keygen @right --rotate");
 
-        assertThat(run("snapshot status @b -o json" + KEY).text()).contains("\"encrypted\":true,\"key_id\":\"" + id + "\"");
-        assertThat(run("snapshot status @b -o raw" + KEY).text().split("\t", -1)).hasSize(9);
+        assertThat(run("snapshot status @b -o json" + KEY).text())
+                .contains("\"encrypted\":true,\"key_id\":\"" + id + "\"");
+        assertThat(run("snapshot status @b -o raw" + KEY).text().split("\t", -1))
+                .hasSize(9);
     }
 
     @Test
     void anEmptyVariableGetsAWarningAndAPlainSnapshot() throws IOException {
         try (FakeNode node = servingASnapshot()) {
-            ProcessBuilder save = CommandLineProcess.of("snapshot", "save", directory + "/b", "--endpoints", node.url());
+            ProcessBuilder save =
+                    CommandLineProcess.of("snapshot", "save", directory + "/b", "--endpoints", node.url());
             save.environment().put("PAXOSKV_ENCRYPTION_KEY_FILE", "");
 
             CommandLineRun run = CommandLineRun.ofProcess(save, new byte[0]);
@@ -118,7 +122,8 @@ class EncryptedCommandsTest {
 
     private FakeNode servingASnapshot() throws IOException {
         cluster.write(put("a", SECRET));
-        return new FakeNode().answering(200, "application/octet-stream", cluster.snapshot().readAllBytes());
+        return new FakeNode()
+                .answering(200, "application/octet-stream", cluster.snapshot().readAllBytes());
     }
 
     @Test
@@ -126,7 +131,8 @@ class EncryptedCommandsTest {
         archive(keys("right"));
         assertThat(files("archive").values()).isNotEmpty().noneMatch(content -> content.contains(SECRET));
         succeeds("archive status @archive");
-        assertThat(run("archive status @archive").text()).contains("encrypted with key " + keys("right").lastId());
+        assertThat(run("archive status @archive").text())
+                .contains("encrypted with key " + keys("right").lastId());
         assertNeedsKey("archive verify @archive", keys("right").lastId());
         assertNeedsKey("archive restore @archive" + NODE, keys("right").lastId());
         assertThat(run("archive log @archive -o wide" + KEY).text()).contains(SECRET);
