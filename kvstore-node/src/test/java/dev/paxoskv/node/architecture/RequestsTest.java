@@ -23,7 +23,8 @@ class RequestsTest {
             + "|\\.(with|flag)\\(\\s*\"(?!limit\"|cursor\")|\\.header\\(\"If-");
 
     /** {@code Endpoints} rejects a route in an address, and {@code DiffOptions} is the only user of its parameters. */
-    private static final Pattern DEFINING = Pattern.compile("clients/java/.*/(\\w+Calls|Call|Endpoints|DiffOptions)\\.java");
+    private static final Pattern DEFINING =
+            Pattern.compile("clients/java/.*/(\\w+Calls|Call|Endpoints|DiffOptions)\\.java");
 
     @Test
     void noOtherClassBuildsARequest() throws IOException {
@@ -38,7 +39,10 @@ class RequestsTest {
             }
         }
 
-        assertThat(building.stream().map(Path::toString)).isNotEmpty().filteredOn(DEFINING.asMatchPredicate().negate()).isEmpty();
+        assertThat(building.stream().map(Path::toString))
+                .isNotEmpty()
+                .filteredOn(DEFINING.asMatchPredicate().negate())
+                .isEmpty();
     }
 
     @ParameterizedTest

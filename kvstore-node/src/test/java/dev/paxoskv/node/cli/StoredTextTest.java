@@ -26,7 +26,9 @@ class StoredTextTest {
     @ValueSource(strings = {"table", "wide", "json", "yaml", "raw"})
     void noFormatControlsATerminal(String format) {
         try (FakeNode node = new FakeNode().holding("k", "before" + HIDDEN)) {
-            assertThat(onTerminal(node, "get k -o " + format)).contains("before").matches("[ -~\t\n]+");
+            assertThat(onTerminal(node, "get k -o " + format))
+                    .contains("before")
+                    .matches("[ -~\t\n]+");
         }
     }
 
@@ -39,7 +41,9 @@ class StoredTextTest {
             assertThat(onTerminal(node, "get binary")).isEqualTo("a\\x9bb\\xc2");
             assertThat(inPipe(node, "get k").text()).isEqualTo(text + HIDDEN);
             assertThat(inPipe(node, "get binary").output()).isEqualTo(binary);
-            assertThat(Wire.tree(onTerminal(node, "get k -o json").getBytes(UTF_8)).path("value").asText())
+            assertThat(Wire.tree(onTerminal(node, "get k -o json").getBytes(UTF_8))
+                            .path("value")
+                            .asText())
                     .isEqualTo(text + HIDDEN);
         }
     }
@@ -78,7 +82,8 @@ class StoredTextTest {
     private static String onTerminal(FakeNode node, String command) {
         ByteArrayOutputStream screen = new ByteArrayOutputStream();
         PrintStream terminal = new TerminalStream(new PrintStream(screen, true, UTF_8));
-        assertThat(PaxosKv.run(new Console(InputStream.nullInputStream(), terminal, terminal), words(node, command))).isZero();
+        assertThat(PaxosKv.run(new Console(InputStream.nullInputStream(), terminal, terminal), words(node, command)))
+                .isZero();
         return screen.toString(UTF_8);
     }
 

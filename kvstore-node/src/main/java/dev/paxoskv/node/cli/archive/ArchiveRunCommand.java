@@ -108,7 +108,9 @@ final class ArchiveRunCommand implements Callable<Integer> {
                         .openToWrite(encryption.keysToWrite(console));
                 RestSource source = new RestSource(endpoints, System::nanoTime);
                 ArchiverTasks tasks = new ArchiverTasks(console.err())) {
-            console.err().println("new files of the archive are " + Encryption.by(encryption.keys()).text());
+            console.err()
+                    .println("new files of the archive are "
+                            + Encryption.by(encryption.keys()).text());
             Archiver archiver = new Archiver(store, source, options, Clock.systemUTC(), tasks);
             try (var _ = address.isPresent() ? new ArchiverEndpoint(address.get(), archiver, tasks) : null) {
                 start(tasks, archiver, source);

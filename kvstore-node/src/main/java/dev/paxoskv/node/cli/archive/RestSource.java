@@ -180,8 +180,8 @@ final class RestSource implements ArchiveSource, AutoCloseable {
             }
             try (InputStream body = reply.body()) {
                 if (reply.status() == HttpURLConnection.HTTP_NOT_FOUND) {
-                    throw new IOException(
-                            "it has no route " + URI.create(call.target()).getPath() + "; is its upgrade still to come?");
+                    throw new IOException("it has no route "
+                            + URI.create(call.target()).getPath() + "; is its upgrade still to come?");
                 }
                 Answer answer =
                         new Answer(endpoint, reply.status(), reply.headers(), body.readNBytes(MOST_ANSWER_BYTES));
@@ -207,8 +207,7 @@ final class RestSource implements ArchiveSource, AutoCloseable {
         Http http = options.http();
         for (URI endpoint : endpoints) {
             try {
-                return new FilterInputStream(
-                        send(http, endpoint, SNAPSHOT).body()) {
+                return new FilterInputStream(send(http, endpoint, SNAPSHOT).body()) {
                     @Override
                     public void close() {
                         http.close();
@@ -236,8 +235,8 @@ final class RestSource implements ArchiveSource, AutoCloseable {
         long newestEpoch = -1;
         for (URI endpoint : endpoints()) {
             try {
-                byte[] status = get(reminding, endpoint, StoreCalls.keepLog(wanted))
-                        .body();
+                byte[] status =
+                        get(reminding, endpoint, StoreCalls.keepLog(wanted)).body();
                 MemberList info = get(reminding, endpoint, ClusterCalls.VIEW)
                         .as(Cluster.class)
                         .configuration();
@@ -266,7 +265,9 @@ final class RestSource implements ArchiveSource, AutoCloseable {
         String text = error.length() > LONGEST_ERROR ? error.substring(0, LONGEST_ERROR) + "..." : error;
         for (URI endpoint : endpoints()) {
             try {
-                send(reminding, endpoint, StoreCalls.reportArchiver(text)).body().close();
+                send(reminding, endpoint, StoreCalls.reportArchiver(text))
+                        .body()
+                        .close();
             } catch (IOException | CommandFailure _) {
                 // a member that hears nothing raises an alarm too, and older versions have none
             }

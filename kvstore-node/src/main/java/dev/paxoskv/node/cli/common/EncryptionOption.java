@@ -42,7 +42,9 @@ public final class EncryptionOption {
     public KeyRing keysToWrite(Console console) {
         if (keys().isEmpty()) {
             if (System.getenv(VARIABLE) != null) {
-                console.err().println("warning: writing without encryption: " + VARIABLE + " is empty; name a key file in it, or unset it");
+                console.err()
+                        .println("warning: writing without encryption: " + VARIABLE
+                                + " is empty; name a key file in it, or unset it");
             }
             similarVariables(System.getenv().keySet())
                     .forEach(name -> console.err()

@@ -38,7 +38,8 @@ public final class ProgressBar implements AutoCloseable {
         shownAt = System.nanoTime();
         int percent = Math.clamp(done * PERCENT / total, 0, PERCENT);
         int full = percent * WIDTH / PERCENT;
-        TerminalStream.unescaped(console.err()).print(String.format(
+        TerminalStream.unescaped(console.err())
+                .print(String.format(
                         Locale.ROOT,
                         "\r[%s%s] %3d %%  %,d of %,d %s",
                         "#".repeat(full),

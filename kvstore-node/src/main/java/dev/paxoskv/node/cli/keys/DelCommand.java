@@ -65,7 +65,8 @@ public final class DelCommand extends ClientCommand {
             throw new CommandFailure(ExitCode.USAGE, "--dry-run needs --prefix; 'paxoskv get' shows a single key");
         }
         try (RestClient client = endpoints.connect()) {
-            Answer answer = client.send(KeyCalls.ifRevision(KeyArgument.calls(key).delete(), revision));
+            Answer answer =
+                    client.send(KeyCalls.ifRevision(KeyArgument.calls(key).delete(), revision));
             print(answer.header("X-KV-Revision"));
         }
         return ExitCode.OK;

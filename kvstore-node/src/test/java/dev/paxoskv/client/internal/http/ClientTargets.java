@@ -41,9 +41,12 @@ public final class ClientTargets {
                         ClientTargets::response),
                 new FuzzTarget(
                         "client events",
-                        samples("id: 7\ndata: " + CHANGES + "\n\n", ": x\r\nevent: progress\r\nid: 8\r\ndata: {}\r\n\r\n"),
+                        samples(
+                                "id: 7\ndata: " + CHANGES + "\n\n",
+                                ": x\r\nevent: progress\r\nid: 8\r\ndata: {}\r\n\r\n"),
                         Set.of(IOException.class, PaxosKvException.class),
-                        input -> assertThat(events(new ByteArrayInputStream(input))).isEqualTo(events(new Trickle(input)))),
+                        input -> assertThat(events(new ByteArrayInputStream(input)))
+                                .isEqualTo(events(new Trickle(input)))),
                 new FuzzTarget(
                         "client changes",
                         samples(CHANGES),
@@ -62,7 +65,8 @@ public final class ClientTargets {
         if (!answer.isForeignSuccess() && !answer.isSuccess()) {
             assertThat(Problem.of(answer).asException(true).getMessage()).isNotBlank();
         }
-        if (answer.headers().containsKey("Content-Length") || answer.header("Transfer-Encoding").equals("chunked")) {
+        if (answer.headers().containsKey("Content-Length")
+                || answer.header("Transfer-Encoding").equals("chunked")) {
             InputStream truncated = new ByteArrayInputStream(input, 0, input.length - in.available() - 1);
             assertThatThrownBy(() -> answer(truncated)).isInstanceOf(IOException.class);
         }
@@ -70,7 +74,11 @@ public final class ClientTargets {
 
     static Answer answer(InputStream in) throws IOException {
         HttpReply reply = ReplyReader.read("GET", HttpBody.line(in), in, new NoConnection());
-        return new Answer(URI.create("http://localhost"), reply.status(), reply.headers(), reply.body().readAllBytes());
+        return new Answer(
+                URI.create("http://localhost"),
+                reply.status(),
+                reply.headers(),
+                reply.body().readAllBytes());
     }
 
     private static List<String> events(InputStream in) throws IOException {

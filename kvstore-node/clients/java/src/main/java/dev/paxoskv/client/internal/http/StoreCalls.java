@@ -22,7 +22,10 @@ public final class StoreCalls {
     }
 
     public static Call setQuota(Bytes prefix, @Nullable Long maxKeys, @Nullable Long maxBytes) {
-        return Call.write("PUT", QUOTAS.target()).with("prefix", prefix).with("max_keys", maxKeys).with("max_bytes", maxBytes);
+        return Call.write("PUT", QUOTAS.target())
+                .with("prefix", prefix)
+                .with("max_keys", maxKeys)
+                .with("max_bytes", maxBytes);
     }
 
     public static Call removeQuota(Bytes prefix) {
