@@ -712,11 +712,6 @@ class _Endpoint:
         self._port = port or (443 if self._secure else 80)
         self._has_port = port is not None
 
-    @property
-    def is_one_machine(self) -> bool:
-        """Whether that is known without DNS."""
-        return re.fullmatch(r"localhost|[0-9.]+|.*:.*", self._host) is not None
-
     def resolve(self) -> list[str]:
         """Returns the addresses of the name. Raises OSError if it has none."""
         found: list[Any] = [each[4] for each in socket.getaddrinfo(self._host, self._port, type=socket.SOCK_STREAM)]
@@ -1092,12 +1087,14 @@ class _Routes:
         self._preferred = self._all[0]
         self._trust = _Deadline(0)
 
-    def needs_choice(self) -> bool:
-        """Whether there may be several members, and the preferred one has not answered lately."""
-        route = self._preferred
-        families = {":" in address for address in route.addresses}
-        several = len(route.addresses) > len(families) if families else not route.endpoint.is_one_machine
-        return (several or len(self._all) > 1) and not self._trust.left()
+    def has_choice(self) -> bool:
+        """Whether several members are known. One address of each IP family is one machine."""
+        addresses = self._preferred.addresses
+        return len(self._all) > 1 or len(addresses) > len({":" in address for address in addresses})
+
+    def has_answered_lately(self, target: _Target) -> bool:
+        preferred = target.route is self._preferred and target.route.addresses[:1] == [target.address]
+        return preferred and self._trust.left() > 0
 
     def in_order(self, first: _Target | None = None) -> list[_Route]:
         index = self.position(first.route if first else self._preferred)
@@ -1355,6 +1352,8 @@ _MAYBE_APPLIED = "; the write may have been applied"
 # Nothing can interrupt a thread that connects, so it ends by itself also in a call without a timeout.
 _CONNECT_SECONDS = 60.0
 
+_READINESS = _Request("GET", "/q/health/ready", doubt=lambda answer: True)
+
 
 class _Attempt:
     """One thread at a time connects and exchanges. Any thread may cancel."""
@@ -1362,6 +1361,7 @@ class _Attempt:
     def __init__(self, route: _Route, request: _Request, deadline: _Deadline) -> None:
         self.route = route
         self.address = ""
+        self.ready = True
         self.found_closed = False
         """Whether it failed only because an idle connection was no longer open."""
         self._request = request
@@ -1382,9 +1382,11 @@ class _Attempt:
         return math.inf if source is None else time.monotonic() - source.received
 
     def reuse(self, address: str) -> bool:
-        self._unused = self.route.pool.take(address, self._request.is_write)
-        if self._unused:
-            self._reused, self.address = True, address
+        connection = self.route.pool.take(address, self._request.is_write)
+        self._reused = connection is not None
+        if connection is not None:
+            self.address = address
+            self._keep(connection)
         return self._reused
 
     def connect(self, choose: Callable[[list[str]], str], context: ssl.SSLContext | None) -> None:
@@ -1394,11 +1396,20 @@ class _Attempt:
             link = endpoint.connect(self.address, _Deadline(min(self._deadline.left(), _CONNECT_SECONDS)), context)
         except OSError as error:
             raise Unavailable(f"cannot connect: {endpoint.explain(error)}") from error
+        self._keep(_Connection(link, os.getpid(), _now(), _now()))
+
+    def _keep(self, connection: _Connection) -> None:
         with self._guard:
             if self._canceled:
-                link.close()
+                connection.link.close()
             else:
-                self._unused = _Connection(link, os.getpid(), _now(), _now())
+                self._unused = connection
+
+    def probe(self, context: ssl.SSLContext | None) -> None:
+        """A member that hangs accepts connections, and a write to it would have an unknown outcome."""
+        self.ready = self._exchange(_READINESS, None).status < 500  # a proxy may not have this path
+        if not self.reuse(self.address):
+            self.connect(lambda _: self.address, context)
 
     def cancel(self) -> None:
         with self._guard:
@@ -1411,6 +1422,9 @@ class _Attempt:
 
     def exchange(self, meanwhile: Callable[[], float] | None = None) -> _Answer:
         """Returns the response, which may be an error. Raises `Unavailable` if another member may be asked."""
+        return self._exchange(self._request, meanwhile)
+
+    def _exchange(self, request: _Request, meanwhile: Callable[[], float] | None) -> _Answer:
         with self._guard:
             connection = self._unused
             if connection is None or not self._deadline.left():
@@ -1420,24 +1434,24 @@ class _Attempt:
         source.meanwhile = meanwhile or source.meanwhile
         url = self.route.endpoint.url
         try:
-            answer = self._send(connection, source)
+            answer = self._send(request, connection, source)
         except (OSError, http.client.HTTPException) as error:
             if not self._canceled:
                 self.route.pool.clear()  # the other connections to this endpoint are probably broken too
             reason = f"no answer: {self.route.endpoint.explain(error)}"
-            if self._request.is_write:
+            if request.is_write:
                 raise OutcomeUnknown(f"{url}: {reason}{_MAYBE_APPLIED}") from error
             self.found_closed = self._reused and not isinstance(error, socket.timeout)
             raise Unavailable(reason) from error
         # A proxy also answers 502, 503 or 504 if the member failed after it had received the request.
         outcome = answer.problem.get("outcome", "unknown" if answer.status >= 500 else "none")
-        if self._request.is_write and outcome != "none":
+        if request.is_write and outcome != "none":
             raise OutcomeUnknown(f"{url}: {answer.reason}{_MAYBE_APPLIED}", answer.status, answer.code)
-        doubted = self._request.doubt is not None and self._request.doubt(answer)
+        doubted = request.doubt is not None and request.doubt(answer)
         return answer.checked() if _ERRORS.get(answer.status) is Unavailable and not doubted else answer
 
-    def _send(self, connection: _Connection, source: _Input) -> _Answer:
-        request, link, sent = self._request, connection.link, _now()
+    def _send(self, request: _Request, connection: _Connection, source: _Input) -> _Answer:
+        link, sent = connection.link, _now()
         with ExitStack() as cleanup:
             for step in source.close, link.close, self._detach:
                 cleanup.callback(step)
@@ -1474,8 +1488,9 @@ _MAX_OPEN_ATTEMPTS = 8
 class _Failover:
     """One call. Attempts stay open when the next one starts, so a slow member can still serve it.
 
-    The attempts of a write only connect side by side. The caller sends it on one connection at a time, and on the next
-    only if it certainly had no effect. Its conditions play no part in this, because they can still hold afterwards.
+    The attempts of a write only connect and ask for readiness side by side. The caller sends it on one connection at a
+    time, and on the next only if it certainly had no effect. Its conditions play no part in this, because they can
+    still hold afterwards.
 
     The usual call takes an idle connection, and needs no thread. Other attempts have one, which also puts DNS and the
     TLS handshake under the deadline.
@@ -1491,6 +1506,7 @@ class _Failover:
         self._next = _Deadline(0)
         self._round: list[_Attempt] = []
         self._open: list[_Attempt] = []
+        self._unready: list[_Attempt] = []
         self._guard = threading.Lock()
         self._over = False
         self._reports: queue.SimpleQueue[tuple[_Attempt, _Answer | Exception | None] | None] = queue.SimpleQueue()
@@ -1537,12 +1553,18 @@ class _Failover:
         def work() -> _Answer | None:
             if not reused:
                 attempt.connect(lambda addresses: self._choose(attempt, addresses), self._context)
+            if self._needs_probe(attempt):
+                attempt.probe(self._context)
             return None if request.is_write else attempt.exchange()
 
-        if reused and request.meanwhile is None:
+        if reused and request.meanwhile is None and not self._needs_probe(attempt):
             self._report(attempt, lambda: None if request.is_write else attempt.exchange(self._glance))
         else:
             _aside("request", lambda: self._report(attempt, work))
+
+    def _needs_probe(self, attempt: _Attempt) -> bool:
+        routes = self._routes
+        return self._request.is_write and routes.has_choice() and not routes.has_answered_lately(attempt.target)
 
     def _choose(self, attempt: _Attempt, addresses: list[str]) -> str:
         first = self._request.first.address if self._request.first else None
@@ -1584,6 +1606,10 @@ class _Failover:
         if attempt not in self._open:
             _discard(outcome)
             return
+        if outcome is None and not attempt.ready:
+            self._unready.append(attempt)
+            self._move_on()
+            return
         if outcome is None:  # a write has its connection
             outcome = _outcome_of(attempt.exchange)
         self._open.remove(attempt)
@@ -1598,11 +1624,23 @@ class _Failover:
             if isinstance(outcome, OutcomeUnknown):
                 self._routes.prefer(attempt.target)  # those before it have failed too
                 self._routes.avoid(attempt.target)
-            elif self._request.is_write or self._request.first != attempt.target:
+            elif self._request.first != attempt.target:
                 self._routes.prefer(attempt.target)
             return
+        self._move_on()
+
+    def _move_on(self) -> None:
         if self.cluster_was_replaced() or not (self._ask_next() or self._open):
             self._give_up()
+        elif len(self._unready) >= len(self._open):
+            self._last_resort()
+
+    def _last_resort(self) -> None:
+        """A member that is not ready can keep a write until an election has ended."""
+        if self._unready:
+            attempt = self._unready.pop(0)
+            attempt.ready = True
+            self._reports.put((attempt, None))
 
     def _failed(self, attempt: _Attempt, reason: Unavailable) -> None:
         address = f" ({attempt.address})" if len(attempt.route.addresses) > 1 and attempt.address else ""
@@ -1625,6 +1663,7 @@ class _Failover:
             # While some members hang, those that have refused may have elected a leader.
             self._round = [] if self._request.urgent and len(self._round) == len(self._open) else list(self._open)
             self._result = self._doubted
+            self._last_resort()
         self._next = _Deadline(patience)
 
     def _give_up(self) -> None:
@@ -1671,9 +1710,6 @@ RETRY_PAUSE = 0.5
 
 _ANY_CLUSTER = "*"
 
-# Any other status can be that of a proxy without this path.
-_READINESS = _Request("GET", "/q/health/ready", doubt=lambda answer: answer.status >= 500)
-
 
 class _Transport:
     """The way to a cluster."""
@@ -1708,9 +1744,6 @@ class _Transport:
     def send(self, request: _Request) -> _Answer:
         """Returns the response of the first member that can serve the request. The response may be an error."""
         deadline = _Deadline(self.timeout if request.timeout is None else request.timeout)
-        if request.is_write and self.routes.needs_choice():
-            # A member that hangs accepts connections, and a write to it would have an unknown outcome.
-            request = replace(request, first=_Failover(self.routes, self.context, _READINESS, deadline).run().target)
         answer = self._call(request, deadline)
         # The token of a function can expire while a request waits.
         again = answer.status == 401 and (self._forget_token() or self._login.current_token is not None)

@@ -107,6 +107,24 @@ class FailoverTest(WithMembers):
         self.client.put("k", "v")
         self.assertEqual(["PUT /api/v1/kv/k"], self.members[2].requests)
 
+    def test_a_rejected_write_passes_a_member_that_hangs(self) -> None:
+        self.client.count()
+        self.node.fault = lambda method, path: problem(503, "no_leader")
+        self.freeze(self.members[1])
+        self.client.put("k", "v")
+        self.assertIn("PUT /api/v1/kv/k", self.members[2].requests)
+
+    def test_a_member_that_is_not_ready_is_the_last_resort_of_a_write(self) -> None:
+        self.patch("_Failover._patience", lambda _: LIMIT)
+        self.node.readiness = self.members[1].readiness = 503
+        self.client.put("k", "1")
+        self.assertEqual([0, 0, 1], [len(member.requests) for member in self.members])
+        self.members[2].readiness = 503
+        self.connect().put("k", "2")
+        self.freeze(self.members[2])
+        self.connect().put("k", "3")
+        self.assertEqual(3, self.node.data[b"k"].version)
+
     def test_a_write_that_hangs_goes_to_no_other_member(self) -> None:
         for member in self.members:
             member.hangs = lambda method, path: method == "PUT"

@@ -50,6 +50,7 @@ class FakeNode(ThreadingHTTPServer):
         super().__init__(("127.0.0.1", 0), _Handler)
         self.data: dict[bytes, Stored] = {}
         self.revision = 1
+        self.readiness = 200
         self.requests: list[str] = []
         self.last_event_id: Optional[str] = None
         self.lock = threading.Lock()
@@ -147,7 +148,7 @@ class _Handler(BaseHTTPRequestHandler):
     def _serve(self) -> None:
         body = self.rfile.read(int(self.headers.get("Content-Length", "0")))
         if self.path == "/q/health/ready":
-            self.send_response(200)
+            self.send_response(self.server.readiness)
             self.send_header("Content-Length", "0")
             self.end_headers()
             return

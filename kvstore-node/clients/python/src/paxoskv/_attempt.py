@@ -25,6 +25,8 @@ _MAYBE_APPLIED = "; the write may have been applied"
 # Nothing can interrupt a thread that connects, so it ends by itself also in a call without a timeout.
 _CONNECT_SECONDS = 60.0
 
+_READINESS = _Request("GET", "/q/health/ready", doubt=lambda answer: True)
+
 
 class _Attempt:
     """One thread at a time connects and exchanges. Any thread may cancel."""
@@ -32,6 +34,7 @@ class _Attempt:
     def __init__(self, route: _Route, request: _Request, deadline: _Deadline) -> None:
         self.route = route
         self.address = ""
+        self.ready = True
         self.found_closed = False
         """Whether it failed only because an idle connection was no longer open."""
         self._request = request
@@ -52,9 +55,11 @@ class _Attempt:
         return math.inf if source is None else time.monotonic() - source.received
 
     def reuse(self, address: str) -> bool:
-        self._unused = self.route.pool.take(address, self._request.is_write)
-        if self._unused:
-            self._reused, self.address = True, address
+        connection = self.route.pool.take(address, self._request.is_write)
+        self._reused = connection is not None
+        if connection is not None:
+            self.address = address
+            self._keep(connection)
         return self._reused
 
     def connect(self, choose: Callable[[list[str]], str], context: ssl.SSLContext | None) -> None:
@@ -64,11 +69,20 @@ class _Attempt:
             link = endpoint.connect(self.address, _Deadline(min(self._deadline.left(), _CONNECT_SECONDS)), context)
         except OSError as error:
             raise Unavailable(f"cannot connect: {endpoint.explain(error)}") from error
+        self._keep(_Connection(link, os.getpid(), _now(), _now()))
+
+    def _keep(self, connection: _Connection) -> None:
         with self._guard:
             if self._canceled:
-                link.close()
+                connection.link.close()
             else:
-                self._unused = _Connection(link, os.getpid(), _now(), _now())
+                self._unused = connection
+
+    def probe(self, context: ssl.SSLContext | None) -> None:
+        """A member that hangs accepts connections, and a write to it would have an unknown outcome."""
+        self.ready = self._exchange(_READINESS, None).status < 500  # a proxy may not have this path
+        if not self.reuse(self.address):
+            self.connect(lambda _: self.address, context)
 
     def cancel(self) -> None:
         with self._guard:
@@ -81,6 +95,9 @@ class _Attempt:
 
     def exchange(self, meanwhile: Callable[[], float] | None = None) -> _Answer:
         """Returns the response, which may be an error. Raises `Unavailable` if another member may be asked."""
+        return self._exchange(self._request, meanwhile)
+
+    def _exchange(self, request: _Request, meanwhile: Callable[[], float] | None) -> _Answer:
         with self._guard:
             connection = self._unused
             if connection is None or not self._deadline.left():
@@ -90,24 +107,24 @@ class _Attempt:
         source.meanwhile = meanwhile or source.meanwhile
         url = self.route.endpoint.url
         try:
-            answer = self._send(connection, source)
+            answer = self._send(request, connection, source)
         except (OSError, http.client.HTTPException) as error:
             if not self._canceled:
                 self.route.pool.clear()  # the other connections to this endpoint are probably broken too
             reason = f"no answer: {self.route.endpoint.explain(error)}"
-            if self._request.is_write:
+            if request.is_write:
                 raise OutcomeUnknown(f"{url}: {reason}{_MAYBE_APPLIED}") from error
             self.found_closed = self._reused and not isinstance(error, socket.timeout)
             raise Unavailable(reason) from error
         # A proxy also answers 502, 503 or 504 if the member failed after it had received the request.
         outcome = answer.problem.get("outcome", "unknown" if answer.status >= 500 else "none")
-        if self._request.is_write and outcome != "none":
+        if request.is_write and outcome != "none":
             raise OutcomeUnknown(f"{url}: {answer.reason}{_MAYBE_APPLIED}", answer.status, answer.code)
-        doubted = self._request.doubt is not None and self._request.doubt(answer)
+        doubted = request.doubt is not None and request.doubt(answer)
         return answer.checked() if _ERRORS.get(answer.status) is Unavailable and not doubted else answer
 
-    def _send(self, connection: _Connection, source: _Input) -> _Answer:
-        request, link, sent = self._request, connection.link, _now()
+    def _send(self, request: _Request, connection: _Connection, source: _Input) -> _Answer:
+        link, sent = connection.link, _now()
         with ExitStack() as cleanup:
             for step in source.close, link.close, self._detach:
                 cleanup.callback(step)

@@ -81,11 +81,6 @@ class _Endpoint:
         self._port = port or (443 if self._secure else 80)
         self._has_port = port is not None
 
-    @property
-    def is_one_machine(self) -> bool:
-        """Whether that is known without DNS."""
-        return re.fullmatch(r"localhost|[0-9.]+|.*:.*", self._host) is not None
-
     def resolve(self) -> list[str]:
         """Returns the addresses of the name. Raises OSError if it has none."""
         found: list[Any] = [each[4] for each in socket.getaddrinfo(self._host, self._port, type=socket.SOCK_STREAM)]

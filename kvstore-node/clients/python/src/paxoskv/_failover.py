@@ -26,8 +26,9 @@ _MAX_OPEN_ATTEMPTS = 8
 class _Failover:
     """One call. Attempts stay open when the next one starts, so a slow member can still serve it.
 
-    The attempts of a write only connect side by side. The caller sends it on one connection at a time, and on the next
-    only if it certainly had no effect. Its conditions play no part in this, because they can still hold afterwards.
+    The attempts of a write only connect and ask for readiness side by side. The caller sends it on one connection at a
+    time, and on the next only if it certainly had no effect. Its conditions play no part in this, because they can
+    still hold afterwards.
 
     The usual call takes an idle connection, and needs no thread. Other attempts have one, which also puts DNS and the
     TLS handshake under the deadline.
@@ -43,6 +44,7 @@ class _Failover:
         self._next = _Deadline(0)
         self._round: list[_Attempt] = []
         self._open: list[_Attempt] = []
+        self._unready: list[_Attempt] = []
         self._guard = threading.Lock()
         self._over = False
         self._reports: queue.SimpleQueue[tuple[_Attempt, _Answer | Exception | None] | None] = queue.SimpleQueue()
@@ -89,12 +91,18 @@ class _Failover:
         def work() -> _Answer | None:
             if not reused:
                 attempt.connect(lambda addresses: self._choose(attempt, addresses), self._context)
+            if self._needs_probe(attempt):
+                attempt.probe(self._context)
             return None if request.is_write else attempt.exchange()
 
-        if reused and request.meanwhile is None:
+        if reused and request.meanwhile is None and not self._needs_probe(attempt):
             self._report(attempt, lambda: None if request.is_write else attempt.exchange(self._glance))
         else:
             _aside("request", lambda: self._report(attempt, work))
+
+    def _needs_probe(self, attempt: _Attempt) -> bool:
+        routes = self._routes
+        return self._request.is_write and routes.has_choice() and not routes.has_answered_lately(attempt.target)
 
     def _choose(self, attempt: _Attempt, addresses: list[str]) -> str:
         first = self._request.first.address if self._request.first else None
@@ -136,6 +144,10 @@ class _Failover:
         if attempt not in self._open:
             _discard(outcome)
             return
+        if outcome is None and not attempt.ready:
+            self._unready.append(attempt)
+            self._move_on()
+            return
         if outcome is None:  # a write has its connection
             outcome = _outcome_of(attempt.exchange)
         self._open.remove(attempt)
@@ -150,11 +162,23 @@ class _Failover:
             if isinstance(outcome, OutcomeUnknown):
                 self._routes.prefer(attempt.target)  # those before it have failed too
                 self._routes.avoid(attempt.target)
-            elif self._request.is_write or self._request.first != attempt.target:
+            elif self._request.first != attempt.target:
                 self._routes.prefer(attempt.target)
             return
+        self._move_on()
+
+    def _move_on(self) -> None:
         if self.cluster_was_replaced() or not (self._ask_next() or self._open):
             self._give_up()
+        elif len(self._unready) >= len(self._open):
+            self._last_resort()
+
+    def _last_resort(self) -> None:
+        """A member that is not ready can keep a write until an election has ended."""
+        if self._unready:
+            attempt = self._unready.pop(0)
+            attempt.ready = True
+            self._reports.put((attempt, None))
 
     def _failed(self, attempt: _Attempt, reason: Unavailable) -> None:
         address = f" ({attempt.address})" if len(attempt.route.addresses) > 1 and attempt.address else ""
@@ -177,6 +201,7 @@ class _Failover:
             # While some members hang, those that have refused may have elected a leader.
             self._round = [] if self._request.urgent and len(self._round) == len(self._open) else list(self._open)
             self._result = self._doubted
+            self._last_resort()
         self._next = _Deadline(patience)
 
     def _give_up(self) -> None:

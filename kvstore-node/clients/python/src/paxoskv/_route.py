@@ -41,12 +41,14 @@ class _Routes:
         self._preferred = self._all[0]
         self._trust = _Deadline(0)
 
-    def needs_choice(self) -> bool:
-        """Whether there may be several members, and the preferred one has not answered lately."""
-        route = self._preferred
-        families = {":" in address for address in route.addresses}
-        several = len(route.addresses) > len(families) if families else not route.endpoint.is_one_machine
-        return (several or len(self._all) > 1) and not self._trust.left()
+    def has_choice(self) -> bool:
+        """Whether several members are known. One address of each IP family is one machine."""
+        addresses = self._preferred.addresses
+        return len(self._all) > 1 or len(addresses) > len({":" in address for address in addresses})
+
+    def has_answered_lately(self, target: _Target) -> bool:
+        preferred = target.route is self._preferred and target.route.addresses[:1] == [target.address]
+        return preferred and self._trust.left() > 0
 
     def in_order(self, first: _Target | None = None) -> list[_Route]:
         index = self.position(first.route if first else self._preferred)

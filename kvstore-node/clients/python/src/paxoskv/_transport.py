@@ -21,9 +21,6 @@ RETRY_PAUSE = 0.5
 
 _ANY_CLUSTER = "*"
 
-# Any other status can be that of a proxy without this path.
-_READINESS = _Request("GET", "/q/health/ready", doubt=lambda answer: answer.status >= 500)
-
 
 class _Transport:
     """The way to a cluster."""
@@ -58,9 +55,6 @@ class _Transport:
     def send(self, request: _Request) -> _Answer:
         """Returns the response of the first member that can serve the request. The response may be an error."""
         deadline = _Deadline(self.timeout if request.timeout is None else request.timeout)
-        if request.is_write and self.routes.needs_choice():
-            # A member that hangs accepts connections, and a write to it would have an unknown outcome.
-            request = replace(request, first=_Failover(self.routes, self.context, _READINESS, deadline).run().target)
         answer = self._call(request, deadline)
         # The token of a function can expire while a request waits.
         again = answer.status == 401 and (self._forget_token() or self._login.current_token is not None)

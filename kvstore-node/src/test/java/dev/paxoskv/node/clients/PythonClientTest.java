@@ -43,7 +43,8 @@ class PythonClientTest {
         }
     }
 
-    static Run python(Path temporary, Map<String, String> variables, String... arguments) throws IOException, InterruptedException {
+    static Run python(Path temporary, Map<String, String> variables, String... arguments)
+            throws IOException, InterruptedException {
         Path output = temporary.resolve("python.out");
         ProcessBuilder builder = new ProcessBuilder("python3");
         builder.command().addAll(List.of(arguments));
