@@ -56,10 +56,14 @@ final class Application implements AutoCloseable {
         command.addAll(List.of(endpoints, Long.toString(TIMEOUT.toSeconds()), Long.toString(TTL.toSeconds())));
         ProcessBuilder builder = new ProcessBuilder(command)
                 .directory(directory.toFile())
-                .redirectOutput(ProcessBuilder.Redirect.appendTo(directory.resolve("journal").toFile()))
+                .redirectOutput(ProcessBuilder.Redirect.appendTo(
+                        directory.resolve("journal").toFile()))
                 .redirectError(directory.resolve(language + ".log").toFile());
         builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
-        builder.environment().put("PYTHONPATH", Path.of("clients/python/src").toAbsolutePath().toString());
+        builder.environment()
+                .put(
+                        "PYTHONPATH",
+                        Path.of("clients/python/src").toAbsolutePath().toString());
         process = builder.start();
     }
 
@@ -71,11 +75,18 @@ final class Application implements AutoCloseable {
 
     private static List<String> program(Language language) {
         return switch (language) {
-            case JAVA -> List.of(
-                    System.getProperty("java.home") + "/bin/java", "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC",
-                    "-cp", System.getProperty("java.class.path"), JavaApplication.class.getName());
-            case PYTHON -> List.of("python3", "-B", SCRIPTS.resolve("application.py").toString());
-            case SHELL -> List.of("bash", SCRIPTS.resolve("application.sh").toString(), PackagedProgram.LAUNCHER.toString());
+            case JAVA ->
+                List.of(
+                        System.getProperty("java.home") + "/bin/java",
+                        "-XX:TieredStopAtLevel=1",
+                        "-XX:+UseSerialGC",
+                        "-cp",
+                        System.getProperty("java.class.path"),
+                        JavaApplication.class.getName());
+            case PYTHON ->
+                List.of("python3", "-B", SCRIPTS.resolve("application.py").toString());
+            case SHELL ->
+                List.of("bash", SCRIPTS.resolve("application.sh").toString(), PackagedProgram.LAUNCHER.toString());
         };
     }
 
@@ -108,7 +119,10 @@ final class Application implements AutoCloseable {
 
     /** Waits for an event, and returns its detail. */
     String await(String task, String event) {
-        Await.until(() -> task + " reports '" + event + "' after " + events(task, ""), PATIENCE, () -> !events(task, event).isEmpty());
+        Await.until(
+                () -> task + " reports '" + event + "' after " + events(task, ""),
+                PATIENCE,
+                () -> !events(task, event).isEmpty());
         return events(task, event).getFirst();
     }
 

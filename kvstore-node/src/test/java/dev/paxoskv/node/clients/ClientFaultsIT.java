@@ -49,7 +49,9 @@ class ClientFaultsIT {
 
     static Stream<Fault> faults() {
         String selected = System.getProperty("clients.faults", "").toUpperCase(Locale.ROOT);
-        return selected.isEmpty() ? Stream.of(Fault.values()) : Stream.of(selected.split(",", -1)).map(Fault::valueOf);
+        return selected.isEmpty()
+                ? Stream.of(Fault.values())
+                : Stream.of(selected.split(",", -1)).map(Fault::valueOf);
     }
 
     @ParameterizedTest
@@ -60,7 +62,9 @@ class ClientFaultsIT {
         try (Trial trial = new Trial(cluster, directory, directory.getFileName().toString())) {
             inject(fault, cluster, trial);
             expect(fault, cluster, trial);
-            assertThat(trial.settle()).as("%s; the logs are in %s", fault, directory).isEmpty();
+            assertThat(trial.settle())
+                    .as("%s; the logs are in %s", fault, directory)
+                    .isEmpty();
         }
     }
 
@@ -107,7 +111,8 @@ class ClientFaultsIT {
 
     private static void expect(Fault fault, FailingCluster cluster, Trial trial) {
         switch (fault) {
-            case FROZEN, CUT_OFF, ONE_NAME, TOKEN_EXPIRED, TOKEN_MISSING, REMOVED -> trial.expectNoHarm("running", "new");
+            case FROZEN, CUT_OFF, ONE_NAME, TOKEN_EXPIRED, TOKEN_MISSING, REMOVED ->
+                trial.expectNoHarm("running", "new");
             case ONE_REPLACED -> trial.expectNoHarm("running"); // a new client cannot know which cluster is meant
             case FROZEN_AT_CLOSE -> trial.expectClosing();
             case TAKEN_AWAY -> {

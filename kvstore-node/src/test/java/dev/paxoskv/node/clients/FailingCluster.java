@@ -1,6 +1,5 @@
 package dev.paxoskv.node.clients;
 
-
 import dev.paxoskv.client.PaxosKvClient;
 import dev.paxoskv.client.error.PaxosKvException;
 import dev.paxoskv.node.cluster.Await;
@@ -48,7 +47,8 @@ final class FailingCluster implements AutoCloseable {
         NodePorts free = NodePorts.free(1).getFirst();
         cluster = create(
                 IntStream.range(0, SIZE)
-                        .mapToObj(index -> new NodePorts("127.0.0." + (11 + index), free.peer(), free.http(), free.grpc()))
+                        .mapToObj(index ->
+                                new NodePorts("127.0.0." + (11 + index), free.peer(), free.http(), free.grpc()))
                         .toList(),
                 directory);
         relay = new PeerRelay(cluster.members());
@@ -104,7 +104,10 @@ final class FailingCluster implements AutoCloseable {
     }
 
     PaxosKvClient connect(Member member) {
-        return PaxosKvClient.builder(member.http().url()).token(() -> token).retryFor(Application.PATIENCE).build();
+        return PaxosKvClient.builder(member.http().url())
+                .token(() -> token)
+                .retryFor(Application.PATIENCE)
+                .build();
     }
 
     /** Returns a client of the last member alone, which shows the state of the cluster without a failover. */
@@ -121,13 +124,16 @@ final class FailingCluster implements AutoCloseable {
     }
 
     Member leader() {
-        Await.until("there is a leader", Application.PATIENCE, () -> findLeader().isPresent());
+        Await.until(
+                "there is a leader", Application.PATIENCE, () -> findLeader().isPresent());
         return findLeader().orElseGet(this::leader);
     }
 
     private Optional<Member> findLeader() {
         return Optional.ofNullable(witness.admin().cluster().leader())
-                .flatMap(leader -> cluster.members().stream().filter(member -> member.name().equals(leader.name())).findAny());
+                .flatMap(leader -> cluster.members().stream()
+                        .filter(member -> member.name().equals(leader.name()))
+                        .findAny());
     }
 
     void makeLeader(Member member) {
@@ -171,7 +177,10 @@ final class FailingCluster implements AutoCloseable {
     }
 
     private static void awaitUnready(Member member) {
-        Await.until(member.name() + " is not ready", Application.PATIENCE, () -> !member.http().isReady());
+        Await.until(
+                member.name() + " is not ready",
+                Application.PATIENCE,
+                () -> !member.http().isReady());
     }
 
     boolean hasAllMembers() {
@@ -210,7 +219,10 @@ final class FailingCluster implements AutoCloseable {
 
     @Override
     public void close() throws IOException {
-        try (issuer; relay; cluster; witness) {
+        try (issuer;
+                relay;
+                cluster;
+                witness) {
             endStranger();
         }
     }

@@ -27,16 +27,22 @@ record JavaApplication(String endpoints, Duration timeout, Duration ttl) {
 
     public static void main(String[] arguments) {
         JavaApplication application = new JavaApplication(
-                arguments[0], Duration.ofSeconds(Long.parseLong(arguments[1])), Duration.ofSeconds(Long.parseLong(arguments[2])));
+                arguments[0],
+                Duration.ofSeconds(Long.parseLong(arguments[1])),
+                Duration.ofSeconds(Long.parseLong(arguments[2])));
         try (PaxosKvClient running = application.connect()) {
             new BufferedReader(new InputStreamReader(System.in, UTF_8))
                     .lines()
-                    .forEach(line -> Thread.ofPlatform().daemon().start(() -> application.run(running, line.split(" ", -1))));
+                    .forEach(line ->
+                            Thread.ofPlatform().daemon().start(() -> application.run(running, line.split(" ", -1))));
         }
     }
 
     private PaxosKvClient connect() {
-        return PaxosKvClient.builder(endpoints.split(",", -1)).callTimeout(timeout).token(JavaApplication::token).build();
+        return PaxosKvClient.builder(endpoints.split(",", -1))
+                .callTimeout(timeout)
+                .token(JavaApplication::token)
+                .build();
     }
 
     private static String token() {
@@ -54,12 +60,14 @@ record JavaApplication(String endpoints, Duration timeout, Duration ttl) {
             say(task, "ended ok");
         } catch (RuntimeException | InterruptedException failure) {
             System.err.println(task + ": " + failure);
-            say(task, switch (failure) {
-                case CompactedException _ -> "ended compacted";
-                case UnknownOutcomeException _ -> "ended unknown";
-                case UnavailableException _ -> "ended unavailable";
-                default -> "ended failed";
-            });
+            say(
+                    task,
+                    switch (failure) {
+                        case CompactedException _ -> "ended compacted";
+                        case UnknownOutcomeException _ -> "ended unknown";
+                        case UnavailableException _ -> "ended unavailable";
+                        default -> "ended failed";
+                    });
         }
     }
 
@@ -69,8 +77,9 @@ record JavaApplication(String endpoints, Duration timeout, Duration ttl) {
             case "get" -> say(task, "value " + kv.get(key).orElseThrow().value());
             case "put" -> kv.put(key, task);
             case "try" -> lock(kv, key, Duration.ofSeconds(2)).close();
-            case "watch" -> kv.watch(Keys.of(key), new WatchOptions().fromRevision(Long.parseLong(words[4])))
-                    .forEach(event -> say(task, "change " + event.revision()));
+            case "watch" ->
+                kv.watch(Keys.of(key), new WatchOptions().fromRevision(Long.parseLong(words[4])))
+                        .forEach(event -> say(task, "change " + event.revision()));
             case "lease" -> {
                 Lease lease = kv.leases().hold(ttl);
                 lease.onLoss(() -> say(task, "lost"));

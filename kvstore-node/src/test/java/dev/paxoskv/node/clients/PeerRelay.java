@@ -1,6 +1,5 @@
 package dev.paxoskv.node.clients;
 
-
 import dev.paxoskv.node.cluster.Await;
 import dev.paxoskv.node.cluster.Member;
 import dev.paxoskv.node.cluster.NodePorts;
@@ -79,7 +78,8 @@ final class PeerRelay implements AutoCloseable {
     private Member ownerOf(Socket caller) throws IOException {
         String from = String.format(Locale.ROOT, ":%04X", caller.getPort());
         byte[] host = caller.getLocalAddress().getAddress();
-        String to = String.format(Locale.ROOT, "%02X%02X%02X%02X:%04X", host[3], host[2], host[1], host[0], caller.getLocalPort());
+        String to = String.format(
+                Locale.ROOT, "%02X%02X%02X%02X:%04X", host[3], host[2], host[1], host[0], caller.getLocalPort());
         List<String> links = new ArrayList<>();
         for (Path table : List.of(Path.of("/proc/net/tcp"), Path.of("/proc/net/tcp6"))) {
             if (Files.exists(table)) {

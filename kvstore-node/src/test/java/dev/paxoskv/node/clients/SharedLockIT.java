@@ -93,23 +93,34 @@ class SharedLockIT {
     /** Lets a fault last for longer than the TTL, and until each worker has acquired the lock and finished a turn. */
     private static void awaitTurns(List<Application> workers, String fault) {
         long start = System.nanoTime();
-        List<Integer> begun = workers.stream().map(worker -> worker.events("work", "begin").size()).toList();
-        Await.until(() -> "each worker has a turn after " + fault + ": " + begun + " to " + turns(workers), Application.PATIENCE, () -> {
-            assertThat(workers.getFirst().journal().stream().filter(line -> line.contains(" lost") || line.contains(" ended")))
-                    .as(fault)
-                    .isEmpty();
-            return System.nanoTime() - start > Application.TTL.plusSeconds(2).toNanos()
-                    && IntStream.range(0, workers.size()).allMatch(index -> turns(workers).get(index) > begun.get(index));
-        });
+        List<Integer> begun = workers.stream()
+                .map(worker -> worker.events("work", "begin").size())
+                .toList();
+        Await.until(
+                () -> "each worker has a turn after " + fault + ": " + begun + " to " + turns(workers),
+                Application.PATIENCE,
+                () -> {
+                    assertThat(workers.getFirst().journal().stream()
+                                    .filter(line -> line.contains(" lost") || line.contains(" ended")))
+                            .as(fault)
+                            .isEmpty();
+                    return System.nanoTime() - start
+                                    > Application.TTL.plusSeconds(2).toNanos()
+                            && IntStream.range(0, workers.size())
+                                    .allMatch(index -> turns(workers).get(index) > begun.get(index));
+                });
     }
 
     private static List<Integer> turns(List<Application> workers) {
-        return workers.stream().map(worker -> worker.events("work", "end ").size()).toList();
+        return workers.stream()
+                .map(worker -> worker.events("work", "end ").size())
+                .toList();
     }
 
     /** The journal has the real order of the work, because all workers append to one file. */
     private static void assertOneAtATime(List<String> journal) {
-        List<String> lines = journal.stream().filter(line -> !line.endsWith(" ended ok")).toList();
+        List<String> lines =
+                journal.stream().filter(line -> !line.endsWith(" ended ok")).toList();
         assertThat(lines.size()).as("beginnings and ends").isPositive().isEven();
         long previous = 0;
         for (int index = 0; index < lines.size(); index += 2) {

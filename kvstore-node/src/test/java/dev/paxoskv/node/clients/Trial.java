@@ -66,11 +66,18 @@ final class Trial implements AutoCloseable {
 
     /** Starts the applications with one name for all members. Only they see the file of hosts that has it. */
     void startWithOneName() throws IOException {
-        assumeTrue(Commands.succeeds("unshare", "--map-root-user", "--mount", "true"), "skipped: needs mount namespaces");
+        assumeTrue(
+                Commands.succeeds("unshare", "--map-root-user", "--mount", "true"), "skipped: needs mount namespaces");
         List<Member> members = cluster.first(FailingCluster.SIZE);
-        Files.write(directory.resolve("hosts"), members.stream().map(member -> member.ports().host() + " members").toList());
+        Files.write(
+                directory.resolve("hosts"),
+                members.stream()
+                        .map(member -> member.ports().host() + " members")
+                        .toList());
         String mount = "mount --bind hosts /etc/hosts && RESOLV_MULTI=on exec \"$@\"";
-        start("http://members:" + members.getFirst().ports().http(), List.of("unshare", "--map-root-user", "--mount", "sh", "-c", mount, "-"));
+        start(
+                "http://members:" + members.getFirst().ports().http(),
+                List.of("unshare", "--map-root-user", "--mount", "sh", "-c", mount, "-"));
     }
 
     private void start(String endpoints, List<String> wrapper) throws IOException {
@@ -86,7 +93,10 @@ final class Trial implements AutoCloseable {
 
     private void prepare(Application application) throws InterruptedException {
         String taken = key(application, "waiter");
-        awaited.put(application, witness.tryLock(taken, Application.PATIENCE, new LockOptions().ttl(TestCluster.PATIENCE)).orElseThrow());
+        awaited.put(
+                application,
+                witness.tryLock(taken, Application.PATIENCE, new LockOptions().ttl(TestCluster.PATIENCE))
+                        .orElseThrow());
         application.start("watch", "running watch " + watchedKey() + " " + revisions.getFirst());
         application.start("lock", "running lock " + key(application, "lock"));
         application.start("waiter", "running lock " + taken);
@@ -98,7 +108,10 @@ final class Trial implements AutoCloseable {
     }
 
     void setToken(String token) throws IOException {
-        Files.move(Files.writeString(directory.resolve("token.new"), token), directory.resolve("token"), StandardCopyOption.ATOMIC_MOVE);
+        Files.move(
+                Files.writeString(directory.resolve("token.new"), token),
+                directory.resolve("token"),
+                StandardCopyOption.ATOMIC_MOVE);
     }
 
     void deleteToken() throws IOException {
@@ -124,22 +137,29 @@ final class Trial implements AutoCloseable {
         }
         settle();
         expectAllChanges();
-        Await.until("a lease without renewals expires", Application.PATIENCE, () -> witness.leases().find(unrenewed).isEmpty());
+        Await.until(
+                "a lease without renewals expires",
+                Application.PATIENCE,
+                () -> witness.leases().find(unrenewed).isEmpty());
         expect("lease", application -> {
             assertThat(application.events("lease", "lost")).as("losses").isEmpty();
-            assertThat(witness.leases().find(application.await("lease", "held"))).isPresent();
+            assertThat(witness.leases().find(application.await("lease", "held")))
+                    .isPresent();
         });
         for (String task : List.of("lock", "waiter")) {
             expect(task, application -> {
                 assertThat(application.events(task, "lost")).as("losses").isEmpty();
-                assertThat(application.events(task, "held")).containsExactly(Long.toString(owner(application, task).revision()));
+                assertThat(application.events(task, "held"))
+                        .containsExactly(Long.toString(owner(application, task).revision()));
             });
         }
         settle();
         expect("closing", application -> {
             application.finish(WHOLE_CALL);
             for (String task : List.of("lock", "waiter")) {
-                assertThat(application.events(task, "lost")).as("notices to the owner").isNotEmpty();
+                assertThat(application.events(task, "lost"))
+                        .as("notices to the owner")
+                        .isNotEmpty();
                 assertThat(witness.lockOwner(key(application, task))).isEmpty();
             }
         });
@@ -150,7 +170,11 @@ final class Trial implements AutoCloseable {
     }
 
     private void expectCalls(String client) {
-        expectCall(client, "get", (application, task) -> assertThat(application.events(task, "")).containsExactly("value v1", "ended ok"));
+        expectCall(
+                client,
+                "get",
+                (application, task) ->
+                        assertThat(application.events(task, "")).containsExactly("value v1", "ended ok"));
         expectCall(client, "try", (application, task) -> {
             assertThat(application.events(task, "ended")).containsExactly("ok");
             assertThat(witness.lockOwner(key(application, task))).isEmpty();
@@ -161,7 +185,8 @@ final class Trial implements AutoCloseable {
             if (client.equals("running") && !application.await(task, "ended").equals("ok")) {
                 String outcome = application.await(task, "ended");
                 assertThat(outcome).isIn("unknown", "unavailable");
-                assertThat(witness.history(key(application, task))).hasSizeLessThanOrEqualTo(outcome.equals("unknown") ? 1 : 0);
+                assertThat(witness.history(key(application, task)))
+                        .hasSizeLessThanOrEqualTo(outcome.equals("unknown") ? 1 : 0);
                 last = "next-put";
                 application.start(last, "running put " + key(application, last));
             }
@@ -175,7 +200,11 @@ final class Trial implements AutoCloseable {
         for (String client : List.of("running", "new")) {
             for (String verb : List.of("get", "try", "put")) {
                 List<String> allowed = verb.equals("put") ? List.of("unavailable", "unknown") : List.of("unavailable");
-                expectCall(client, verb, (application, task) -> assertThat(application.await(task, "ended")).isIn(allowed));
+                expectCall(
+                        client,
+                        verb,
+                        (application, task) ->
+                                assertThat(application.await(task, "ended")).isIn(allowed));
             }
         }
     }
@@ -196,8 +225,12 @@ final class Trial implements AutoCloseable {
         String task = client + "-" + verb;
         expect(task, application -> {
             if (client.equals("new") || application.language() != Application.Language.SHELL) {
-                application.start(task, client + " " + verb + " " + (verb.equals("get") ? watchedKey() : key(application, task)));
-                Await.until("the call ends", WHOLE_CALL, () -> !application.events(task, "ended").isEmpty());
+                application.start(
+                        task, client + " " + verb + " " + (verb.equals("get") ? watchedKey() : key(application, task)));
+                Await.until(
+                        "the call ends",
+                        WHOLE_CALL,
+                        () -> !application.events(task, "ended").isEmpty());
                 result.accept(application, task);
             }
         });
@@ -219,7 +252,11 @@ final class Trial implements AutoCloseable {
             assertThat(application.events("watch", "change")).isEqualTo(revisions);
         });
         settle();
-        expectCall("running", "get", (application, task) -> assertThat(application.events(task, "value")).containsExactly("foreign"));
+        expectCall(
+                "running",
+                "get",
+                (application, task) ->
+                        assertThat(application.events(task, "value")).containsExactly("foreign"));
     }
 
     /** Expects that the owners learn of their loss, and that the waiters give up. */
@@ -234,8 +271,11 @@ final class Trial implements AutoCloseable {
 
     void expectNoticeBeforeNextOwner() {
         expect("next owner", application -> {
-            try (FencedLock _ = witness.tryLock(key(application, "lock"), Application.PATIENCE).orElseThrow()) {
-                assertThat(application.events("lock", "lost")).as("notices to the former owner").isNotEmpty();
+            try (FencedLock _ = witness.tryLock(key(application, "lock"), Application.PATIENCE)
+                    .orElseThrow()) {
+                assertThat(application.events("lock", "lost"))
+                        .as("notices to the former owner")
+                        .isNotEmpty();
             }
         });
     }
@@ -279,7 +319,8 @@ final class Trial implements AutoCloseable {
 
     /** Waits for all expectations so far, and returns those that have failed. */
     List<String> settle() {
-        Await.until("the checks end", TestCluster.PATIENCE, () -> checks.stream().noneMatch(Thread::isAlive));
+        Await.until(
+                "the checks end", TestCluster.PATIENCE, () -> checks.stream().noneMatch(Thread::isAlive));
         return List.copyOf(failures);
     }
 
