@@ -66,8 +66,7 @@ public final class HttpNodeAdmin implements NodeAdmin {
 
     @Override
     public Reply bootstrap(NodeAddress node, String clusterId, String memberId) {
-        return requests.send(
-                node, ClusterCalls.bootstrap(clusterId, memberId));
+        return requests.send(node, ClusterCalls.bootstrap(clusterId, memberId));
     }
 
     @Override
@@ -94,8 +93,7 @@ public final class HttpNodeAdmin implements NodeAdmin {
     public Reply place(NodeAddress node, String memberId, Placed placement) {
         AdminWire.Place body =
                 new AdminWire.Place(memberId, placement.zone(), placement.host(), (long) placement.leaderPriority());
-        return requests.send(
-                node, ClusterCalls.place(body));
+        return requests.send(node, ClusterCalls.place(body));
     }
 
     @Override
@@ -110,9 +108,7 @@ public final class HttpNodeAdmin implements NodeAdmin {
 
     @Override
     public Reply setClass(NodeAddress node, ClassRule rule) {
-        return requests.send(
-                node,
-                StoreCalls.setClass(rule.name(), rule));
+        return requests.send(node, StoreCalls.setClass(rule.name(), rule));
     }
 
     @Override

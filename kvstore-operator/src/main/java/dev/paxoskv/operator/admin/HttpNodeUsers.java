@@ -97,16 +97,15 @@ final class HttpNodeUsers implements NodeUsers {
             case UserChange.DeleteRole(String role) -> AuthCalls.deleteRole(checked(role));
             case UserChange.Grant(String role, Permission permission) ->
                 forKeys(AuthCalls.grantPermission(checked(role), permission.access()), permission);
-            case UserChange.Revoke(String role, Permission permission) -> forKeys(AuthCalls.revokePermission(checked(role)), permission);
+            case UserChange.Revoke(String role, Permission permission) ->
+                forKeys(AuthCalls.revokePermission(checked(role)), permission);
             case UserChange.AddUser(String user, Optional<String> password) ->
                 AuthCalls.addUser(checked(user), password.orElse(null));
             case UserChange.DeleteUser(String user) -> AuthCalls.deleteUser(checked(user));
             case UserChange.ChangePassword(String user, String password) ->
                 AuthCalls.setPassword(checked(user), password);
-            case UserChange.GrantRole(String user, String role) ->
-                AuthCalls.grantRole(checked(user), checked(role));
-            case UserChange.RevokeRole(String user, String role) ->
-                AuthCalls.revokeRole(checked(user), checked(role));
+            case UserChange.GrantRole(String user, String role) -> AuthCalls.grantRole(checked(user), checked(role));
+            case UserChange.RevokeRole(String user, String role) -> AuthCalls.revokeRole(checked(user), checked(role));
             case UserChange.Enable(boolean enabled) -> AuthCalls.enable(enabled);
         };
     }

@@ -55,8 +55,7 @@ final class ClusterKeys implements Batches.Store, AutoCloseable {
     }
 
     String clusterId() {
-        return client.send(ClusterCalls.CONFIRMED_VIEW, Cluster.class)
-                .clusterId();
+        return client.send(ClusterCalls.CONFIRMED_VIEW, Cluster.class).clusterId();
     }
 
     /** The cluster has compacted a point, or does not know its revision. An archive may still have it. */
