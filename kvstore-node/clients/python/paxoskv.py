@@ -136,6 +136,10 @@ class OutcomeUnknown(KVError):
     """The response to a write was lost or late. It may be applied, even later: retry only with `if_revision`."""
 
 
+class _Unanswered(Unavailable, OutcomeUnknown):
+    """A request that is safe to repeat may have been executed. Programs catch this under either name."""
+
+
 # ===== _model.py
 
 @dataclass(frozen=True)
@@ -1323,6 +1327,8 @@ class _Request:
     """Replaces the timeout of the client."""
     repeatable: bool = False
     """Marks a request other than a GET that does no harm if it is executed late or several times."""
+    unknown_too: bool = False
+    """Makes its `Unavailable` an `OutcomeUnknown` too, which programs for leases and locks catch."""
     patience: float = 1.0
     """The longest silence after which the next member is asked too. A short timeout shortens it."""
     urgent: bool = False
@@ -1678,7 +1684,8 @@ class _Failover:
             return
         last = max(reversed(self._failures.values()), key=lambda failure: failure.status is not None)
         reasons = "; ".join(f"{member}: {failure}" for (_, member), failure in sorted(self._failures.items()))
-        self._result = Unavailable("no endpoint could serve the request: " + reasons, last.status, last.code)
+        kind = _Unanswered if self._request.unknown_too else Unavailable
+        self._result = kind("no endpoint could serve the request: " + reasons, last.status, last.code)
         self._result.__cause__ = last
 
     def _end(self) -> None:
@@ -2016,6 +2023,7 @@ def _for_lease(request: _Request, ttl: int, timeout: float) -> _Request:
     return replace(
         request,
         repeatable=True,
+        unknown_too=True,
         urgent=True,
         timeout=timeout,
         patience=min(max(ttl, _SHORTEST_TTL) / 20, 0.5),
@@ -3182,7 +3190,7 @@ class Client(_TokenRoutes, _Undo):
         `timeout` replaces the timeout of the client.
         """
         path = f"/api/v1/leases/{_lease_id(lease)}/keepalive"
-        request = _Request("POST", path, timeout=_timeout_of(timeout), repeatable=True, patience=0.5)
+        request = _Request("POST", path, timeout=_timeout_of(timeout), repeatable=True, unknown_too=True, patience=0.5)
         return int(self._transport.send(request).json()["ttl"])
 
     def revoke_lease(self, lease: int) -> None:

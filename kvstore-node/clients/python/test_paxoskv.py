@@ -554,7 +554,7 @@ class LockTest(WithNode):
         self.assertEqual(["POST /api/v1/locks/a?wait=1"], self.lock_requests())
 
     def test_a_lock_without_an_answer_ends_at_its_timeout(self) -> None:
-        with self.clock() as move, self.assertRaises(Unavailable), mock.patch("paxoskv.RETRY_PAUSE", 0):
+        with self.clock() as move, self.assertRaises(OutcomeUnknown), mock.patch("paxoskv.RETRY_PAUSE", 0):
             self.lock_answers = (move(0.4) or (502, {}, b"") for _ in range(9))
             with self.client.lock("a", timeout=1):
                 self.fail("no node answered")

@@ -357,7 +357,7 @@ class Client(_TokenRoutes, _Undo):
         `timeout` replaces the timeout of the client.
         """
         path = f"/api/v1/leases/{_lease_id(lease)}/keepalive"
-        request = _Request("POST", path, timeout=_timeout_of(timeout), repeatable=True, patience=0.5)
+        request = _Request("POST", path, timeout=_timeout_of(timeout), repeatable=True, unknown_too=True, patience=0.5)
         return int(self._transport.send(request).json()["ttl"])
 
     def revoke_lease(self, lease: int) -> None:

@@ -38,3 +38,7 @@ class Unavailable(KVError):
 
 class OutcomeUnknown(KVError):
     """The response to a write was lost or late. It may be applied, even later: retry only with `if_revision`."""
+
+
+class _Unanswered(Unavailable, OutcomeUnknown):
+    """A request that is safe to repeat may have been executed. Programs catch this under either name."""

@@ -12,7 +12,7 @@ from typing import Callable
 from ._answer import _Answer
 from ._attempt import _Attempt
 from ._deadline import _Deadline
-from ._errors import OutcomeUnknown, Unavailable
+from ._errors import OutcomeUnknown, Unavailable, _Unanswered
 from ._request import _Request
 from ._route import _Route, _Routes
 from ._threads import _aside
@@ -216,7 +216,8 @@ class _Failover:
             return
         last = max(reversed(self._failures.values()), key=lambda failure: failure.status is not None)
         reasons = "; ".join(f"{member}: {failure}" for (_, member), failure in sorted(self._failures.items()))
-        self._result = Unavailable("no endpoint could serve the request: " + reasons, last.status, last.code)
+        kind = _Unanswered if self._request.unknown_too else Unavailable
+        self._result = kind("no endpoint could serve the request: " + reasons, last.status, last.code)
         self._result.__cause__ = last
 
     def _end(self) -> None:

@@ -32,6 +32,7 @@ def _for_lease(request: _Request, ttl: int, timeout: float) -> _Request:
     return replace(
         request,
         repeatable=True,
+        unknown_too=True,
         urgent=True,
         timeout=timeout,
         patience=min(max(ttl, _SHORTEST_TTL) / 20, 0.5),

@@ -23,6 +23,8 @@ class _Request:
     """Replaces the timeout of the client."""
     repeatable: bool = False
     """Marks a request other than a GET that does no harm if it is executed late or several times."""
+    unknown_too: bool = False
+    """Makes its `Unavailable` an `OutcomeUnknown` too, which programs for leases and locks catch."""
     patience: float = 1.0
     """The longest silence after which the next member is asked too. A short timeout shortens it."""
     urgent: bool = False

@@ -74,12 +74,12 @@ final class HeldLease implements AutoCloseable {
     }
 
     /** Starts a job. It is stopped when the lock is lost, and when this process is stopped. */
-    synchronized Job start(ProcessBuilder builder) throws IOException {
+    synchronized Job start(ProcessBuilder builder, boolean awaitsBackground) throws IOException {
         if (ended) {
             throw new CommandFailure(ExitCode.ERROR, "stopped before the program was started");
         }
         requireHeld();
-        Job started = new Job(builder, this::warn);
+        Job started = new Job(builder, awaitsBackground, this::warn);
         job = started;
         renewal.onExpiry(() -> started.kill(grace));
         return started;

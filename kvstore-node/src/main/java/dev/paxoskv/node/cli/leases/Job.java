@@ -20,20 +20,22 @@ final class Job {
     private static final Duration SILENT_WAIT = Duration.ofSeconds(5);
 
     private final JobProcesses processes;
+    private final boolean awaitsBackground;
     private final Consumer<String> warnings;
     private final Semaphore wake = new Semaphore(0);
     private final CompletableFuture<Integer> exitCode;
     private volatile boolean stopped;
     private volatile @Nullable Long killAt;
 
-    Job(ProcessBuilder builder, Consumer<String> warnings) throws IOException {
+    Job(ProcessBuilder builder, boolean awaitsBackground, Consumer<String> warnings) throws IOException {
+        this.awaitsBackground = awaitsBackground;
         this.warnings = warnings;
         processes = new JobProcesses(builder);
         var _ = processes.program().onExit().thenRun(wake::release);
         exitCode = CompletableFuture.supplyAsync(this::supervise, task -> Daemons.start("paxoskv-job", task));
     }
 
-    /** Waits for the end of all processes, and returns the exit code of the program. */
+    /** Waits for the end of the job, and returns the exit code of the program. */
     int await() throws InterruptedException {
         processes.program().waitFor();
         return exitCode.join();
@@ -76,12 +78,11 @@ final class Job {
                     && Collections.disjoint(signaled, left)) { // spares what a handler of the signal starts to clean up
                 left.forEach(ProcessHandle::destroy);
                 signaled.addAll(left);
+            } else if (slow && !stopped && !awaitsBackground) { // it may have started a server
+                warnOnce(said, "the program has ended; without --wait-for-background, no lock covers the processes", left);
+                return;
             } else if (deadline == null && slow) {
-                warnOnce(
-                        said,
-                        (stopped ? "" : "the program has ended; start a daemon with setsid; ")
-                                + "holding the lock until the end of the processes",
-                        left);
+                warnOnce(said, "holding the lock until the end of the processes", left);
             }
             pause(slow && !stopped ? RUNNING_LOOK : ENDING_LOOK);
         }

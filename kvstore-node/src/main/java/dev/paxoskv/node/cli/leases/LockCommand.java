@@ -21,7 +21,7 @@ import picocli.CommandLine.Parameters;
             "",
             "The program finds the lock's key in PAXOSKV_LOCK_KEY. PAXOSKV_LOCK_REVISION is a fencing token: a number"
                     + " that grows with each owner.",
-            "The lock is released when the program and the processes that it has started have ended.",
+            "When this command is stopped, it ends all processes of the program before it releases the lock.",
             "Put a program with options after '--'.",
             "",
             "Examples:",
@@ -37,6 +37,12 @@ public final class LockCommand extends ClientCommand {
             description = "Release the lock after this time if this command loses its connection (default:"
                     + " ${DEFAULT-VALUE}).")
     private long ttl;
+
+    @Option(
+            names = "--wait-for-background",
+            description = "After the program has exited, hold the lock for as long as its background processes run,"
+                    + " instead of at most 5 seconds.")
+    private boolean awaitsBackground;
 
     @Parameters(index = "0", paramLabel = "NAME")
     private String name = "";
@@ -67,7 +73,7 @@ public final class LockCommand extends ClientCommand {
         builder.environment().put("PAXOSKV_LOCK_KEY", lock.key().text());
         builder.environment().put("PAXOSKV_LOCK_REVISION", Long.toString(lock.revision()));
         try {
-            int exitCode = lease.start(builder).await();
+            int exitCode = lease.start(builder, awaitsBackground).await();
             lease.requireHeld();
             return exitCode;
         } catch (IOException failure) {

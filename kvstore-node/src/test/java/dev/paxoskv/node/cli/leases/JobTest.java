@@ -27,7 +27,11 @@ class JobTest {
     Path directory;
 
     private Job start(String script) throws IOException {
-        Job job = new Job(new ProcessBuilder("sh", "-c", script).directory(directory.toFile()), _ -> {});
+ return start(script, true);
+}
+
+private Job start(String script, boolean awaitsBackground) throws IOException {
+        Job job = new Job(new ProcessBuilder("sh", "-c", script).directory(directory.toFile()), awaitsBackground, _ -> {});
         Await.until("the worker runs", Duration.ofMinutes(1), () -> Files.exists(directory.resolve("pid")));
         return job;
     }
@@ -77,6 +81,12 @@ class JobTest {
                 .isEqualTo(7);
         assertThat(directory.resolve("done")).exists();
         assertThat(worker()).isEmpty();
+    }
+
+    @Test
+    void byDefaultAServerInTheBackgroundDoesNotKeepTheLock() throws Exception {
+        assertThat(start(WORKER + THEN_EXIT, false).await()).isEqualTo(7);
+        assertThat(worker()).isPresent();
     }
 
     @Test
