@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
 /** A program that runs under a lock, with all processes that it starts. One thread supervises them. Thread-safe. */
 final class Job {
     private static final Duration RUNNING_LOOK = Duration.ofSeconds(1);
+    private static final Duration HEAD_START = Duration.ofSeconds(5);
     private static final Duration ENDING_LOOK = Duration.ofMillis(50);
     private static final Duration SILENT_WAIT = Duration.ofSeconds(5);
 
@@ -66,7 +67,7 @@ final class Job {
     /** After a normal exit, a signal could cut off output that another process is still writing. */
     private void end() {
         long start = System.nanoTime();
-        Set<ProcessHandle> signaled = new HashSet<>();
+        Set<ProcessHandle> signaled = new HashSet<>(stopped ? signalProgramFirst() : List.of());
         Set<String> said = new HashSet<>();
         for (List<ProcessHandle> left = remaining(); !left.isEmpty(); left = remaining()) {
             boolean slow = System.nanoTime() - start > SILENT_WAIT.toNanos();
@@ -79,13 +80,33 @@ final class Job {
                 left.forEach(ProcessHandle::destroy);
                 signaled.addAll(left);
             } else if (slow && !stopped && !awaitsBackground) { // it may have started a server
-                warnOnce(said, "the program has ended; without --wait-for-background, no lock covers the processes", left);
+                warnOnce(
+                        said,
+                        "the program has ended; without --wait-for-background, no lock covers the processes",
+                        left);
                 return;
             } else if (deadline == null && slow) {
                 warnOnce(said, "holding the lock until the end of the processes", left);
             }
             pause(slow && !stopped ? RUNNING_LOOK : ENDING_LOOK);
         }
+    }
+
+    /**
+     * Returns the processes to which it has sent SIGTERM. Ctrl-C reaches the program directly, so its children may already be
+     * cleaning up. A lost lock leaves no time for that.
+     */
+    private List<ProcessHandle> signalProgramFirst() {
+        List<ProcessHandle> all = remaining();
+        ProcessHandle program = processes.program().toHandle();
+        program.destroy();
+        long start = System.nanoTime();
+        while (killAt == null && program.isAlive() && System.nanoTime() - start < HEAD_START.toNanos()) {
+            pause(ENDING_LOOK);
+            processes.track();
+        }
+        all.stream().filter(process -> !process.equals(program)).forEach(ProcessHandle::destroy);
+        return all;
     }
 
     /** A program that ends by itself may leave a daemon. Looks twice, because a process can fork and end during a look. */

@@ -27,11 +27,12 @@ class JobTest {
     Path directory;
 
     private Job start(String script) throws IOException {
- return start(script, true);
-}
+        return start(script, true);
+    }
 
-private Job start(String script, boolean awaitsBackground) throws IOException {
-        Job job = new Job(new ProcessBuilder("sh", "-c", script).directory(directory.toFile()), awaitsBackground, _ -> {});
+    private Job start(String script, boolean awaitsBackground) throws IOException {
+        Job job = new Job(
+                new ProcessBuilder("sh", "-c", script).directory(directory.toFile()), awaitsBackground, _ -> {});
         Await.until("the worker runs", Duration.ofMinutes(1), () -> Files.exists(directory.resolve("pid")));
         return job;
     }
@@ -61,6 +62,24 @@ private Job start(String script, boolean awaitsBackground) throws IOException {
 
         assertThat(worker()).isEmpty();
         assertThat(directory.resolve("next")).doesNotExist();
+    }
+
+    @Test
+    void aProgramThatHandlesTheSignalCanLetItsChildFinish() throws Exception {
+        Job job = start("trap 'sleep 0.1; touch asked; wait $!; exit $?' TERM; "
+                + WORKER.replace("exec sleep 300", "until [ -e asked ]; do sleep 0.01; done; exit 7")
+                + " & wait");
+
+        job.stop();
+
+        assertThat(job.await()).isEqualTo(7);
+    }
+
+    @Test
+    void stoppingReachesAChildForWhichTheProgramKeepsWaiting() throws IOException {
+        start("trap exit TERM; " + WORKER + "; true").stop();
+
+        assertThat(worker()).isEmpty();
     }
 
     @Test
