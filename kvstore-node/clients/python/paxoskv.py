@@ -1234,7 +1234,9 @@ class _Answer:
 def _detail_of(problem: dict[str, Any]) -> str:
     detail = str(problem.get("detail") or "").removesuffix(": /api/v1/kv/KEY")
     if problem.get("code") == "compacted":
-        return detail.partition(";")[0] + "; read a newer revision, or call snapshot() and watch from the next one"
+        finding, stop, reach = detail.partition(". ")
+        advice = "; read a newer revision, or call snapshot() and watch from the next one"
+        return finding.partition(";")[0] + advice + stop + reach
     return _ADVICE.get(str(problem.get("code")), detail)
 
 

@@ -23,6 +23,12 @@ def part(reverted: int, **more: object) -> Answer:
 
 
 class DiffTest(WithAnswers):
+    def test_a_compacted_point_says_how_to_keep_more_history(self) -> None:
+        body = b'{"status": 410, "code": "compacted", "detail": "gone; omit the cursor. Raise compaction.retention"}'
+        self.answer_with((410, {}, body))
+        with self.assertRaisesRegex(Compacted, r"^gone; read a newer .* next one\. Raise compaction\.retention"):
+            self.client.diff("app/", since=2)
+
     def test_pages_are_read_when_needed_and_may_be_empty(self) -> None:
         created = {"change": "created", "action": "keep", "key_base64": "/w==", "after": STATE}
         self.answer_with(page(DELETED, cursor="A"), *[page(cursor="B"), page(created)] * 2)
