@@ -34,6 +34,9 @@ import javax.net.ssl.SSLSession;
  * else needs its internal protocol negotiation: a chain of handlers, each of which passes an event to the next and leaves.
  */
 public final class PortProtocols {
+    /** The time for the TLS handshake of a client. In a burst, it waits for the work of all other connections. */
+    public static final Duration HANDSHAKE_TIME = Duration.ofMinutes(1);
+
     /** The type of the first record of a TLS connection. */
     private static final byte[] TLS = {22};
 
@@ -195,7 +198,9 @@ public final class PortProtocols {
 
         @Override
         public void handlerAdded(ChannelHandlerContext context) {
-            context.pipeline().addBefore(context.name(), null, tls.newHandler(context.alloc()));
+            SslHandler handler = tls.newHandler(context.alloc());
+            handler.setHandshakeTimeoutMillis(HANDSHAKE_TIME.toMillis());
+            context.pipeline().addBefore(context.name(), null, handler);
         }
 
         @Override

@@ -1,12 +1,15 @@
 package dev.paxoskv.node.runtime;
 
 import dev.paxoskv.node.network.LocalPort;
+import dev.paxoskv.node.network.PortProtocols;
 import dev.paxoskv.node.port.gateway.HttpPort;
 import dev.paxoskv.node.tls.NodeTls;
 import dev.paxoskv.node.tls.TlsIdentity;
+import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.socket.SocketChannel;
 import io.netty.handler.ssl.OptionalSslHandler;
 import io.netty.handler.ssl.SslContext;
+import io.netty.handler.ssl.SslHandler;
 import io.netty.handler.ssl.SslProvider;
 import io.quarkus.vertx.http.HttpServerOptionsCustomizer;
 import io.vertx.core.http.ClientAuth;
@@ -32,7 +35,6 @@ import org.jspecify.annotations.Nullable;
  */
 @Singleton
 final class HttpsPort implements HttpServerOptionsCustomizer {
-    private static final int HANDSHAKE_SECONDS = 10;
 
     private final NodeTls tls;
     private final @Nullable SslContext optional;
@@ -48,7 +50,14 @@ final class HttpsPort implements HttpServerOptionsCustomizer {
      */
     void accept(@Observes @Priority(Interceptor.Priority.LIBRARY_AFTER) SocketChannel connection) {
         if (optional != null) {
-            connection.pipeline().addFirst(new OptionalSslHandler(optional));
+            connection.pipeline().addFirst(new OptionalSslHandler(optional) {
+                @Override
+                protected SslHandler newSslHandler(ChannelHandlerContext context, SslContext ssl) {
+                    SslHandler handler = super.newSslHandler(context, ssl);
+                    handler.setHandshakeTimeoutMillis(PortProtocols.HANDSHAKE_TIME.toMillis());
+                    return handler;
+                }
+            });
         }
     }
 
@@ -69,7 +78,7 @@ final class HttpsPort implements HttpServerOptionsCustomizer {
                 .setSslEngineOptions(new ShortSessions())
                 .setEnabledSecureTransportProtocols(
                         Set.copyOf(identity.options().policy().protocols()))
-                .setSslHandshakeTimeout(HANDSHAKE_SECONDS)
+                .setSslHandshakeTimeout(PortProtocols.HANDSHAKE_TIME.toSeconds())
                 .setSslHandshakeTimeoutUnit(TimeUnit.SECONDS);
     }
 

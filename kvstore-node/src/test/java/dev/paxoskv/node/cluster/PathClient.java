@@ -70,6 +70,7 @@ final class PathClient implements AutoCloseable {
         if (tls != null) {
             options.setSsl(true)
                     .setUseAlpn(true)
+                    .setSslHandshakeTimeout(TestCluster.PATIENCE.toSeconds())
                     .setTrustOptions(TrustOptions.wrap(Objects.requireNonNull(tls.trust())));
             if (tls.keys() != null) {
                 options.setKeyCertOptions(KeyCertOptions.wrap(tls.keys()));
