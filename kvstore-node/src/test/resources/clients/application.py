@@ -11,7 +11,7 @@ from pathlib import Path
 from paxoskv import Client, Compacted, OutcomeUnknown, Unavailable
 
 ENDPOINTS, TIMEOUT, TTL = sys.argv[1], int(sys.argv[2]), int(sys.argv[3])
-FAILURES = {Compacted: "compacted", OutcomeUnknown: "unknown", Unavailable: "unavailable"}
+FAILURES = {Compacted: "compacted", Unavailable: "unavailable", OutcomeUnknown: "unknown"}
 
 
 def connect() -> Client:
@@ -65,7 +65,7 @@ def run(running: Client, task: str, client: str, *words: str) -> None:
         say(task, "ended ok")
     except Exception as error:
         traceback.print_exc()
-        say(task, f"ended {FAILURES.get(type(error), 'failed')}")
+        say(task, f"ended {next((name for kind, name in FAILURES.items() if isinstance(error, kind)), 'failed')}")
 
 
 def main() -> None:

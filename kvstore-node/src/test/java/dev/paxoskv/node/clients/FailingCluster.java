@@ -79,6 +79,11 @@ final class FailingCluster implements AutoCloseable {
             founded = true;
             requireTokens(cluster.member(0));
         }
+        for (Member member : cluster.members()) { // the first token and lease load many classes
+            try (PaxosKvClient kv = connect(member)) {
+                kv.leases().hold(Duration.ofMinutes(1)).close();
+            }
+        }
     }
 
     private static void requireTokens(Member member) {
