@@ -185,12 +185,15 @@ class JavaClientIT {
         Diff diff = kv.diff(
                 keys, DiffOptions.since(before.revision()).until(deletion).onlyDeleted());
         assertThat(diff.items()).hasSize(1100);
+        assertThat(diff.isAtomic()).isFalse();
 
         RevertResult result = diff.revert();
 
         assertThat(result.reverted()).isEqualTo(1100);
         assertThat(texts(kv.list(keys))).hasSize(1100).isEqualTo(texts(before));
         long mistake = kv.put("u/1", "wrong");
+        assertThat(kv.diff(Keys.prefix(""), DiffOptions.undo(mistake)).isAtomic())
+                .isTrue();
         assertThat(kv.diff(Keys.prefix(""), DiffOptions.undo(mistake)).revert().reverted())
                 .isOne();
         assertThat(kv.history("u/1"))

@@ -16,12 +16,14 @@ public final class Diff {
     private final RestClient rest;
     private final long fromRevision;
     private final Pages<DiffPage.Item> items;
+    private final Call call;
+    private final DiffPage first;
     private final Call revert;
 
     Diff(RestClient rest, Keys keys, DiffOptions options) {
         this.rest = rest;
-        Call call = options.addToDiff(keys.addAsKeyOrPrefix(KeyCalls.DIFF));
-        DiffPage first = rest.send(call, DiffPage.class);
+        call = options.addToDiff(keys.addAsKeyOrPrefix(KeyCalls.DIFF));
+        first = rest.send(call, DiffPage.class);
         fromRevision = first.fromRevision();
         items = new Pages<>(page(first), cursor -> page(rest.send(call.with("cursor", cursor), DiffPage.class)));
         revert = options.addToRevert(keys.addTo(KeyCalls.REVERT), first);
@@ -39,6 +41,15 @@ public final class Diff {
     /** Returns the keys that differ, and what a revert does with each. */
     public Pages<DiffPage.Item> items() {
         return items;
+    }
+
+    /** Whether a revert is one transaction. Reads all pages. False if the server is too old to say. */
+    public boolean isAtomic() {
+        DiffPage page = first;
+        while (page.cursor() != null) {
+            page = rest.send(call.with("cursor", page.cursor()), DiffPage.class);
+        }
+        return Boolean.TRUE.equals(page.atomic());
     }
 
     /**

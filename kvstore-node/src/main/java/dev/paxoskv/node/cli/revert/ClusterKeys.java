@@ -108,11 +108,22 @@ final class ClusterKeys implements Batches.Store, AutoCloseable {
      * NoHistoryException}. Returns the revision at which they are missing.
      */
     long deletedSince(long revision, Selection selection, Consumer<KeyValue> receiver) {
-        Pages<DiffPage.Item> items = PaxosKvClient.over(history)
+        Pages<DiffPage.Item> items = PaxosKvClient.over(client.observed(this::checkDeletions))
                 .diff(selected(selection), DiffOptions.since(revision).onlyDeleted())
                 .items();
         items.forEach(item -> receiver.accept(Objects.requireNonNull(entry(item.key(), item.before()))));
         return items.revision();
+    }
+
+    /** Only members that follow deletions through the history end a diff with {@code atomic}. */
+    private void checkDeletions(Answer answer) {
+        requireHistory(answer);
+        DiffPage page = answer.isSuccess() ? answer.as(DiffPage.class) : null;
+        if (page != null && page.cursor() == null && page.atomic() == null) {
+            console.err()
+                    .println("warning: this member has an older release: a key that was written between the point and"
+                            + " its deletion gets an older value, or stays missing; use an upgraded member");
+        }
     }
 
     /** Returns the oldest revision that can be read. The history of a key tells it without further permissions. */
