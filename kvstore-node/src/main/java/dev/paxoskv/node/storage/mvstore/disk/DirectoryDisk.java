@@ -22,6 +22,8 @@ public final class DirectoryDisk implements Disk {
     /** Java copies a heap buffer into a direct one before writing, so large buffers are written in pieces. */
     private static final int PIECE_BYTES = 1 << 20;
 
+    private static final int PAGE_BYTES = 4 << 10;
+
     private final Path directory;
 
     /** Kept, because finding it reads the list of all mounted volumes. The free space is always that of the directory. */
@@ -107,10 +109,20 @@ public final class DirectoryDisk implements Disk {
 
         @Override
         public void write(ByteBuffer from, long position) throws IOException {
+            writeInPieces(from, position, PIECE_BYTES);
+        }
+
+        /** Linux caches a large write as one unit, and each later write into it would dirty all of it. */
+        @Override
+        public void prefill(ByteBuffer from, long position) throws IOException {
+            writeInPieces(from, position, PAGE_BYTES);
+        }
+
+        private void writeInPieces(ByteBuffer from, long position, int pieceBytes) throws IOException {
             int end = from.limit();
             long at = position;
             while (from.position() < end) {
-                from.limit(Math.min(end, from.position() + PIECE_BYTES));
+                from.limit(Math.min(end, from.position() + pieceBytes));
                 at += channel.write(from, at);
                 from.limit(end);
             }

@@ -53,6 +53,11 @@ public interface Disk {
         /** Writes the whole buffer at this position. */
         void write(ByteBuffer from, long position) throws IOException;
 
+        /** The same for a part of the file that small writes will replace. */
+        default void prefill(ByteBuffer from, long position) throws IOException {
+            write(from, position);
+        }
+
         /** Makes everything written durable, including the file's size. */
         void force() throws IOException;
 

@@ -140,6 +140,14 @@ public final class WaitForSpaceDisk implements Disk {
         }
 
         @Override
+        public void prefill(ByteBuffer from, long position) throws IOException {
+            patiently(() -> {
+                file.prefill(from.duplicate(), position);
+                return from;
+            });
+        }
+
+        @Override
         public void read(ByteBuffer into, long position) throws IOException {
             file.read(into, position);
         }

@@ -116,7 +116,7 @@ final class SpareSegments {
                     filled.force();
                 }
                 zeros.clear().limit((int) Math.min(zeros.capacity(), segmentBytes - at));
-                filled.write(zeros, at);
+                filled.prefill(zeros, at);
             }
             filled.force();
         }
