@@ -28,7 +28,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The watchers of one stream. Passes on their events and the adapter's own messages in one order, as fast as the client reads.
+ * The watchers of one stream. Passes on their events and the adapter's own messages, as fast as the client reads.
  * While it does not read, events stay in the store. Runs on the thread of the stream.
  *
  * @param <M> the adapter's own messages
@@ -141,7 +141,7 @@ public final class Subscription<M> implements AutoCloseable {
                         watcher.request().from(), watcher.request().to(), owner));
     }
 
-    /** Removes a watcher. */
+    /** Removes a watcher. Its events that wait are dropped. */
     public void cancel(Watcher watcher) {
         watchers.remove(watcher);
         watches.cancel(watcher);
@@ -163,7 +163,7 @@ public final class Subscription<M> implements AutoCloseable {
         }
     }
 
-    /** Queues a message behind the events so far. */
+    /** Queues a message before the events that wait, and behind earlier messages. */
     public void add(M message) {
         outbox.add(message);
     }
@@ -265,13 +265,19 @@ public final class Subscription<M> implements AutoCloseable {
                     return;
                 }
                 case Item.Message<M>(M message) -> client.message(message);
+                // the client may have given the id of a canceled watcher to another one
+                case Item.Events<M> events when events.watcher().isCanceled() -> {}
+                case Item.Large<M>(LargeRevision revision)
+                when revision.watcher().isCanceled() -> {}
+                case Item.Canceled<M> ended when ended.watcher().isCanceled() -> {}
                 case Item.Events<M> events -> {
                     meter.delivered(context, events.watcher().request(), events.changes());
                     client.events(events.watcher(), events.changes(), events.revision());
                 }
                 case Item.Large<M>(LargeRevision revision) -> large = revision;
                 case Item.Progress<M>(ProgressRequest request, long revision) ->
-                    client.progress(request.id(), revision);
+                    client.progress(
+                            request.id(), request.watchers().stream().allMatch(Watcher::isCanceled) ? 0 : revision);
                 case Item.Canceled<M>(Watcher watcher, long compacted, String reason) -> {
                     if (reason.equals(Watches.TOO_MANY)) {
                         turns.rejections().count(Limit.WATCHERS);

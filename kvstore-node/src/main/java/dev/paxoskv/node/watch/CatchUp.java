@@ -73,11 +73,14 @@ final class CatchUp extends Loop {
         if (scan.watchers().isEmpty()) {
             return false;
         }
+        int before = scan.watchers().all().size();
         if (!scan.advance(true)) {
             for (Watcher watcher : scan.watchers().removeAll()) {
                 watcher.next = Math.max(watcher.next, scan.next());
                 upToDate.accept(watcher);
             }
+        } else if (scan.watchers().all().size() < before) {
+            scan.skipUnwanted();
         }
         return true;
     }

@@ -3,6 +3,7 @@ package dev.paxoskv.node.watch;
 import dev.paxoskv.node.memory.MemoryPlan;
 import dev.paxoskv.node.statemachine.ReadView;
 import dev.paxoskv.node.statemachine.store.VersionCursor;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -18,6 +19,11 @@ final class Distribution {
     private static final int ENOUGH_CHANGES = 4096;
 
     private static final long ENOUGH_BYTES = 1 << 20;
+
+    /** The same, counted for each watcher. It applies only after a few changes, because larger messages cost less. */
+    private static final long ENOUGH_EVENT_BYTES = 8 << 20;
+
+    private static final int FEW_CHANGES = 32;
 
     /** The size above which a watcher that accepts fragments gets a revision in parts. */
     private static final long LARGE_REVISION_BYTES = 4 << 20;
@@ -35,6 +41,7 @@ final class Distribution {
     private final Set<Watcher> heavy = new LinkedHashSet<>();
 
     private long bytes;
+    private long eventBytes;
 
     /** The size of the collected changes of the revision. */
     private long revisionBytes;
@@ -55,12 +62,16 @@ final class Distribution {
         concerned.clear();
         large.clear();
         bytes = 0;
+        eventBytes = 0;
         VersionCursor changes = view.changes(from, 0);
         long revision = from - 1;
         for (int count = 0; changes.next(); count++) {
             long next = changes.info().modRevision();
             assert next >= revision : "the store has revision " + next + " after " + revision;
-            if (next != revision && (count >= ENOUGH_CHANGES || bytes >= ENOUGH_BYTES)) {
+            if (next != revision
+                    && (count >= ENOUGH_CHANGES
+                            || bytes >= ENOUGH_BYTES
+                            || (count >= FEW_CHANGES && eventBytes >= ENOUGH_EVENT_BYTES))) {
                 return revision;
             }
             if (next != revision) {
@@ -108,6 +119,7 @@ final class Distribution {
             }
             int added = wanted.collectedBytes() - sizeBefore;
             bytes += added;
+            eventBytes += wanted.bytes();
             revisionBytes += added;
             if (watcher.revisionBytes() > LARGE_REVISION_BYTES) {
                 limit(watcher);
@@ -148,11 +160,12 @@ final class Distribution {
      * @param inParts receives the watchers that must get a revision in parts, after they were removed from the index
      */
     void deliver(long reached, Consumer<Watcher> behind, ObjLongConsumer<Watcher> inParts) {
+        Map<WatchOutbox<?>, Boolean> admitting = new HashMap<>();
         for (Watcher watcher : concerned) {
             List<KeyChange> changes = watcher.takeCollected();
             if (watcher.isClosed()) {
                 watchers.remove(watcher);
-            } else if (!changes.isEmpty() && !offer(watcher, changes, reached)) {
+            } else if (!changes.isEmpty() && !offer(watcher, changes, reached, admitting)) {
                 large.remove(watcher);
                 watcher.next = changes.getFirst().version().modRevision();
                 watchers.remove(watcher);
@@ -167,8 +180,11 @@ final class Distribution {
         large.clear();
     }
 
-    private static boolean offer(Watcher watcher, List<KeyChange> changes, long reached) {
+    /** An outbox decides once for all its watchers. They share the changes, and each one left out would read them again. */
+    private static boolean offer(
+            Watcher watcher, List<KeyChange> changes, long reached, Map<WatchOutbox<?>, Boolean> admitting) {
         long revision = reached == 0 ? changes.getLast().version().modRevision() : reached;
-        return watcher.outbox().offer(watcher, changes, revision);
+        WatchOutbox<?> outbox = watcher.outbox();
+        return outbox.offer(watcher, changes, revision, admitting.computeIfAbsent(outbox, WatchOutbox::admits));
     }
 }

@@ -61,6 +61,13 @@ final class Scan {
         next = view.revision() + 1;
     }
 
+    /** Passes over the revisions that none of the watchers needs. */
+    void skipUnwanted() {
+        long wanted =
+                watchers.all().stream().mapToLong(watcher -> watcher.next).min().orElse(next);
+        next = Math.max(next, wanted);
+    }
+
     /** Releases the view. */
     void stop() {
         if (hold != null) {

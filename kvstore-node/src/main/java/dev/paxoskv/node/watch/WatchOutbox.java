@@ -4,6 +4,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,8 +24,13 @@ public final class WatchOutbox<M> {
     private final Counts counts;
     private final Backlog backlog;
     private final ArrayDeque<Entry<M>> entries = new ArrayDeque<>();
+    private final ArrayDeque<Entry<M>> messages = new ArrayDeque<>();
     private List<Watcher> behind = new ArrayList<>();
     private long bytes;
+
+    /** What resumed watchers may add to a full outbox. Otherwise those that lag most would always take all the space. */
+    private long reserve;
+
     private long lastRead = System.nanoTime();
     private boolean drained = true;
     private boolean closed;
@@ -46,7 +52,7 @@ public final class WatchOutbox<M> {
         this.resume = resume;
     }
 
-    /** Adds a message of the client's interface. */
+    /** Adds a message of the client's interface. It overtakes everything but such messages. */
     public void add(M message) {
         put(new Item.Message<>(message));
     }
@@ -78,8 +84,17 @@ public final class WatchOutbox<M> {
         }
     }
 
-    /** Adds events, unless the watcher was closed. Returns false if there is no space for them. */
-    boolean offer(Watcher watcher, List<KeyChange> changes, long revision) {
+    /** Whether there is space for the events of one read of the store. */
+    synchronized boolean admits() {
+        return bytes == 0 || (bytes < MOST_BYTES && !backlog.isFull());
+    }
+
+    /**
+     * Adds events, unless the watcher was closed. Returns false if there is no space for them.
+     *
+     * @param admitted the result of {@link #admits} before the first events of this read
+     */
+    boolean offer(Watcher watcher, List<KeyChange> changes, long revision, boolean admitted) {
         long size = 0;
         for (KeyChange change : changes) {
             size += change.bytes();
@@ -87,7 +102,10 @@ public final class WatchOutbox<M> {
         boolean first = false;
         boolean accepted;
         synchronized (this) {
-            accepted = closed || bytes == 0 || (bytes < MOST_BYTES && !backlog.isFull());
+            boolean usesReserve = !admitted && watcher.resumed && size <= reserve && !backlog.isFull();
+            reserve -= usesReserve ? size : 0;
+            watcher.resumed = false;
+            accepted = closed || admitted || usesReserve;
             if (accepted && !closed && !watcher.isClosed()) {
                 watcher.delivered(
                         changes.getFirst().version().modRevision(),
@@ -108,9 +126,13 @@ public final class WatchOutbox<M> {
         if (closed) {
             return false;
         }
-        entries.add(new Entry<>(item, size));
+        (item instanceof Item.Message<M> ? messages : entries).add(new Entry<>(item, size));
         bytes += size;
         return wakes();
+    }
+
+    private ArrayDeque<Entry<M>> due() {
+        return messages.isEmpty() ? entries : messages;
     }
 
     private boolean wakes() {
@@ -124,7 +146,7 @@ public final class WatchOutbox<M> {
 
     /** The watcher whose events come next; null if there is no item, or one of another kind. */
     public synchronized @Nullable Watcher nextWatcher() {
-        Entry<M> next = entries.peek();
+        Entry<M> next = due().peek();
         return switch (next == null ? null : next.item) {
             case Item.Events<M> events -> events.watcher();
             case Item.Large<M>(LargeRevision large) -> large.watcher();
@@ -135,7 +157,7 @@ public final class WatchOutbox<M> {
 
     /** The approximate size of the next item. */
     public synchronized long nextBytes() {
-        Entry<M> next = entries.peek();
+        Entry<M> next = due().peek();
         return next == null ? 0 : next.bytes;
     }
 
@@ -144,7 +166,7 @@ public final class WatchOutbox<M> {
         Entry<M> next;
         List<Watcher> resumed = List.of();
         synchronized (this) {
-            next = entries.poll();
+            next = due().poll();
             if (next == null) {
                 assert bytes == 0 : "an empty outbox counts " + bytes + " bytes";
                 drained = true;
@@ -155,6 +177,7 @@ public final class WatchOutbox<M> {
             }
             if (!behind.isEmpty() && hasRoom()) {
                 resumed = behind;
+                reserve = MOST_BYTES;
                 behind = new ArrayList<>();
             }
         }
@@ -181,10 +204,12 @@ public final class WatchOutbox<M> {
             if (closed) {
                 return;
             }
+            watcher.resumed = true;
             if (!hasRoom()) {
                 behind.add(watcher);
                 return;
             }
+            reserve = MOST_BYTES;
         }
         resume.accept(watcher);
     }
@@ -194,6 +219,7 @@ public final class WatchOutbox<M> {
         closed = true;
         entries.forEach(this::forget);
         entries.clear();
+        messages.clear();
         behind.clear();
         bytes = 0;
     }
@@ -202,7 +228,9 @@ public final class WatchOutbox<M> {
     synchronized List<Item<M>> waiting() {
         return closed
                 ? List.of(new Item.End<>())
-                : entries.stream().map(Entry::item).toList();
+                : Stream.concat(messages.stream(), entries.stream())
+                        .map(Entry::item)
+                        .toList();
     }
 
     /** Whether events are waiting. */

@@ -38,6 +38,11 @@ public final class Watcher {
     /** Whether the feed has it. */
     volatile boolean inFeed;
 
+    /** Whether it has offered no events since it fell behind. Guarded by its outbox. */
+    boolean resumed;
+
+    private volatile boolean canceled;
+
     private List<KeyChange> collected = new ArrayList<>();
 
     /** The revision of the last collected change, the start of its changes, and their size. */
@@ -82,6 +87,16 @@ public final class Watcher {
     /** Whether it gets no more events. */
     public boolean isClosed() {
         return closed.get();
+    }
+
+    /** Whether its client has given it up, and wants none of its items that still wait. */
+    public boolean isCanceled() {
+        return canceled;
+    }
+
+    void cancel() {
+        canceled = true;
+        close();
     }
 
     /** Returns whether it was open. */

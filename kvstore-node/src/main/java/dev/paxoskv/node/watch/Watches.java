@@ -147,7 +147,7 @@ public final class Watches implements AutoCloseable {
 
     /** Ends a watcher. Its outbox may still contain events for it. */
     public void cancel(Watcher watcher) {
-        watcher.close();
+        watcher.cancel();
         feed.remove(watcher);
         catchUp.remove(watcher);
     }

@@ -12,9 +12,11 @@ import dev.paxoskv.node.storage.versions.BlockSizes;
 import dev.paxoskv.node.storage.versions.HeapStateFile;
 import dev.paxoskv.node.storage.versions.VersionStore;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
@@ -82,6 +84,74 @@ class FeedTest {
         assertThat(watches.resumePoints(all, outbox, null)).isEqualTo(Map.of(quiet, 6L));
         outbox.overflow();
         assertThat(watches.resumePoints(all, outbox, null)).isEmpty();
+    }
+
+    private void writeMany(int changes) {
+        apply(0, new Operation.OpenSession(1, 1));
+        for (int slot = 1; slot <= changes; slot++) {
+            apply(slot, Operation.Put.of(new byte[] {'a'}, new byte[256]));
+        }
+    }
+
+    /** The client is slower than the threads: it reads when they have nothing left to do. */
+    private List<Item.Events<String>> readSlowly(WatchOutbox<String> outbox) {
+        for (int idle = 0; idle < 2; ) {
+            idle = watches.round() ? 0 : idle + 1;
+        }
+        List<Item.Events<String>> batches = new ArrayList<>();
+        for (Item<String> item = outbox.take(); item != null; item = outbox.take()) {
+            batches.add((Item.Events<String>) item);
+        }
+        return batches;
+    }
+
+    @Test
+    void laggingWatchersOfOneStreamShareEachChange() {
+        writeMany(2000);
+        WatchOutbox<String> outbox = watches.open(() -> {});
+        long[] next = new long[400];
+        for (int id = 0; id < next.length; id++) {
+            next[id] = 2;
+            watches.watch(WatchRequest.ofKey(new byte[] {'a'}, 2), outbox, id);
+        }
+
+        Set<KeyChange> read = new HashSet<>();
+        for (var batches = readSlowly(outbox); !batches.isEmpty(); batches = readSlowly(outbox)) {
+            for (Item.Events<String> batch : batches) {
+                int id = (int) batch.watcher().id();
+                assertThat(batch.changes().getFirst().version().modRevision()).isEqualTo(next[id]);
+                next[id] += batch.changes().size();
+                read.addAll(batch.changes());
+            }
+        }
+
+        assertThat(next).containsOnly(2002);
+        assertThat(read).hasSize(2000);
+    }
+
+    @Test
+    void watchersThatLagFurtherDoNotStarveAnother() {
+        writeMany(20_000);
+        WatchOutbox<String> outbox = watches.open(() -> {});
+        watches.watch(WatchRequest.ofKey(new byte[] {'a'}, 2), outbox, 1);
+        Watcher other = watches.watch(WatchRequest.ofKey(new byte[] {'a'}, 18_500), outbox, 2);
+
+        assertThat(readSlowly(outbox)).extracting(Item.Events::watcher).contains(other);
+    }
+
+    @Test
+    void answersOvertakeEventsInTheirOrder() {
+        writeMany(1);
+        WatchOutbox<String> outbox = watches.open(() -> {});
+        watches.watch(WatchRequest.ofKey(new byte[] {'a'}, 2), outbox, 1);
+        watches.round();
+
+        outbox.add("canceled");
+        outbox.add("created");
+
+        assertThat(outbox.take()).isEqualTo(new Item.Message<>("canceled"));
+        assertThat(outbox.take()).isEqualTo(new Item.Message<>("created"));
+        assertThat(outbox.take()).isInstanceOf(Item.Events.class);
     }
 
     /** Adds the revision of the previous version of each event; 0 if there is none. */

@@ -16,18 +16,20 @@ import dev.paxoskv.node.watch.Watcher;
 import io.grpc.Status;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
+import java.util.ArrayDeque;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Queue;
 import java.util.SequencedSet;
 import java.util.Set;
 
 /**
  * A stream of etcd's service {@code Watch} with all its watchers. Runs on the event loop of the connection.
  *
- * <p>Responses and events are sent in one order. While the client does not read, events stay in the store, and further
+ * <p>Responses to creations and cancellations keep their order, and overtake events. While the client does not read, events stay in the store, and further
  * requests are not read.
  */
 final class WatchStream implements StreamObserver<WatchRequest>, Subscription.Client<WatchResponse> {
@@ -60,6 +62,10 @@ final class WatchStream implements StreamObserver<WatchRequest>, Subscription.Cl
     /** The ids with a notification that is not sent yet. They get no further one, or these would pile up for a slow client. */
     private final Set<Long> notified = new HashSet<>();
 
+    /** For each open progress request, the number of watchers that had been created before it. */
+    private final Queue<Long> progressRequests = new ArrayDeque<>();
+
+    private long created;
     private long nextId;
     private int unanswered;
     private boolean halfClosed;
@@ -160,6 +166,7 @@ final class WatchStream implements StreamObserver<WatchRequest>, Subscription.Cl
             subscription.add(response(present, id).setCreated(true).build());
             Watcher watcher = subscription.watch(request, id);
             watchers.put(id, watcher);
+            created++;
             if (create.getProgressNotify()) {
                 quiet.put(watcher, true);
             }
@@ -209,6 +216,7 @@ final class WatchStream implements StreamObserver<WatchRequest>, Subscription.Cl
         if (watchers.isEmpty() || !ended.isEmpty()) {
             answered();
         } else {
+            progressRequests.add(created);
             subscription.report(List.copyOf(watchers.values()), NO_ID);
         }
     }
@@ -287,6 +295,11 @@ final class WatchStream implements StreamObserver<WatchRequest>, Subscription.Cl
 
     @Override
     public void progress(long id, long revision) {
+        Long covered = id == NO_ID && !notified.contains(id) ? progressRequests.poll() : null;
+        if (covered != null && covered < created) {
+            report(); // the client would apply this answer to a newer watcher too, whose events may be missing
+            return;
+        }
         if (revision > 0) {
             observer.onNext(response(revision, id).build());
         }

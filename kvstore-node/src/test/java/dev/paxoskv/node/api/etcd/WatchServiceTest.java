@@ -4,9 +4,11 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
+import com.google.protobuf.UnknownFieldSet;
 import dev.paxoskv.node.admission.PortBudgets;
 import dev.paxoskv.node.api.LocalKeyValueService;
 import dev.paxoskv.node.api.rest.LocalServices;
+import dev.paxoskv.node.cluster.Await;
 import dev.paxoskv.node.network.Sockets;
 import dev.paxoskv.node.port.gateway.HttpPort;
 import dev.paxoskv.node.port.gateway.TestPorts;
@@ -15,14 +17,18 @@ import dev.paxoskv.node.port.grpc.LeaderRequirement;
 import dev.paxoskv.node.service.metrics.RequestMetrics;
 import dev.paxoskv.node.statemachine.command.Operation.Put;
 import dev.paxoskv.node.tls.NodeTls;
+import io.etcd.jetcd.api.WatchCancelRequest;
 import io.etcd.jetcd.api.WatchCreateRequest;
 import io.etcd.jetcd.api.WatchGrpc;
+import io.etcd.jetcd.api.WatchProgressRequest;
 import io.etcd.jetcd.api.WatchRequest;
 import io.etcd.jetcd.api.WatchResponse;
+import io.grpc.CallOptions;
 import io.grpc.Metadata;
 import io.grpc.Server;
 import io.grpc.ServerInterceptors;
 import io.grpc.netty.NettyServerBuilder;
+import io.grpc.stub.ClientCalls;
 import io.grpc.stub.MetadataUtils;
 import io.grpc.stub.StreamObserver;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
@@ -30,7 +36,10 @@ import io.netty.channel.EventLoopGroup;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
@@ -107,6 +116,59 @@ class WatchServiceTest {
         assertThat(client.answers.take()).isEqualTo("0: 1 events at 3");
         service.reportProgress();
         assertThat(client.answers.take()).isEqualTo("1: 0 events at 3");
+    }
+
+    @Test
+    void aNewWatcherGetsNeitherTheEventsNorTheProgressThatWaitedBeforeIt() throws Exception {
+        put("old");
+        var call = ClientCalls.blockingBidiStreamingCall(
+                connection.channel(), WatchGrpc.getWatchMethod(), CallOptions.DEFAULT);
+        int flooded = 80;
+        for (int id = 1; id <= flooded; id++) {
+            call.write(create("large", id, 0));
+            assertThat(Objects.requireNonNull(call.read()).getCreated()).isTrue();
+        }
+        store.write(Put.of("large".getBytes(UTF_8), new byte[500_000])).join();
+        Await.until("events wait", Duration.ofMinutes(1), () -> store.watches().backlogBytes() > 0);
+
+        call.write(WatchRequest.newBuilder()
+                .setProgressRequest(WatchProgressRequest.getDefaultInstance())
+                .build());
+        call.write(WatchRequest.newBuilder()
+                .setCancelRequest(WatchCancelRequest.newBuilder().setWatchId(flooded / 2))
+                .build());
+        call.write(create("old", flooded / 2, 2));
+        call.write(create("none", flooded + 1, 0));
+        Await.until(
+                "the requests are read",
+                Duration.ofMinutes(1),
+                () -> store.watches().watchers() > flooded);
+
+        List<String> seen = new ArrayList<>();
+        while (!seen.contains("old")) {
+            WatchResponse next = Objects.requireNonNull(call.read());
+            if (next.getWatchId() == flooded / 2 || next.getWatchId() < 0) {
+                seen.add(
+                        next.getEventsCount() > 0
+                                ? next.getEvents(0).getKv().getKey().toStringUtf8()
+                                : next.getCanceled() ? "canceled" : next.getCreated() ? "created" : "progress");
+            }
+        }
+        call.cancel("the test has its answers", null);
+        assertThat(seen).containsExactly("canceled", "created", "old");
+    }
+
+    /** The messages of jetcd lack the field for the id. */
+    private static WatchRequest create(String key, long id, long revision) {
+        UnknownFieldSet watchId = UnknownFieldSet.newBuilder()
+                .addField(7, UnknownFieldSet.Field.newBuilder().addVarint(id).build())
+                .build();
+        return WatchRequest.newBuilder()
+                .setCreateRequest(WatchCreateRequest.newBuilder()
+                        .setKey(ByteString.copyFromUtf8(key))
+                        .setUnknownFields(watchId)
+                        .setStartRevision(revision))
+                .build();
     }
 
     private void put(String key) {
