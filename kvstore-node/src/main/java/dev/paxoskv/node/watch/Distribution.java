@@ -68,10 +68,8 @@ final class Distribution {
         for (int count = 0; changes.next(); count++) {
             long next = changes.info().modRevision();
             assert next >= revision : "the store has revision " + next + " after " + revision;
-            if (next != revision
-                    && (count >= ENOUGH_CHANGES
-                            || bytes >= ENOUGH_BYTES
-                            || (count >= FEW_CHANGES && eventBytes >= ENOUGH_EVENT_BYTES))) {
+            boolean hasEnoughEvents = count >= FEW_CHANGES && eventBytes >= ENOUGH_EVENT_BYTES;
+            if (next != revision && (count >= ENOUGH_CHANGES || bytes >= ENOUGH_BYTES || hasEnoughEvents)) {
                 return revision;
             }
             if (next != revision) {
