@@ -90,6 +90,7 @@ class ProblemTest {
                                 Problem.notLocked(),
                                 Problem.preconditionFailed(""),
                                 Problem.crossSite(),
+                                Problem.wrongCluster(),
                                 Problem.unknownHost(""),
                                 Problem.methodNotAllowed("", ""),
                                 Problem.uriTooLong(""),
