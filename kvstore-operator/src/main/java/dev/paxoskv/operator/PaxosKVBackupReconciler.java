@@ -74,16 +74,25 @@ public class PaxosKVBackupReconciler implements Reconciler<PaxosKVBackup>, Clean
             done = reconciliation.run(backup);
         } catch (KubernetesClientException e) {
             if (reconciliation.abandons(backup, e)) {
-                return DeleteControl.defaultDelete();
+                return release(context);
             }
             throw e;
         }
         if (done.action() instanceof BackupAction.Release) {
             reconciliation.publish(backup, done);
-            return DeleteControl.defaultDelete();
+            return release(context);
         }
         boolean written = report(backup, done, context);
         return DeleteControl.noFinalizerRemoval()
                 .rescheduleAfter(written ? settings.busyInterval() : settings.afterChange());
+    }
+
+    /**
+     * If the framework removed the finalizer, it would then ignore all timers for this name. By that time, the name can belong
+     * to a new backup, which would never run.
+     */
+    private static DeleteControl release(Context<PaxosKVBackup> context) {
+        var _ = context.resourceOperations().removeFinalizer();
+        return DeleteControl.noFinalizerRemoval();
     }
 }

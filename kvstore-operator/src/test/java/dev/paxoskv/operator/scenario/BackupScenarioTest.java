@@ -429,6 +429,21 @@ class BackupScenarioTest {
     }
 
     @Test
+    void backupThatReplacesADeletedOneAtOnceIsReconciled() {
+        assumeTrue(world.mock != null, "needs the mock to delay responses");
+        createClusterAndClaim();
+        world.apply("PaxosKVBackup", "one", BACKUP);
+        Map<String, String> saved = recordWith("Saved");
+        world.mock.lateJsonPatches = true;
+
+        for (int i = 0; i < 3; i++) {
+            restore(saved);
+            world.until("the result", () -> has("Complete", "True", "Saved"));
+        }
+        assertThat(world.jobs.commands).hasSize(1);
+    }
+
+    @Test
     void restoredBackupKeepsItsResultAndRunsNoJob() {
         createClusterAndClaim();
         world.jobs.stuck = true;

@@ -19,6 +19,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
@@ -62,6 +63,9 @@ final class MockApiServer extends KubernetesCrudDispatcher {
 
     /** Changes applied objects before they are stored, as an admission webhook does. */
     volatile Consumer<ObjectNode> webhook = _ -> {};
+
+    /** Whether the responses to JSON patches arrive after their events. The operator removes finalizers with such patches. */
+    volatile boolean lateJsonPatches;
 
     /** The last applied fields of each object, by its UID. */
     private final Map<String, JsonNode> lastApplied = new ConcurrentHashMap<>();
@@ -135,7 +139,11 @@ final class MockApiServer extends KubernetesCrudDispatcher {
         String type = request.getHeader("Content-Type");
         boolean isApply = type != null && type.startsWith("application/apply-patch");
         boolean isMerge = type != null && type.startsWith("application/merge-patch");
-        return isApply ? apply(request) : isMerge ? mergePatch(request) : super.handlePatch(request);
+        if (isApply || isMerge) {
+            return isApply ? apply(request) : mergePatch(request);
+        }
+        MockResponse response = super.handlePatch(request);
+        return lateJsonPatches ? response.setBodyDelay(1, TimeUnit.SECONDS) : response;
     }
 
     /** Applies a merge patch according to RFC 7386. The original mock appends to lists instead of replacing them. */
