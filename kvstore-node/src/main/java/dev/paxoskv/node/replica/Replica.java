@@ -181,6 +181,9 @@ public final class Replica implements ReplicatedStore, ClusterAdmin, SnapshotSer
     }
 
     private CompletableFuture<ReadView> staleView(Principal reader) {
+        if (!reader.equals(Principal.NODE)) {
+            threads.readers().read();
+        }
         try {
             return CompletableFuture.completedFuture(threads.readableState().as(reader));
         } catch (RequestException damaged) {

@@ -64,6 +64,11 @@ public interface ReplicaListener {
      */
     default void installed(long slot) {}
 
+    /** Whether clients wait for changes at this node, so that it needs each entry at once. */
+    default boolean hasWatchers() {
+        return false;
+    }
+
     /** The replica has evidence for the decision whether the node may serve. It must be known when this returns. */
     default void evidence(Consumer<Standing> evidence) {}
 }

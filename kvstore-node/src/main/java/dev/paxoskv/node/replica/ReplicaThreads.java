@@ -68,6 +68,7 @@ final class ReplicaThreads {
     private final Consumer<MemberId> leaveLeadership;
     private final ApplyLoop applier;
     private final CoreLoop core;
+    private final LocalReaders readers;
     private final DiskWriter disk;
     private final PageServer pages;
     private final Snapshots snapshots;
@@ -135,6 +136,7 @@ final class ReplicaThreads {
                 new WallClock(System::currentTimeMillis, System::nanoTime),
                 options.tick().toNanos(),
                 options.deadlineTicks());
+        this.readers = new LocalReaders(core::report, System::nanoTime);
         this.disk = new DiskWriter(storage, core);
         this.pages = new PageServer(
                 storage.log(), disk, (to, page) -> around.network().send(envelope(to, page)), core);
@@ -209,6 +211,10 @@ final class ReplicaThreads {
                 () -> state().leases().bytes(),
                 leaveLeadership,
                 System::nanoTime);
+    }
+
+    LocalReaders readers() {
+        return readers;
     }
 
     private void fetchSnapshot(MemberId from) {
@@ -396,6 +402,7 @@ final class ReplicaThreads {
             CoreView now = CoreView.of(node);
             coreView = now;
             announcer.status(now.protocol());
+            readers.check(listener.hasWatchers());
         }
     }
 }

@@ -51,6 +51,11 @@ record ReplicaEvents(
     }
 
     @Override
+    public boolean hasWatchers() {
+        return watches.watchers() > 0;
+    }
+
+    @Override
     public void ticksDropped(long ticks) {
         metrics.ticksDropped(ticks);
     }

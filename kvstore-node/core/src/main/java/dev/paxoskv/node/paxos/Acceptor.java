@@ -38,6 +38,7 @@ final class Acceptor {
     private long chosenUpTo;
     private long acceptedBytes;
     private boolean loading;
+    private boolean patient;
 
     Acceptor(Tuning tuning, Outbox outbox, Recovered recovered) {
         this.tuning = tuning;
@@ -98,12 +99,17 @@ final class Acceptor {
     /** Returns the heartbeat response for a leader whose ballot this node has not rejected. */
     HeartbeatAck acknowledge(Ballot ballot, long round) {
         return new HeartbeatAck(
-                ballot, round, chosenUpTo, outbox.durableUpTo(), outbox.disk().usualMicros(), loading);
+                ballot, round, chosenUpTo, outbox.durableUpTo(), outbox.disk().usualMicros(), loading, patient);
     }
 
     /** See {@link Input.Loading}. */
     void loading(boolean now) {
         loading = now;
+    }
+
+    /** See {@link Input.Patient}. */
+    void patient(boolean now) {
+        patient = now;
     }
 
     boolean isLoading() {

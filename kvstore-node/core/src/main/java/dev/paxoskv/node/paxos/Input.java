@@ -31,8 +31,9 @@ public sealed interface Input {
      * nothing: then they are proposed while this node remains the leader.
      *
      * @param commands the commands, in the order in which they should be chosen
+     * @param from the member of their clients
      */
-    record Propose(List<Command> commands) implements Input {}
+    record Propose(List<Command> commands, MemberId from) implements Input {}
 
     /**
      * A client wants to read. The response is {@link Effect.ReadReady} or {@link Effect.ReadRejected}, now or later.
@@ -83,6 +84,13 @@ public sealed interface Input {
      * @param loading whether it begins
      */
     record Loading(boolean loading) implements Report {}
+
+    /**
+     * Whether the leader may send entries to this member in batches. Until the first report, it may not.
+     *
+     * @param patient false while clients use the state without asking the leader, by watches or stale reads
+     */
+    record Patient(boolean patient) implements Report {}
 
     /** The last {@link Effect.FetchSnapshot} failed. */
     record InstallFailed() implements Report {}

@@ -1,6 +1,8 @@
 package dev.paxoskv.node.paxos;
 
-import dev.paxoskv.node.paxos.message.Message;
+import java.util.Set;
+
+
 import dev.paxoskv.node.paxos.message.Message.Commit;
 import dev.paxoskv.node.paxos.message.Message.Heartbeat;
 import dev.paxoskv.node.paxos.message.Message.HeartbeatAck;
@@ -29,6 +31,7 @@ final class Leader {
     private final CommandQueue commands;
     private final PhaseOne phaseOne;
     private final ReadIndexQueue reads;
+    private final Dispatch dispatch;
     private final Replicator replicator;
     private final ProgressTracker progress;
     private final Administration administration;
@@ -66,8 +69,8 @@ final class Leader {
         this.commands = commands;
         this.phaseOne = phaseOne;
         this.reads = reads;
-        this.replicator =
-                new Replicator(tuning, outbox, acceptor, learner, configurations, commands, phaseOne.ballot());
+        this.dispatch = new Dispatch(tuning, outbox, this::isSteady, now);
+        this.replicator = new Replicator(tuning, outbox, dispatch, acceptor, learner, configurations, commands, phaseOne.ballot());
         this.progress = new ProgressTracker(tuning, outbox, learner, configurations);
         this.administration = new Administration(tuning, outbox, learner, configurations, progress, phaseOne, now);
         this.slowDisk = new SlowDiskDetector(outbox.disk(), progress);
@@ -145,7 +148,7 @@ final class Leader {
         proposeMore(now);
         if (learner.chosenUpTo() > announced) {
             announced = learner.chosenUpTo();
-            sendToOthers(new Commit(phaseOne.ballot(), announced));
+            dispatch.commit(activeMembers(), new Commit(phaseOne.ballot(), announced));
         }
         confirmReads();
         administration.onChosen(now);
@@ -181,14 +184,26 @@ final class Leader {
         return learner.chosenUpTo() >= barrier;
     }
 
+    /** Whether neither the leader nor the members are changing. */
+    private boolean isSteady() {
+        return knowsEarlierSlots()
+                && administration.isFree()
+                && learner.chosenUpTo() > configurations.lastSlotOfPreviousConfiguration();
+    }
+
+    Dispatch dispatch() {
+        return dispatch;
+    }
+
     // heartbeats and reads
 
     void tick(long now) {
+        dispatch.tick(activeMembers(), now);
         replicator.tick(now);
         long pending = outbox.disk().pendingTicks();
         othersTook = replicator.othersChoose() ? Math.min(othersTook, pending) : pending;
         if (now % tuning.heartbeatTicks() == 0) {
-            heartbeat();
+            heartbeat(false);
             if (knowsEarlierSlots()) {
                 administration.raiseFeatures(now);
             }
@@ -202,27 +217,26 @@ final class Leader {
     boolean isIdle() {
         return replicator.slotsInFlight() == 0
                 && commands.isEmpty()
+                && dispatch.isEmpty()
                 && administration.isFree()
                 && !slowDisk.isSlow()
                 && !lacksPromises();
     }
 
-    private void heartbeat() {
+    private void heartbeat(boolean forReads) {
         announced = learner.chosenUpTo();
         long round = reads.startRound();
         progress.started(round);
-        sendToOthers(new Heartbeat(phaseOne.ballot(), round, announced, progress.settledEpoch()));
+        Heartbeat heartbeat = new Heartbeat(phaseOne.ballot(), round, announced, progress.settledEpoch());
+        dispatch.heartbeat(activeMembers(), governing(), heartbeat, forReads);
     }
 
-    private void sendToOthers(Message message) {
-        for (MemberId member : configurations.activeMembers(learner.chosenUpTo() + 1)) {
-            if (!member.equals(outbox.self())) {
-                outbox.send(member, message);
-            }
-        }
+    private Set<MemberId> activeMembers() {
+        return configurations.activeMembers(learner.chosenUpTo() + 1);
     }
 
     void onHeartbeatAck(MemberId from, HeartbeatAck ack, int version, long now) {
+        dispatch.onAck(from, ack, governing());
         reads.onAck(from, ack.round());
         progress.onAck(from, ack, version, now);
         replicator.onPeerChosen(from, ack.chosenUpTo());
@@ -240,7 +254,7 @@ final class Leader {
         }
         reads.assignIndex(learner.chosenUpTo());
         if (reads.wantsRound(learner.chosenUpTo())) {
-            heartbeat();
+            heartbeat(true);
         }
         reads.answer(learner.chosenUpTo());
     }
@@ -277,7 +291,7 @@ final class Leader {
 
     private void continueTransfer(long now) {
         if (administration.isDrained(replicator.slotsInFlight(), now)) {
-            heartbeat(); // the target reports its progress immediately
+            heartbeat(false); // the target reports its progress immediately
         }
         administration.tellSuccessor(now);
     }

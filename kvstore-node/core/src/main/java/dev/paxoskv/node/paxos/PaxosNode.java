@@ -110,7 +110,7 @@ public final class PaxosNode {
             }
             case Input.Tick() -> tick();
             case Input.Paused(long ticks) -> history.paused(ticks);
-            case Input.Propose(var commands) -> proposer.propose(commands, now);
+            case Input.Propose(var commands, MemberId from) -> proposer.propose(commands, from, now);
             case Input.Read(long request, MemberId from, Ballot acknowledged) ->
                 proposer.read(request, from, acknowledged);
             case Input.Persisted(long id, long micros) -> {
@@ -130,6 +130,7 @@ public final class PaxosNode {
                 proposer.onInstalled(slot, now);
             }
             case Input.Loading(boolean loading) -> acceptor.loading(loading);
+            case Input.Patient(boolean patient) -> onPatient(patient);
             case Input.InstallFailed() -> learner.onInstallFailed();
             case Input.Truncated(long upToSlot) -> learner.onTruncated(upToSlot);
             case Input.Damaged(long slot) -> learner.onDamaged(slot);
@@ -269,6 +270,15 @@ public final class PaxosNode {
         election.onHeartbeat(heartbeat.ballot());
         heardSettled = Math.max(heardSettled, heartbeat.settledEpoch());
         outbox.send(from, acceptor.acknowledge(heartbeat.ballot(), heartbeat.round()));
+    }
+
+    /** A new watcher must not wait for the next heartbeat. Round 0 confirms no read. */
+    private void onPatient(boolean patient) {
+        acceptor.patient(patient);
+        Ballot leader = election.leader();
+        if (!patient && !removed && !leader.equals(Ballot.ZERO) && !leader.member().equals(self) && acknowledges(leader)) {
+            outbox.send(leader.member(), acceptor.acknowledge(leader, 0));
+        }
     }
 
     /** A message of a leader. Its report about chosen slots is true, regardless of later promises. */

@@ -160,7 +160,7 @@ final class Proposer {
     // Phase 2
 
     /** Accepts commands of clients, or rejects them. */
-    void propose(List<Command> sent, long now) {
+    void propose(List<Command> sent, MemberId from, long now) {
         if (candidate == null) {
             outbox.add(new Effect.Rejected(sent, Rejection.NOT_LEADER));
             return;
@@ -168,7 +168,8 @@ final class Proposer {
         List<Command> rejected = commands.add(sent);
         if (!rejected.isEmpty()) {
             outbox.add(new Effect.Rejected(rejected, Rejection.OVERLOADED));
-        } else if (leader != null) {
+        } else if (leader != null && !sent.isEmpty()) {
+            leader.dispatch().onCommands(from, sent.getFirst().session());
             leader.proposeMore(now);
         }
     }
@@ -218,6 +219,9 @@ final class Proposer {
      * @param acknowledged the ballot that this member has acknowledged after the read arrived
      */
     void read(long request, MemberId from, Ballot acknowledged) {
+        if (leader != null) {
+            leader.dispatch().onRead(from);
+        }
         if (candidate == null) {
             outbox.add(new Effect.ReadRejected(request, Rejection.NOT_LEADER));
         } else if (leader != null && acknowledged.equals(ballot()) && leader.isConfirmedBy(from)) {

@@ -24,6 +24,7 @@ final class Replicator {
 
     private final Tuning tuning;
     private final Outbox outbox;
+    private final Dispatch dispatch;
     private final Acceptor acceptor;
     private final Learner learner;
     private final Configurations configurations;
@@ -39,6 +40,7 @@ final class Replicator {
     Replicator(
             Tuning tuning,
             Outbox outbox,
+            Dispatch dispatch,
             Acceptor acceptor,
             Learner learner,
             Configurations configurations,
@@ -46,6 +48,7 @@ final class Replicator {
             Ballot ballot) {
         this.tuning = tuning;
         this.outbox = outbox;
+        this.dispatch = dispatch;
         this.acceptor = acceptor;
         this.learner = learner;
         this.configurations = configurations;
@@ -64,12 +67,13 @@ final class Replicator {
 
     void propose(long slot, Entry entry, long now) {
         assert slot <= learner.chosenUpTo() + configurations.alpha() : "slot " + slot + " is beyond the alpha window";
-        Proposal proposal = new Proposal(entry, now);
+        Configuration configuration = configurations.governing(slot);
+        Proposal proposal = new Proposal(entry, dispatch.pick(slot, entry, configuration), now);
         inFlight.put(slot, proposal);
         bytesInFlight += entry.size();
         Accept accept = new Accept(ballot, slot, entry, learner.chosenUpTo());
-        for (Member member : configurations.governing(slot).members()) {
-            sendTo(member.id(), accept);
+        for (Member member : dispatch.inTurn(configuration.members(), slot)) {
+            sendTo(member.id(), accept, proposal.picked.contains(member.id()));
         }
         acceptor.onAccept(outbox.self(), accept);
     }
@@ -97,6 +101,7 @@ final class Replicator {
             if (!governing.isMajority(proposal.votes)) {
                 break;
             }
+            dispatch.onMajority(governing, proposal.picked, proposal.votes);
             learner.onMajority(slot, proposal.entry);
             forgetChosen();
         }
@@ -182,7 +187,7 @@ final class Replicator {
     private void resend(Map.Entry<Long, Proposal> slot) {
         Accept accept = new Accept(ballot, slot.getKey(), slot.getValue().entry, learner.chosenUpTo());
         for (MemberId member : waiting(slot)) {
-            sendTo(member, accept);
+            sendTo(member, accept, true);
         }
         if (!slot.getValue().votes.contains(outbox.self())) {
             acceptor.onAccept(outbox.self(), accept);
@@ -197,13 +202,13 @@ final class Replicator {
                 .toList();
     }
 
-    private void sendTo(MemberId member, Accept accept) {
+    private void sendTo(MemberId member, Accept accept, boolean isNeeded) {
         boolean next = accept.slot() == learner.chosenUpTo() + 1; // everything else waits for it, so it always fits
         if (member.equals(outbox.self()) || !(next || peer(member).hasRoom(tuning))) {
             return;
         }
         peer(member).sent(accept.slot(), accept.entry().size());
-        outbox.send(member, accept);
+        dispatch.accept(member, accept, isNeeded);
     }
 
     private Inflights peer(MemberId member) {
@@ -218,11 +223,13 @@ final class Replicator {
 
     private static final class Proposal {
         private final Entry entry;
+        private final List<MemberId> picked;
         private final List<MemberId> votes = new ArrayList<>(5);
         private long sentAt;
 
-        Proposal(Entry entry, long sentAt) {
+        Proposal(Entry entry, List<MemberId> picked, long sentAt) {
             this.entry = entry;
+            this.picked = picked;
             this.sentAt = sentAt;
         }
     }

@@ -59,7 +59,7 @@ public final class Describe {
             case Message.Commit(Ballot b, long chosen) -> "Commit " + ballot(b) + " chosen " + chosen;
             case Message.Heartbeat(Ballot b, long round, long chosen, long settled) ->
                 "Heartbeat " + ballot(b) + " round " + round + " chosen " + chosen + " settled " + settled;
-            case Message.HeartbeatAck(Ballot b, long round, long chosen, long durable, long micros, boolean _) ->
+            case Message.HeartbeatAck(Ballot b, long round, long chosen, long durable, long micros, var _, var _) ->
                 "HeartbeatAck " + ballot(b) + " round " + round + " chosen " + chosen + " durable " + durable;
             case Message.ElectionRequest(long round) -> "ElectionRequest " + round;
             case Message.ElectionReply(long round, Ballot b, Ballot leader, boolean quorumConnected, long chosenUpTo) ->
@@ -113,6 +113,7 @@ public final class Describe {
             case SessionInput.Protocol<Reply>(Input.Damaged(long slot)) -> "damaged " + slot;
             case SessionInput.Protocol<Reply>(Input.Installed installed) -> "stored " + installed.slot();
             case SessionInput.Protocol<Reply>(Input.Loading(boolean loading)) -> "loading " + loading;
+            case SessionInput.Protocol<Reply>(Input.Patient(boolean patient)) -> "patient " + patient;
             case SessionInput.Protocol<Reply>(Input.Paused(long ticks)) -> "paused " + ticks;
             case SessionInput.Protocol<Reply>(Input.ConnectionRefused(var member)) ->
                 "connection refused by " + member(member);

@@ -21,11 +21,15 @@ public final class PeacefulRun {
     private final AdminWorkload steward;
 
     private PeacefulRun(long seed, int keptLines) {
+        this(seed, keptLines, Tamper.Factory.NONE);
+    }
+
+    private PeacefulRun(long seed, int keptLines, Tamper.Factory tampers) {
         this.seed = seed;
         SeededRandom seeded = new SeededRandom(seed);
         plan = Plan.draw(seeded.split()).peaceful();
         Members cast = Members.draw(seeded.split(), plan.nodes(), plan.alpha(), plan.featureLevel());
-        world = new World(cast, plan.tuning(), seeded.split(), keptLines, Tamper.Factory.NONE);
+        world = new World(cast, plan.tuning(), seeded.split(), keptLines, tampers);
         world.drawStamping(seed);
         world.conditions().calm();
         clients = new Clients(world, seeded.split(), plan);
@@ -35,6 +39,10 @@ public final class PeacefulRun {
     /** Runs a seed. */
     static Simulation.Result run(long seed) {
         return new PeacefulRun(seed, Trace.COUNT).run();
+    }
+
+    static Simulation.Result run(long seed, Tamper.Factory tampers) {
+        return new PeacefulRun(seed, Trace.COUNT, tampers).run();
     }
 
     /** Runs a seed and computes the hash of its trace. */

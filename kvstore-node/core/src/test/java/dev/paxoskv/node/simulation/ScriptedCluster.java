@@ -79,6 +79,12 @@ public final class ScriptedCluster {
         world.conditions().loss = percent / 100.0;
     }
 
+    /** Sets the delay of all messages, in ticks. */
+    public void delay(double ticks) {
+        world.conditions().minDelay = (int) (ticks * World.TICK);
+        world.conditions().maxDelay = world.conditions().minDelay;
+    }
+
     /** Starts or stops the node's clock. */
     public void clock(int node, boolean goes) {
         world.node(node).ticking(goes);
@@ -273,6 +279,20 @@ public final class ScriptedCluster {
     }
 
     // clients
+
+    /** Tells a node whether it has neither watchers nor stale reads. */
+    public void patient(int node, boolean patient) {
+        process(node).input(new SessionInput.Protocol<>(new Input.Patient(patient)));
+    }
+
+    /** Runs the cluster until the request is answered, at most for 100 ticks. Returns the time in ticks. */
+    public double await(String name) {
+        long begun = world.now();
+        while (!isAnswered(name) && world.now() - begun < 100 * World.TICK) {
+            world.runUntil(world.now() + World.TICK / 100);
+        }
+        return (double) (world.now() - begun) / World.TICK;
+    }
 
     /** Sends a write to this node. {@link #isAnswered} finds the request by the name. */
     public void put(String name, int node, String key, String value) {

@@ -102,12 +102,13 @@ public sealed interface Message {
      * @param durableUpTo the part of it that the sender's disk has
      * @param writeMicros the usual duration of a write on the sender's disk, in microseconds; 0 if unknown
      * @param loading whether the sender is loading its state, and cannot lead
+     * @param patient whether entries may reach the sender a tick late
      */
-    record HeartbeatAck(Ballot ballot, long round, long chosenUpTo, long durableUpTo, long writeMicros, boolean loading)
+    record HeartbeatAck(Ballot ballot, long round, long chosenUpTo, long durableUpTo, long writeMicros, boolean loading, boolean patient)
             implements Message {
         /** Creates the response of a member that can lead. */
         public HeartbeatAck(Ballot ballot, long round, long chosenUpTo, long durableUpTo, long writeMicros) {
-            this(ballot, round, chosenUpTo, durableUpTo, writeMicros, false);
+            this(ballot, round, chosenUpTo, durableUpTo, writeMicros, false, false);
         }
     }
 

@@ -178,7 +178,7 @@ public final class SessionNode<R> {
         if (forward.commands().isEmpty()) {
             return;
         }
-        Effect.Rejected rejected = propose(forward.commands());
+        Effect.Rejected rejected = propose(forward.commands(), from);
         if (rejected == null) {
             return;
         }
@@ -218,7 +218,7 @@ public final class SessionNode<R> {
         }
         for (List<Command> commands : writes.due(leader, node.isQuorumConnected(), now)) {
             if (leader.member().equals(self)) {
-                Effect.Rejected rejected = propose(commands);
+                Effect.Rejected rejected = propose(commands, self);
                 if (rejected != null) {
                     writes.onRejected(commands, rejected.reason(), now, effects);
                 }
@@ -228,9 +228,9 @@ public final class SessionNode<R> {
         }
     }
 
-    private Effect.@Nullable Rejected propose(List<Command> commands) {
+    private Effect.@Nullable Rejected propose(List<Command> commands, MemberId from) {
         Effect.Rejected rejected = null;
-        for (Effect effect : node.step(new Input.Propose(commands))) {
+        for (Effect effect : node.step(new Input.Propose(commands, from))) {
             if (effect instanceof Effect.Rejected rejection) {
                 rejected = rejection;
             } else {

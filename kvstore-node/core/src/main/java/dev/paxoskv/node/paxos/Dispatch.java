@@ -1,0 +1,201 @@
+package dev.paxoskv.node.paxos;
+
+import dev.paxoskv.node.paxos.message.Message.Accept;
+import dev.paxoskv.node.paxos.message.Message.Commit;
+import dev.paxoskv.node.paxos.message.Message.Heartbeat;
+import dev.paxoskv.node.paxos.message.Message.HeartbeatAck;
+import dev.paxoskv.node.paxos.model.Command;
+import dev.paxoskv.node.paxos.model.Configuration;
+import dev.paxoskv.node.paxos.model.Entry;
+import dev.paxoskv.node.paxos.model.MemberId;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
+
+/**
+ * Decides when a leader's messages leave: at once for a {@link QuickQuorum} and for members whose clients wait, and at the next
+ * tick for all others. It only delays and drops messages, as the network may, so its mistakes do not affect safety.
+ */
+final class Dispatch {
+    private final Tuning tuning;
+    private final Outbox outbox;
+    private final BooleanSupplier isSteady;
+    private final Map<MemberId, Recipient> recipients = new TreeMap<>();
+
+    /** Votes need a disk and heartbeats do not, so different members may be quick at them. */
+    private final QuickQuorum writes;
+
+    private final QuickQuorum reads;
+    private Round round = new Round(0, List.of(), new ArrayList<>());
+    private long now;
+
+    private record Round(long number, List<MemberId> picked, List<MemberId> answered) {}
+
+    private static final class Recipient {
+        private final HeldMessages held;
+        private boolean patient;
+        private long readsUntil;
+        private long session;
+
+        /** The last slot with a command of this member's clients. */
+        private long awaitedSlot;
+
+        Recipient(HeldMessages held) {
+            this.held = held;
+        }
+    }
+
+    /**
+     * Creates the dispatch of a new leader.
+     *
+     * @param isSteady false while the members or the leader change; then nothing is held
+     */
+    Dispatch(Tuning tuning, Outbox outbox, BooleanSupplier isSteady, long now) {
+        this.tuning = tuning;
+        this.outbox = outbox;
+        this.isSteady = isSteady;
+        this.writes = new QuickQuorum(tuning, now);
+        this.reads = new QuickQuorum(tuning, now);
+        this.now = now;
+    }
+
+    /** Returns the voters that get a new proposal at once. */
+    List<MemberId> pick(long slot, Entry entry, Configuration configuration) {
+        if (entry instanceof Entry.Batch batch) {
+            for (Recipient recipient : recipients.values()) {
+                if (hasSession(batch, recipient.session)) {
+                    recipient.awaitedSlot = slot;
+                }
+            }
+        }
+        return writes.pick(configuration.voters(), this::waits, now);
+    }
+
+    private static boolean hasSession(Entry.Batch batch, long session) {
+        for (Command command : batch.commands()) {
+            if (command.session() == session) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** Under load, the members take turns to be first, because the first message of a race has a head start. */
+    <T> List<T> inTurn(List<T> members, long slot) {
+        if (!writes.isBusy(now) || !hasPatientMember()) {
+            return members;
+        }
+        List<T> rotated = new ArrayList<>(members);
+        Collections.rotate(rotated, (int) ((slot + now) % members.size()));
+        return rotated;
+    }
+
+    private boolean hasPatientMember() {
+        for (Recipient recipient : recipients.values()) {
+            if (recipient.patient) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    void accept(MemberId member, Accept accept, boolean isNeeded) {
+        HeldMessages held = recipient(member).held;
+        held.add(accept);
+        if (isNeeded || !writes.isBusy(now) || waits(member) || held.isFull(tuning)) {
+            held.send();
+        }
+    }
+
+    void onMajority(Configuration configuration, List<MemberId> picked, List<MemberId> votes) {
+        writes.answered(configuration.voters(), picked, votes);
+    }
+
+    void commit(Collection<MemberId> members, Commit commit) {
+        for (MemberId member : members) {
+            if (!member.equals(outbox.self())) {
+                HeldMessages held = recipient(member).held;
+                held.add(commit);
+                if (!writes.isBusy(now) || waits(member)) {
+                    held.send();
+                }
+            }
+        }
+    }
+
+    /** Starts a round. One that only confirms reads needs just a quorum. */
+    void heartbeat(Collection<MemberId> members, Configuration configuration, Heartbeat heartbeat, boolean forReads) {
+        List<MemberId> picked =
+                forReads ? reads.pick(configuration.voters(), this::waits, now) : configuration.voters();
+        round = new Round(heartbeat.round(), picked, new ArrayList<>(List.of(outbox.self())));
+        for (MemberId member : members) {
+            if (!member.equals(outbox.self())) {
+                HeldMessages held = recipient(member).held;
+                held.add(heartbeat);
+                if (!forReads || picked.contains(member) || waits(member)) {
+                    held.send();
+                }
+            }
+        }
+    }
+
+    void onAck(MemberId from, HeartbeatAck ack, Configuration configuration) {
+        Recipient recipient = recipient(from);
+        recipient.patient = ack.patient();
+        if (!ack.patient()) {
+            recipient.held.send();
+        }
+        List<MemberId> answered = round.answered();
+        if (ack.round() == round.number() && !answered.contains(from) && !configuration.isMajority(answered)) {
+            answered.add(from);
+            if (configuration.isMajority(answered)) {
+                reads.answered(configuration.voters(), round.picked(), answered);
+            }
+        }
+    }
+
+    /** A member has sent commands of this session, and its clients wait until it has applied them. */
+    void onCommands(MemberId from, long session) {
+        recipient(from).session = session;
+    }
+
+    /** A member asks for a read index. More reads usually follow, and should not have to apply a batch first. */
+    void onRead(MemberId from) {
+        Recipient recipient = recipient(from);
+        recipient.readsUntil = now + tuning.electionTicks();
+        recipient.held.send();
+    }
+
+    /** Sends everything. So a picked voter that fails delays a request by at most a tick. */
+    void tick(Collection<MemberId> members, long tick) {
+        now = tick;
+        recipients.values().forEach(recipient -> recipient.held.send());
+        recipients.keySet().retainAll(members);
+    }
+
+    boolean isEmpty() {
+        for (Recipient recipient : recipients.values()) {
+            if (!recipient.held.isEmpty()) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    private boolean waits(MemberId member) {
+        Recipient recipient = recipient(member);
+        return member.equals(outbox.self())
+                || !recipient.patient
+                || now < recipient.readsUntil
+                || recipient.held.told() < recipient.awaitedSlot
+                || !isSteady.getAsBoolean();
+    }
+
+    private Recipient recipient(MemberId member) {
+        return recipients.computeIfAbsent(member, id -> new Recipient(new HeldMessages(outbox, id)));
+    }
+}

@@ -1,0 +1,27 @@
+package dev.paxoskv.node.replica;
+
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import java.util.concurrent.TimeUnit;
+import static org.assertj.core.api.Assertions.assertThat;
+
+class LocalReadersTest {
+    private final List<Boolean> reported = new ArrayList<>();
+    private long now;
+    private final LocalReaders readers = new LocalReaders(input -> reported.add(input.patient()), () -> now);
+
+    @Test
+    void memberIsPatientOnlyWithoutWatchersAndRecentStaleReads() {
+        readers.check(false);
+        readers.read();
+        assertThat(reported).containsExactly(true, false);
+        now += TimeUnit.SECONDS.toNanos(1);
+        readers.check(false);
+        now += TimeUnit.SECONDS.toNanos(1);
+        readers.check(true);
+        assertThat(reported).containsExactly(true, false);
+        readers.check(false);
+        assertThat(reported).containsExactly(true, false, true);
+    }
+}
