@@ -434,7 +434,7 @@ class BackupScenarioTest {
         createClusterAndClaim();
         world.apply("PaxosKVBackup", "one", BACKUP);
         Map<String, String> saved = recordWith("Saved");
-        world.mock.lateJsonPatches = true;
+        world.mock.lateDeletions = true;
 
         for (int i = 0; i < 3; i++) {
             restore(saved);

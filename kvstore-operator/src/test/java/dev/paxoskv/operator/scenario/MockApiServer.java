@@ -64,8 +64,8 @@ final class MockApiServer extends KubernetesCrudDispatcher {
     /** Changes applied objects before they are stored, as an admission webhook does. */
     volatile Consumer<ObjectNode> webhook = _ -> {};
 
-    /** Whether the responses to JSON patches arrive after their events. The operator removes finalizers with such patches. */
-    volatile boolean lateJsonPatches;
+    /** Whether the response to the removal of a last finalizer arrives long after the deletion. */
+    volatile boolean lateDeletions;
 
     /** The last applied fields of each object, by its UID. */
     private final Map<String, JsonNode> lastApplied = new ConcurrentHashMap<>();
@@ -142,8 +142,14 @@ final class MockApiServer extends KubernetesCrudDispatcher {
         if (isApply || isMerge) {
             return isApply ? apply(request) : mergePatch(request);
         }
+        String path = request.getPath().replaceAll("\\?.*$", "");
+        Map.Entry<AttributeSet, String> before = findResource(getKey(path));
         MockResponse response = super.handlePatch(request);
-        return lateJsonPatches ? response.setBodyDelay(1, TimeUnit.SECONDS) : response;
+        if (before != null && findResource(getKey(path)) == null) {
+            // As a real server, return the object that has lost its last finalizer. The mock delays only responses with a body.
+            var _ = response.setBody(before.getValue()).setBodyDelay(lateDeletions ? 1_000 : 1, TimeUnit.MILLISECONDS);
+        }
+        return response;
     }
 
     /** Applies a merge patch according to RFC 7386. The original mock appends to lists instead of replacing them. */
