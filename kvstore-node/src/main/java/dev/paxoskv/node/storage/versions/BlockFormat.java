@@ -2,6 +2,7 @@ package dev.paxoskv.node.storage.versions;
 
 import dev.paxoskv.node.statemachine.store.Version;
 import dev.paxoskv.node.statemachine.store.VersionInfo;
+import dev.paxoskv.node.storage.LongChecksums;
 import dev.paxoskv.node.storage.versions.index.StoredVersion;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -106,7 +107,7 @@ public final class BlockFormat {
 
     private static int checksum(byte[] bytes) {
         CRC32C crc = new CRC32C();
-        crc.update(bytes, Integer.BYTES, bytes.length - Integer.BYTES);
+        LongChecksums.update(crc, bytes, Integer.BYTES, bytes.length - Integer.BYTES);
         return (int) crc.getValue();
     }
 

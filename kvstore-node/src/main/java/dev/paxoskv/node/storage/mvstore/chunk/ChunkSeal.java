@@ -1,5 +1,6 @@
 package dev.paxoskv.node.storage.mvstore.chunk;
 
+import dev.paxoskv.node.storage.LongChecksums;
 import java.nio.ByteBuffer;
 import java.util.zip.CRC32C;
 import org.h2.mvstore.MVStoreException;
@@ -52,7 +53,7 @@ final class ChunkSeal {
                 ChunkPages.of(ChunkPages.Content.of(whole)).checksum(map -> map < firstStateMap, SEAL_BYTES);
         putDigits(chunk, start + MAP_DIGITS, SUM_DIGITS, withoutStates);
         CRC32C crc = new CRC32C();
-        crc.update(chunk.duplicate().limit(chunk.limit() - TAIL_BYTES));
+        LongChecksums.update(crc, chunk.duplicate().limit(chunk.limit() - TAIL_BYTES));
         putDigits(chunk, chunk.limit() - TAIL_BYTES, SUM_DIGITS, (int) crc.getValue());
     }
 

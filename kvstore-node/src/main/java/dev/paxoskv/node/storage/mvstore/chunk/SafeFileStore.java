@@ -1,5 +1,6 @@
 package dev.paxoskv.node.storage.mvstore.chunk;
 
+import dev.paxoskv.node.storage.LongChecksums;
 import dev.paxoskv.node.storage.Pieces;
 import dev.paxoskv.node.storage.mvstore.disk.Disk;
 import java.io.IOException;
@@ -374,7 +375,7 @@ public final class SafeFileStore extends DiskFileStore {
         CRC32C crc = new CRC32C();
         while (at < sealed) {
             int length = (int) Math.min(PIECE_BYTES, sealed - at);
-            crc.update(read(at, length));
+            LongChecksums.update(crc, read(at, length));
             at += length;
             onRead.accept(length);
         }

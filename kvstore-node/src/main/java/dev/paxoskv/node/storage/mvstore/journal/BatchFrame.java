@@ -1,5 +1,6 @@
 package dev.paxoskv.node.storage.mvstore.journal;
 
+import dev.paxoskv.node.storage.LongChecksums;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.zip.CRC32C;
@@ -56,7 +57,7 @@ public record BatchFrame(int checksum, int length, int count, long position, lon
         CRC32C crc = new CRC32C();
         crc.update(header.position(CHECKED_FROM));
         for (byte[] part : parts) {
-            crc.update(part);
+            LongChecksums.update(crc, part, 0, part.length);
         }
         return header.putInt(CHECKSUM_OFFSET, (int) crc.getValue()).array();
     }
@@ -78,7 +79,7 @@ public record BatchFrame(int checksum, int length, int count, long position, lon
 
     private static int checksum(ByteBuffer batch) {
         CRC32C crc = new CRC32C();
-        crc.update(batch.duplicate().position(CHECKED_FROM));
+        LongChecksums.update(crc, batch.duplicate().position(CHECKED_FROM));
         return (int) crc.getValue();
     }
 }

@@ -6,6 +6,7 @@ import dev.paxoskv.node.paxos.model.Entry;
 import dev.paxoskv.node.paxos.model.Genesis;
 import dev.paxoskv.node.paxos.model.LogRecord;
 import dev.paxoskv.node.paxos.model.MemberId;
+import dev.paxoskv.node.storage.LongChecksums;
 import java.nio.ByteBuffer;
 import java.util.zip.CRC32C;
 
@@ -69,7 +70,7 @@ public record JournalRecord(byte kind, int checksum, long slot, long round, long
                 .putInt(value.length);
         CRC32C crc = new CRC32C();
         crc.update(fields.array());
-        crc.update(value);
+        LongChecksums.update(crc, value, 0, value.length);
         return (int) crc.getValue();
     }
 
