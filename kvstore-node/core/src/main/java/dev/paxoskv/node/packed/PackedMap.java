@@ -97,13 +97,18 @@ public final class PackedMap extends PackedView {
         Page leaf = path[0];
         long end = lifetimes.endOf(value, 0);
         long moreAlive = (end == Lifetimes.ALIVE ? 1 : 0) - (replaces ? leaf.alive(lifetimes) : 0);
-        patch.clear().add(key, leaf.sharedWithPrevious, value);
-        if (!replaces && leaf.at < leaf.end) {
-            patch.addMoved(leaf, leaf.sharedWithCurrent, key);
-        }
-        pages.splice(leaf, leaf.at, leaf.nextAt, patch, replaces ? 0 : 1);
+        putRow(leaf, key, value, replaces);
         relink(0, moreAlive, end);
         rebalance(false);
+    }
+
+    /** Changes a page in which the key was just sought. */
+    private void putRow(Page page, byte[] key, byte[] value, boolean replaces) {
+        patch.clear().add(key, page.sharedWithPrevious, value);
+        if (!replaces && page.at < page.end) {
+            patch.addMoved(page, page.sharedWithCurrent, key);
+        }
+        pages.splice(page, page.at, page.nextAt, patch, replaces ? 0 : 1);
     }
 
     /** Removes a row. Returns false if there is none. */
@@ -152,7 +157,11 @@ public final class PackedMap extends PackedView {
             if (!small && !isTooLarge(page.count(), sizeOf(page))) {
                 return;
             }
-            regroup(level, small ? 2 : 1);
+            if (small || sizeOf(page) > MOST_BYTES) {
+                regroup(level, small ? 2 : 1);
+            } else {
+                halve(level);
+            }
         }
         Page page = path[top];
         if (isTooLarge(page.count(), sizeOf(page))) {
@@ -168,6 +177,30 @@ public final class PackedMap extends PackedView {
 
     private static boolean isTooLarge(int rows, int bytes) {
         return rows > MOST_ROWS || (rows >= 4 && bytes > MOST_BYTES);
+    }
+
+    /** Splits a page of the path that has too many rows. This is frequent, so it unpacks neither them nor those of the parent. */
+    private void halve(int level) {
+        Page page = path[level];
+        int moved = page.count() - page.count() / 2;
+        page.first();
+        for (int kept = page.count() - moved; kept > 0; kept--) {
+            page.next();
+        }
+        byte[] first = page.row().key();
+        byte[] limit = level == 0 ? Arrays.copyOf(first, page.shared + 1) : first;
+        patch.clear().addMoved(page, 0, first);
+        patch.addFollowing(page);
+        int right = pages.write(level, moved, patch);
+        pages.splice(page, page.at, page.end, patch.clear(), -moved);
+
+        Page parent = path[level + 1];
+        assert pages.isPrivate(parent) : "a snapshot sees the parent of a changed page";
+        byte[] link = page.link(lifetimes);
+        System.arraycopy(link, 0, parent.bytes, parent.valueAt, link.length);
+        parent.seek(limit);
+        putRow(parent, limit, open(right).link(lifetimes), false);
+        relink(level + 1, 0, 0);
     }
 
     /** Replaces a page of the path, or this one and a neighbor, by as many as their rows need. */

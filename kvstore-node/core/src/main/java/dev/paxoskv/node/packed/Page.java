@@ -162,7 +162,7 @@ final class Page {
         int previous = previousAt;
         int position = from;
         while (position < last) {
-            int row = Words.getInt(page, position);
+            int row = (int) Words.INTS.get(page, position);
             if ((row & 0xff) == WIDE || (row >>> 24) - ((row & 0xff) << Byte.SIZE) >= limit) {
                 break;
             }
@@ -238,10 +238,14 @@ final class Page {
 
     /** Returns a link to this page, and goes to the end. */
     byte[] link(Lifetimes lifetimes) {
-        byte[] link = new byte[LINK_BYTES];
+        long alive = 0;
+        long ended = 0;
         for (boolean more = first(); more; more = next()) {
-            updateLink(link, 0, address, alive(lifetimes), lastEnd(lifetimes));
+            alive += alive(lifetimes);
+            ended = Math.max(ended, lastEnd(lifetimes));
         }
+        byte[] link = new byte[LINK_BYTES];
+        updateLink(link, 0, address, alive, ended);
         return link;
     }
 

@@ -41,11 +41,21 @@ final class Patch {
         addBytes(row.bytes, row.restAt + Math.max(0, shared - row.shared), row.nextAt);
     }
 
-    private void addLengths(int shared, int rest, int value) {
-        int needed = size + Page.WIDE_BYTES + rest + value;
+    /** Adds the rows after the current one of a page. */
+    void addFollowing(Page page) {
+        reserve(page.end - page.nextAt);
+        addBytes(page.bytes, page.nextAt, page.end);
+    }
+
+    private void reserve(int more) {
+        int needed = size + more;
         if (needed > bytes.length) {
             bytes = Arrays.copyOf(bytes, needed + needed / 2);
         }
+    }
+
+    private void addLengths(int shared, int rest, int value) {
+        reserve(Page.WIDE_BYTES + rest + value);
         if (Math.max(shared, Math.max(rest, value)) < Page.WIDE) {
             bytes[size++] = (byte) shared;
             bytes[size++] = (byte) rest;
@@ -60,7 +70,9 @@ final class Patch {
     }
 
     private void addBytes(byte[] source, int from, int to) {
-        System.arraycopy(source, from, bytes, size, to - from);
-        size += to - from;
+        if (from < to) {
+            System.arraycopy(source, from, bytes, size, to - from);
+            size += to - from;
+        }
     }
 }

@@ -4,7 +4,10 @@ import dev.paxoskv.node.statemachine.store.Version;
 import dev.paxoskv.node.statemachine.store.VersionInfo;
 import dev.paxoskv.node.storage.LongChecksums;
 import dev.paxoskv.node.storage.versions.index.StoredVersion;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.VarHandle;
 import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.zip.CRC32C;
@@ -26,6 +29,9 @@ import org.jspecify.annotations.Nullable;
 public final class BlockFormat {
     private static final int HEADER_BYTES = 2 * Integer.BYTES + Long.BYTES;
     private static final int TABLE_ENTRY_BYTES = 2 * Integer.BYTES;
+
+    private static final VarHandle INTS = MethodHandles.byteArrayViewVarHandle(int[].class, ByteOrder.BIG_ENDIAN);
+    private static final VarHandle LONGS = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.BIG_ENDIAN);
 
     private BlockFormat() {}
 
@@ -113,7 +119,7 @@ public final class BlockFormat {
 
     /** Returns whether a block is intact. */
     public static boolean isIntact(byte[] block) {
-        return block.length >= HEADER_BYTES && ByteBuffer.wrap(block).getInt(0) == checksum(block);
+        return block.length >= HEADER_BYTES && intAt(block, 0) == checksum(block);
     }
 
     /** Returns whether a block is intact and is the expected one. */
@@ -122,16 +128,16 @@ public final class BlockFormat {
     }
 
     static int count(byte[] block) {
-        return ByteBuffer.wrap(block).getInt(Integer.BYTES);
+        return intAt(block, Integer.BYTES);
     }
 
     private static long firstChange(byte[] block) {
-        return ByteBuffer.wrap(block).getLong(2 * Integer.BYTES);
+        return (long) LONGS.get(block, 2 * Integer.BYTES);
     }
 
     /** Returns the change number of a version. */
     static long change(byte[] block, int index) {
-        return firstChange(block) + ByteBuffer.wrap(block).getInt(HEADER_BYTES + index * TABLE_ENTRY_BYTES);
+        return firstChange(block) + intAt(block, HEADER_BYTES + index * TABLE_ENTRY_BYTES);
     }
 
     /** Returns the index of the first version that is not before a change, or the number of versions. */
@@ -150,28 +156,23 @@ public final class BlockFormat {
     }
 
     static StoredVersion stored(byte[] block, int index) {
-        ByteBuffer in = at(block, index);
-        skipKey(in);
-        return new StoredVersion(change(block, index), key(block, index), version(in));
+        VersionReader in = at(block, index);
+        return new StoredVersion(change(block, index), in.key(), in.version());
     }
 
     static byte[] key(byte[] block, int index) {
-        ByteBuffer in = at(block, index);
-        byte[] key = new byte[(int) getNumber(in)];
-        in.get(key);
-        return key;
+        return at(block, index).key();
     }
 
     static Version version(byte[] block, int index) {
-        ByteBuffer in = at(block, index);
-        skipKey(in);
-        return version(in);
+        return at(block, index).afterKey().version();
     }
 
     /**
      * Returns the version that a change wrote, or null if it is not in the block. Moves the buffer. With any content, it ends and
      * allocates no more than the buffer's size.
      */
+    @SuppressWarnings("ByteBufferBackingArray") // with its offset
     static @Nullable Version versionOf(ByteBuffer block, long change) {
         int count = block.getInt(Integer.BYTES);
         long distance = change - block.getLong(2 * Integer.BYTES);
@@ -185,54 +186,27 @@ public final class BlockFormat {
                 to = index;
             } else {
                 int end = index + 1 < count ? block.getInt(entry + TABLE_ENTRY_BYTES + Integer.BYTES) : block.limit();
-                skipKey(block.position(block.getInt(entry + Integer.BYTES)).limit(end));
-                return version(block);
+                block.position(block.getInt(entry + Integer.BYTES)).limit(end);
+                int start = block.arrayOffset();
+                return new VersionReader(block.array(), start + block.position(), start + end)
+                        .afterKey()
+                        .version();
             }
         }
         return null;
     }
 
     static VersionInfo info(byte[] block, int index) {
-        ByteBuffer in = at(block, index);
-        skipKey(in);
-        long modRevision = getNumber(in);
-        getNumber(in);
-        return new VersionInfo(modRevision, getNumber(in), getNumber(in), getNumber(in), in.remaining());
+        return at(block, index).afterKey().info();
     }
 
-    /** Returns a buffer from the start to the end of a version. */
-    private static ByteBuffer at(byte[] block, int index) {
-        ByteBuffer in = ByteBuffer.wrap(block);
+    private static VersionReader at(byte[] block, int index) {
         int offset = HEADER_BYTES + index * TABLE_ENTRY_BYTES + Integer.BYTES;
-        int end = index + 1 < count(block) ? in.getInt(offset + TABLE_ENTRY_BYTES) : block.length;
-        return in.limit(end).position(in.getInt(offset));
+        int end = index + 1 < count(block) ? intAt(block, offset + TABLE_ENTRY_BYTES) : block.length;
+        return new VersionReader(block, intAt(block, offset), end);
     }
 
-    private static void skipKey(ByteBuffer in) {
-        int length = (int) getNumber(in);
-        in.position(in.position() + length);
-    }
-
-    private static Version version(ByteBuffer in) {
-        long modRevision = getNumber(in);
-        int subRevision = (int) getNumber(in);
-        long createRevision = getNumber(in);
-        long version = getNumber(in);
-        long lease = getNumber(in);
-        byte[] value = new byte[in.remaining()];
-        in.get(value);
-        return new Version(modRevision, subRevision, createRevision, version, lease, value);
-    }
-
-    private static long getNumber(ByteBuffer in) {
-        long value = 0;
-        for (int shift = 0; shift < Long.SIZE; shift += 7) {
-            byte next = in.get();
-            value |= (next & 0x7fL) << shift;
-            if (next >= 0) {
-                break;
-            }
-        }
-        return value;
+    static int intAt(byte[] bytes, int at) {
+        return (int) INTS.get(bytes, at);
     }
 }

@@ -33,6 +33,6 @@ final class BlockHead {
 
     /** Returns the size of the value for a version of a head. */
     static int valueBytes(StoredVersion inHead) {
-        return ByteBuffer.wrap(inHead.version().value()).getInt();
+        return BlockFormat.intAt(inHead.version().value(), 0);
     }
 }

@@ -16,7 +16,7 @@ record ChangeList(byte[] bytes, int from, int to) {
     }
 
     Numbers addTo(Numbers out) {
-        return out.addBytes(bytes, from, to);
+        return isEmpty() ? out : out.addBytes(bytes, from, to);
     }
 
     ChangeList plus(long change, Numbers out) {

@@ -38,8 +38,11 @@ final class IndexRows {
 
     /** Returns the entry of a key, which has no changes if the index does not know the key. */
     static KeyEntry entry(PackedView map, byte[] key) {
-        byte[] packed = map.get(ofKey(key));
-        return packed == null ? new KeyEntry() : new KeyEntry().read(packed, 0, packed.length);
+        byte[] row = ofKey(key);
+        byte[] packed = map.get(row);
+        KeyEntry entry = new KeyEntry();
+        entry.row = row;
+        return packed == null ? entry : entry.read(packed, 0, packed.length);
     }
 
     private static byte[] ofChange(long name, long number) {

@@ -4,6 +4,7 @@ import dev.paxoskv.node.packed.Lifetimes;
 import dev.paxoskv.node.packed.PackedCache;
 import dev.paxoskv.node.statemachine.store.Version;
 import dev.paxoskv.node.statemachine.store.VersionInfo;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A copy of what the index knows of a key: its newest version without the value, its first stored change, and the latest ones
@@ -41,6 +42,9 @@ public final class KeyEntry {
 
     /** The number of values that were removed from this entry, but are still in a block. */
     long buried;
+
+    /** The key of its row if a search found it, so that a change need not build and compare that again. */
+    byte @Nullable [] row;
 
     /** Creates the entry of a key without changes. */
     KeyEntry() {}

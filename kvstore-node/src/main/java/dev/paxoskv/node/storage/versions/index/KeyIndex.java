@@ -151,12 +151,12 @@ public final class KeyIndex extends IndexReader {
         if (moreKeys != 0) {
             counts.add(stored.key(), entry.newest());
         }
-        store(stored.key(), entry);
+        store(entry);
         changed(stored.key());
     }
 
-    private void store(byte[] key, KeyEntry entry) {
-        map().put(IndexRows.ofKey(key), entry.pack(out));
+    private void store(KeyEntry entry) {
+        map().put(Objects.requireNonNull(entry.row, "the entry is not from a search"), entry.pack(out));
     }
 
     /** A key and its rows agree again. */
@@ -244,7 +244,7 @@ public final class KeyIndex extends IndexReader {
             if (entry.first == Changes.NONE) {
                 map().remove(IndexRows.ofKey(key));
             } else {
-                store(key, entry);
+                store(entry);
             }
             changed(key);
         }
@@ -268,7 +268,7 @@ public final class KeyIndex extends IndexReader {
     public boolean dropBuried(byte[] key, KeyEntry entry) {
         assert entry.buried > 0 : "a block has a value of which the index knows nothing";
         entry.buried--;
-        store(key, entry);
+        store(entry);
         changed(key);
         return entry.buried == 0 && !Changes.isLive(entry.first);
     }
