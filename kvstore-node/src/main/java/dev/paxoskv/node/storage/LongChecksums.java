@@ -1,10 +1,9 @@
 package dev.paxoskv.node.storage;
 
 import dev.paxoskv.node.memory.Build;
-import java.lang.invoke.MethodHandles;
-import java.lang.invoke.VarHandle;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
+import java.nio.LongBuffer;
 import java.util.zip.CRC32C;
 
 /**
@@ -17,13 +16,14 @@ import java.util.zip.CRC32C;
  */
 public final class LongChecksums {
 
-    private static final VarHandle WORDS = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
     private static final int DEGREE = 209;
+    private static final long INVERSION = 0xffff_ffffL;
 
-    /** The words of the quotient between two moves of its window. A power of two. */
-    private static final int WINDOW = 512;
+    /** The words that are divided at a time. A power of two. */
+    private static final int STEP = 512;
 
-    private static final int LEAST_FOLDED_BYTES = 8 << 10;
+    /** Below this, the fixed costs take most of the gain. */
+    private static final int LEAST_FOLDED_BYTES = 32 << 10;
 
     private LongChecksums() {}
 
@@ -47,27 +47,36 @@ public final class LongChecksums {
 
     /** Adds content of at least {@link #DEGREE} words. */
     static void fold(CRC32C crc, byte[] bytes, int from, int length) {
-        int words = length / Long.BYTES;
-        int divided = words - DEGREE;
-        long[] quotient = new long[DEGREE + WINDOW];
-        byte[] remainder = new byte[DEGREE * Long.BYTES];
-        quotient[0] = crc.getValue() ^ 0xffff_ffffL; // the state of the CRC goes into the first word
-        for (int i = 0; i < words; i++) {
-            int at = i & (WINDOW - 1);
-            long word = (long) WORDS.get(bytes, from + i * Long.BYTES);
-            word ^= quotient[at + 144] ^ quotient[at + 54] ^ quotient[at + 39] ^ quotient[at + 14] ^ quotient[at];
-            if (i >= divided) {
-                WORDS.set(remainder, (i - divided) * Long.BYTES, word);
-                word = 0;
+        ByteBuffer content = ByteBuffer.wrap(bytes, from, length).order(ByteOrder.LITTLE_ENDIAN);
+        LongBuffer words = content.asLongBuffer();
+        // the last words of the quotient, and then the next ones of the content
+        long[] window = new long[DEGREE + STEP];
+        window[0] = crc.getValue() ^ INVERSION; // the state of the CRC goes into the first word
+        while (words.remaining() > DEGREE) {
+            int count = Math.min(STEP, words.remaining() - DEGREE);
+            words.get(window, DEGREE, count);
+            for (int i = 0; i < count; i++) {
+                int at = i & (STEP - 1); // shows the compiler that no index needs a check
+                window[at + DEGREE] ^= window[at + 144] ^ window[at + 54] ^ window[at + 39] ^ window[at + 14] ^ window[at];
             }
-            quotient[at + DEGREE] = word;
-            if (at == WINDOW - 1) {
-                System.arraycopy(quotient, WINDOW, quotient, 0, DEGREE);
-            }
+            System.arraycopy(window, count, window, 0, DEGREE);
         }
         crc.reset();
-        WORDS.set(remainder, 0, (long) WORDS.get(remainder, 0) ^ 0xffff_ffffL); // cancels the state after the reset
-        crc.update(remainder);
-        crc.update(bytes, from + words * Long.BYTES, length % Long.BYTES);
+        window[0] ^= INVERSION; // cancels the state after the reset
+        crc.update(remainder(window, words));
+        crc.update(bytes, from + length - length % Long.BYTES, length % Long.BYTES);
+    }
+
+    private static ByteBuffer remainder(long[] quotient, LongBuffer lastWords) {
+        long[] words = new long[DEGREE];
+        lastWords.get(words);
+        for (int term : new int[] {144, 54, 39, 14, 0}) {
+            for (int i = term; i < DEGREE; i++) {
+                words[i - term] ^= quotient[i];
+            }
+        }
+        ByteBuffer bytes = ByteBuffer.allocate(DEGREE * Long.BYTES).order(ByteOrder.LITTLE_ENDIAN);
+        bytes.asLongBuffer().put(words);
+        return bytes;
     }
 }
