@@ -18,6 +18,7 @@ import urllib.request
 from collections.abc import Iterable
 
 from certificates import Certificates
+from delayed_links import DelayedPort
 
 ROOT = pathlib.Path(__file__).resolve().parents[3]
 PAXOSKV = ROOT / "deploy/local/paxoskv"
@@ -49,14 +50,17 @@ class Cluster:
     """The nodes of one system, with TLS and by default with users if there are certificates. Stops only its own processes."""
 
     name = ""
+    round_trip_ms = 0.0  # added between the members
 
     def __init__(self, work: pathlib.Path, nodes: int, certificates: Certificates | None = None, users: bool = True) -> None:
         self.users = users
         self.directory = work / self.name
         shutil.rmtree(self.directory, ignore_errors=True)
         self.directory.mkdir(parents=True)
-        ports = free_ports(3 * nodes)
-        self.peer_ports, self.http_ports, self.grpc_ports = ports[:nodes], ports[nodes : 2 * nodes], ports[2 * nodes :]
+        ports = free_ports(4 * nodes)
+        self.peer_ports, self.http_ports, self.grpc_ports = ports[:nodes], ports[nodes : 2 * nodes], ports[2 * nodes : 3 * nodes]
+        self.listening_ports = ports[3 * nodes :] if self.round_trip_ms else self.peer_ports  # for members
+        self.delays: list[DelayedPort] = []
         self.processes: list[subprocess.Popen] = []
         self.certificates = certificates
         self.scheme = "https" if certificates else "http"
@@ -68,6 +72,8 @@ class Cluster:
     def __enter__(self) -> Cluster:
         signal.signal(signal.SIGTERM, lambda *_: sys.exit(143))  # so that the nodes are stopped then, too
         try:
+            for port, target in zip(self.peer_ports, self.listening_ports) if self.round_trip_ms else ():
+                self.delays.append(DelayedPort(port, target, self.round_trip_ms))
             for node in range(len(self.grpc_ports)):
                 self.processes.append(self.launch(node))
             for node in range(len(self.grpc_ports)):
@@ -90,6 +96,8 @@ class Cluster:
             except subprocess.TimeoutExpired:
                 process.kill()
                 process.wait()
+        while self.delays:
+            self.delays.pop().close()
         shutil.rmtree(self.directory / "data", ignore_errors=True)
 
     def command(self, node: int) -> list[object]:
@@ -174,6 +182,12 @@ class Cluster:
         name = base64.b64encode(key.encode()).decode()
         return self.request(self.grpc_ports[node], "/v3/kv/put", {"key": name, "value": name}) is not None
 
+    def peer_listener(self, node: int) -> str:
+        return f"{self.scheme}://127.0.0.1:{self.listening_ports[node]}"
+
+    def leader(self) -> int:
+        return next(node for node in range(len(self.processes)) if (self.state(node) or {}).get("leader"))
+
     def follower(self) -> int:
         return next(node for node in range(len(self.processes)) if not (self.state(node) or {"leader": True})["leader"])
 
@@ -217,7 +231,7 @@ class Etcd(Cluster):
         return [
             *(self.binary, "--name", f"e{node}", "--data-dir", self.directory / f"data/e{node}"),
             *("--initial-cluster", ",".join(f"e{index}={url}" for index, url in enumerate(peers))),
-            *("--listen-peer-urls", peers[node], "--initial-advertise-peer-urls", peers[node]),
+            *("--listen-peer-urls", self.peer_listener(node), "--initial-advertise-peer-urls", peers[node]),
             *("--listen-client-urls", client, "--advertise-client-urls", client),
             *("--quota-backend-bytes", 8 << 30, "--log-level", "error"),
             # PaxosKV keeps old revisions for five minutes, too.
@@ -271,7 +285,8 @@ class PaxosKv(Cluster):
         security = []
         if files := self.certificates:
             security = ["--tls-cert", files.node, "--tls-key", files.node_key, "--tls-ca", files.authority]
-        return [self.executable or PAXOSKV, "node", "--cluster", file, "--index", node, *security]
+        listener = ["env", f"PAXOSKV_LISTEN_PEER_URLS={self.peer_listener(node)}"] if self.round_trip_ms else []
+        return [*listener, self.executable or PAXOSKV, "node", "--cluster", file, "--index", node, *security]
 
     def state(self, node: int) -> dict | None:
         cluster = self.request(self.http_ports[node], "/api/v1/cluster")

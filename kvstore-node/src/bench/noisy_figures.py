@@ -33,6 +33,7 @@ FLOODS = {
     "overload": "the same at ten times that rate",
 }
 QUIET_RATE = 50
+WATCHED_RATE = 300  # puts a second; without a rate, the system that takes more puts would have less time for events
 OVERLOAD = 10
 OVERLOAD_TIMEOUT = 2  # seconds; shorter than the warm-up, so that requests expire during the whole measurement
 HEAD_START = 0.3  # seconds in which the quiet clients get their leases
@@ -145,6 +146,8 @@ def sample(
     print(f"{cluster.name}: flood {flood}", file=sys.stderr, flush=True)
     seconds, warm_up = options.flood_seconds, max(WARM_UP, min(LONG_WARM_UPS.get(flood, 0), options.warm_up))
     role, more = flood, []
+    if flood == "watches":
+        more = [f"-rate={WATCHED_RATE}"]
     if flood == "overload":
         role, rate = "txns", OVERLOAD * max(1, capacities[cluster.name])
         more = [f"-rate={rate}", f"-timeout={OVERLOAD_TIMEOUT}s", f"-most-open={options.flood_open}"]

@@ -19,6 +19,8 @@ from pairs import Bench, Sample
 WARM_UP = 5  # seconds, of the puts around expiring leases
 SECONDS = 10
 WATCHERS = {100: 8, 10_000: 1}  # watchers, and clients that write
+PACED_WATCHERS = 1_000
+PACED_PUTS = 100  # a second
 EXPIRING_LEASES = 1_000
 IDLE_SECONDS = 30
 COMPILERS = ("C1 Compiler", "C2 Compiler")
@@ -38,6 +40,7 @@ def measure(clusters: list[Cluster], figures: list[str], bench: Bench, options: 
 
     for watchers in WATCHERS:
         compare("watch", partial(watch, watchers), options.rounds, options.warm_up)
+    compare("watch", paced_watch, options.rounds, options.warm_up)
     compare("lease", lease, options.rounds, options.warm_up)
     if options.leases:
         compare("lease", partial(expiring_and_idle_leases, options), 1, min(WARM_UP, options.warm_up))
@@ -68,6 +71,18 @@ def watch(watchers: int, run: Runner) -> Sample:
         f"{name}: events/s": result["operations_per_second"] * watchers,
         f"{name}: p99 until the last one has the event, ms": result["latency_ms"]["p99"],
         f"{name}: server CPU s / 10,000 events": result["server_cpu_s_per_10k"] / watchers,
+    }
+
+
+def paced_watch(run: Runner) -> Sample:
+    """Both systems have the same work, unless the first figure shows that one falls behind."""
+    load = ("--workload", "watch", "--watchers", PACED_WATCHERS, "--rate", PACED_PUTS, "--timeout", 60)
+    result = run(*load, "--clients", 8)
+    name = f"{PACED_WATCHERS:,} watchers of all nodes, {PACED_PUTS} puts a second"
+    return {
+        f"{name}: events/s": result["operations_per_second"] * PACED_WATCHERS,
+        f"{name}: p99 until the last one has the event, ms": result["latency_ms"]["p99"],
+        f"{name}: server CPU s / 10,000 events": result["server_cpu_s_per_10k"] / PACED_WATCHERS,
     }
 
 
@@ -114,7 +129,7 @@ def grant(run: Runner, leases: int, *more: object, seconds: int) -> None:
 def idle_leader(cluster: Cluster, options) -> float:
     """The CPU use of the leader without load, in percent of a core."""
     time.sleep(3)  # what the last load left to do
-    leader = next(node for node in range(len(cluster.processes)) if (cluster.state(node) or {}).get("leader"))
+    leader = cluster.leader()
     before, begun = cpu_seconds(cluster.processes[leader]), time.monotonic()
     time.sleep(IDLE_SECONDS if options.seconds >= SECONDS else options.seconds)
     return 100 * (cpu_seconds(cluster.processes[leader]) - before) / (time.monotonic() - begun)

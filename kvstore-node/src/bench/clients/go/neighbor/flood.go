@@ -85,7 +85,7 @@ func request(number int) (method string, message proto.Message) {
 	return
 }
 
-// watch counts the events of a connection's share of the watchers.
+// watch creates a connection's share of the watchers, and returns when they exist.
 func watch(r *result, connection *grpc.ClientConn) {
 	stream := must(pb.NewWatchClient(connection).Watch(context.Background()))
 	create := &pb.WatchCreateRequest{Key: []byte("/noisy/watches/"), RangeEnd: []byte("/noisy/watches0")}
@@ -95,6 +95,17 @@ func watch(r *result, connection *grpc.ClientConn) {
 			_ = stream.Send(&pb.WatchRequest{RequestUnion: &pb.WatchRequest_CreateRequest{CreateRequest: create}})
 		}
 	}()
+	late := time.AfterFunc(time.Minute, func() { log.Fatal("the watchers were not created within a minute") })
+	defer late.Stop()
+	for range watchers / *connections {
+		if response := must(stream.Recv()); response.Canceled {
+			log.Fatalf("a watcher was not created: %s", response.CancelReason)
+		}
+	}
+	go countEvents(r, stream)
+}
+
+func countEvents(r *result, stream pb.Watch_WatchClient) {
 	for {
 		response, err := stream.Recv()
 		if err != nil {
@@ -116,7 +127,7 @@ func grpcRequests(r *result) sender {
 	for index := range *connections {
 		links = append(links, connect())
 		if *role == "watches" {
-			go watch(r, links[index])
+			watch(r, links[index])
 		}
 	}
 	var path string
