@@ -16,7 +16,7 @@ import dev.paxoskv.node.paxos.model.MemberId;
 public record Envelope(ClusterId cluster, MemberId from, MemberId to, int version, Message message) {
 
     /** The protocol version of this build. */
-    public static final int PROTOCOL_VERSION = 14;
+    public static final int PROTOCOL_VERSION = 15;
 
     /**
      * The feature level that a cluster reaches by itself. A higher one starts with the first use of its feature, so that older

@@ -70,6 +70,9 @@ public record Limits(
     /** The first feature level with commands of up to {@link RequestSize#MOST}, and with replies for such values. */
     public static final int LARGE_REQUESTS_LEVEL = 14;
 
+    /** The first feature level at which a cluster can follow an etcd. */
+    public static final int FOLLOW_LEVEL = 15;
+
     /**
      * The total size of the stored values that the conditions and ranges of a command may examine. It is enough for 128
      * conditions on values of 1.5 MiB.
