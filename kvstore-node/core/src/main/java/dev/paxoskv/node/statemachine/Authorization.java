@@ -1,6 +1,7 @@
 package dev.paxoskv.node.statemachine;
 
 import dev.paxoskv.node.statemachine.command.ErrorCode;
+import dev.paxoskv.node.statemachine.command.FollowOperation;
 import dev.paxoskv.node.statemachine.command.Operation;
 import dev.paxoskv.node.statemachine.command.Operation.AddTokenKey;
 import dev.paxoskv.node.statemachine.command.Operation.AuthOperation;
@@ -61,7 +62,7 @@ public final class Authorization {
                     RevokeLease _,
                     AuthOperation _,
                     QuotaOperation _,
-                    ClassOperation _ -> Principal.ANONYMOUS;
+                    ClassOperation _, FollowOperation _ -> Principal.ANONYMOUS;
         };
     }
 
@@ -176,7 +177,7 @@ public final class Authorization {
             case GrantLease _ -> true;
             case RevokeLease(long id) -> writesKeysOf(user, id);
             case KeepLeases(List<Long> ids) -> ids.stream().allMatch(id -> writesKeysOf(user, id));
-            case Compact _, AuthOperation _, QuotaOperation _, ClassOperation _ -> user.isAdministrator();
+            case Compact _, AuthOperation _, QuotaOperation _, ClassOperation _, FollowOperation _ -> user.isAdministrator();
             case OnBehalf(Principal _, Operation inner) -> permits(user, inner);
             case OpenSession _, LeaseTime _ -> false; // only nodes do this
         };

@@ -2,6 +2,7 @@ package dev.paxoskv.node.statemachine;
 
 import dev.paxoskv.node.statemachine.command.CommandBudget;
 import dev.paxoskv.node.statemachine.command.ErrorCode;
+import dev.paxoskv.node.statemachine.command.FollowOperation;
 import dev.paxoskv.node.statemachine.command.KeyValue;
 import dev.paxoskv.node.statemachine.command.Limits;
 import dev.paxoskv.node.statemachine.command.Operation;
@@ -10,6 +11,7 @@ import dev.paxoskv.node.statemachine.command.Operation.ClassOperation;
 import dev.paxoskv.node.statemachine.command.Operation.Compact;
 import dev.paxoskv.node.statemachine.command.Operation.DeleteRange;
 import dev.paxoskv.node.statemachine.command.Operation.LeaseOperation;
+import dev.paxoskv.node.statemachine.command.Operation.LeaseTime;
 import dev.paxoskv.node.statemachine.command.Operation.OnBehalf;
 import dev.paxoskv.node.statemachine.command.Operation.OpenSession;
 import dev.paxoskv.node.statemachine.command.Operation.Put;
@@ -25,6 +27,8 @@ import dev.paxoskv.node.statemachine.command.Reply.ClassReply;
 import dev.paxoskv.node.statemachine.command.Reply.CompactReply;
 import dev.paxoskv.node.statemachine.command.Reply.DeleteReply;
 import dev.paxoskv.node.statemachine.command.Reply.Failure;
+import dev.paxoskv.node.statemachine.command.Reply.FollowReply;
+import dev.paxoskv.node.statemachine.command.Reply.LeaseReply;
 import dev.paxoskv.node.statemachine.command.Reply.PutReply;
 import dev.paxoskv.node.statemachine.command.Reply.QuotaReply;
 import dev.paxoskv.node.statemachine.command.Reply.TokenReply;
@@ -51,6 +55,7 @@ final class CommandExecutor implements TxnPlan.Executor {
     private final AuthTable auth;
     private final QuotaTable quotas;
     private final ClassTable classes;
+    private final FollowCommands follow;
     private final Limits limits;
     private int featureLevel;
     private CommandBudget budget;
@@ -62,6 +67,7 @@ final class CommandExecutor implements TxnPlan.Executor {
             AuthTable auth,
             QuotaTable quotas,
             ClassTable classes,
+            FollowCommands follow,
             Limits limits) {
         this.store = store;
         this.revisions = revisions;
@@ -70,6 +76,7 @@ final class CommandExecutor implements TxnPlan.Executor {
         this.auth = auth;
         this.quotas = quotas;
         this.classes = classes;
+        this.follow = follow;
         this.limits = limits;
         budget = limits.commandBudget(featureLevel);
     }
@@ -90,6 +97,9 @@ final class CommandExecutor implements TxnPlan.Executor {
         }
         if (error == null) {
             error = new Authorization(auth.state(), Authorization.principalOf(operation), leases).check(operation);
+        }
+        if (error == null) {
+            error = follow.check(operation);
         }
         if (error != null) {
             return failure(error);
@@ -112,13 +122,26 @@ final class CommandExecutor implements TxnPlan.Executor {
             case Txn txn -> txn(txn);
             case Compact compact -> compact(compact);
             case TokenWrite write -> write(write);
+            case LeaseTime measured when !follow.state().isLive() -> passWithoutDeadlines(measured);
             case LeaseOperation lease -> leaseCommands.execute(lease, featureLevel);
             case AuthOperation change -> change(change);
             case QuotaOperation change -> change(change);
             case ClassOperation change -> change(change);
+            case FollowOperation change -> change(change);
             case OnBehalf(Principal _, Operation inner) -> run(inner);
             case OpenSession _ -> throw new IllegalArgumentException("sessions are opened in the session table");
         };
+    }
+
+    /** Until the cluster is live, etcd decides when a lease ends. */
+    private Reply passWithoutDeadlines(LeaseTime measured) {
+        leases.advance(measured.time(), 0);
+        return new LeaseReply(revisions.current(), List.of());
+    }
+
+    private Reply change(FollowOperation change) {
+        ErrorCode error = follow.execute(change);
+        return error == null ? new FollowReply(revisions.current()) : failure(error);
     }
 
     private Reply change(AuthOperation change) {

@@ -23,7 +23,7 @@ public record ExportedState(
         AuthTable auth = new AuthTable();
         LeaseTable leases = new LeaseTable();
         byte[] withoutClasses =
-                ClassTableCodec.decode(RevisionTimesCodec.decode(tables).others(), classes);
+                ClassTableCodec.decode(RevisionTimesCodec.decode(FollowStateCodec.decode(tables).others()).others(), classes);
         byte[] others = AuthTableCodec.decode(QuotaTableCodec.decode(withoutClasses, quotas), auth);
         LeaseTableCodec.decode(others, new SessionTable(Limits.DEFAULT), leases);
         return new ExportedState(leases.all(), auth.state(), quotas.all(), classes.state());

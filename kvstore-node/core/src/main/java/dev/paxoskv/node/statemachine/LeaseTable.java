@@ -249,9 +249,14 @@ public final class LeaseTable {
         boolean setsDeadlines = renewedUpTo(seen).findFirst().isPresent();
         advance(measured, seen);
         if (setsDeadlines) {
-            renewals++; // a leader that measured the time before has seen less
-            datedRenewals = renewals;
+            outdateMeasuredTimes();
         }
+    }
+
+    /** Makes {@link #advanceUnlessOutdated} ignore each time that was measured before now. */
+    synchronized void outdateMeasuredTimes() {
+        renewals++; // a leader that measured the time before has seen less
+        datedRenewals = renewals;
     }
 
     /** Returns the lease that expired first; null if none has expired. */

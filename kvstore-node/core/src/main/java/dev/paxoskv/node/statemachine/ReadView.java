@@ -38,6 +38,7 @@ public final class ReadView {
     private final AuthState auth;
     private final QuotaTable quotas;
     private final RequestClasses classes;
+    private final FollowState follow;
     private final Principal principal;
     private final Limits limits;
     private final long revision;
@@ -52,6 +53,7 @@ public final class ReadView {
             AuthState auth,
             QuotaTable quotas,
             RequestClasses classes,
+            FollowState follow,
             Principal principal,
             Limits limits,
             long revision,
@@ -64,6 +66,7 @@ public final class ReadView {
         this.auth = auth;
         this.quotas = quotas;
         this.classes = classes;
+        this.follow = follow;
         this.principal = principal;
         this.limits = limits;
         this.revision = revision;
@@ -84,7 +87,7 @@ public final class ReadView {
                         leases,
                         auth,
                         quotas,
-                        classes,
+                        classes, follow,
                         reader,
                         limits,
                         revision,
@@ -107,7 +110,7 @@ public final class ReadView {
                 leases,
                 auth,
                 quotas,
-                classes,
+                classes, follow,
                 principal,
                 limits,
                 revision,
@@ -154,6 +157,11 @@ public final class ReadView {
     /** Whether an answer may have all keys of a lease. They have no pages, so it may be twice as large as that of a range. */
     public boolean canListKeys(Lease lease) {
         return lease.keysFit(2 * limits.maxReadBytes());
+    }
+
+    /** Whether the cluster follows an etcd. The texts of its report are only for administrators. */
+    public FollowState follow() {
+        return follow;
     }
 
     /** The revision of the store. */

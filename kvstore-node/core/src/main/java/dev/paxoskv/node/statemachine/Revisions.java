@@ -101,14 +101,15 @@ final class Revisions {
 
     /** Sets a key whose current version is {@code before}, null if the key does not exist. */
     void put(byte[] key, @Nullable VersionInfo before, byte[] value, long lease) {
-        long next = revision + 1;
+        long created = before == null ? revision + 1 : before.createRevision();
+        put(key, before, value, lease, created, before == null ? 1 : before.version() + 1);
+    }
+
+    /** The same for a version that another store has numbered. */
+    void put(byte[] key, @Nullable VersionInfo before, byte[] value, long lease, long createRevision, long version) {
         leases.move(key, before == null ? 0 : before.lease(), lease);
         quotas.put(key, before, value.length);
-        add(
-                key,
-                before == null
-                        ? new Version(next, changes, next, 1, lease, value)
-                        : new Version(next, changes, before.createRevision(), before.version() + 1, lease, value));
+        add(key, new Version(revision + 1, changes, createRevision, version, lease, value));
     }
 
     /** Deletes an existing key. */

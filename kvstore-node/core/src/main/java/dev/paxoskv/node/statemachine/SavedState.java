@@ -7,6 +7,7 @@ import dev.paxoskv.node.statemachine.store.LazyBytes;
 import dev.paxoskv.node.statemachine.store.StateHash;
 import dev.paxoskv.node.statemachine.store.StateStore;
 import java.util.function.BiConsumer;
+import java.util.function.UnaryOperator;
 
 /** Everything but the versions: the counters and the tables, which the state machine saves in the store's meta entries. */
 final class SavedState {
@@ -23,6 +24,7 @@ final class SavedState {
     private final AuthTable auth;
     private final QuotaTable quotas;
     private final ClassTable classes;
+    private final FollowCommands follow;
 
     SavedState(
             StateStore store,
@@ -32,7 +34,8 @@ final class SavedState {
             LeaseTable leases,
             AuthTable auth,
             QuotaTable quotas,
-            ClassTable classes) {
+            ClassTable classes,
+            FollowCommands follow) {
         this.store = store;
         this.revisions = revisions;
         this.chain = chain;
@@ -41,6 +44,7 @@ final class SavedState {
         this.auth = auth;
         this.quotas = quotas;
         this.classes = classes;
+        this.follow = follow;
     }
 
     void save(long appliedSlot) {
@@ -82,8 +86,8 @@ final class SavedState {
 
     private LazyBytes tables(BinaryWriter sessionsAndLeases) {
         BinaryWriter others = QuotaTableCodec.encode(quotas, AuthTableCodec.encode(auth.state(), sessionsAndLeases));
-        return RevisionTimesCodec.encode(revisions.times(), ClassTableCodec.encode(classes, others))
-                .toLazyBytes();
+        BinaryWriter dated = RevisionTimesCodec.encode(revisions.times(), ClassTableCodec.encode(classes, others));
+        return FollowStateCodec.encode(follow.state(), dated).toLazyBytes();
     }
 
     /** Restores everything from the store; returns the applied slot. A store without saved state is new. */
@@ -95,7 +99,9 @@ final class SavedState {
             return 0;
         }
         Counters saved = Counters.of(counters);
-        RevisionTimesCodec.Decoded dated = RevisionTimesCodec.decode(table);
+        FollowStateCodec.Decoded followed = FollowStateCodec.decode(table);
+        follow.restore(followed.state());
+        RevisionTimesCodec.Decoded dated = RevisionTimesCodec.decode(followed.others());
         revisions.restore(saved.revision, saved.compactRevision, dated.times());
         chain.reset(saved.chainHash);
         byte[] withoutQuotas = QuotaTableCodec.decode(ClassTableCodec.decode(dated.others(), classes), quotas);
@@ -116,6 +122,11 @@ final class SavedState {
         Counters saved = Counters.of(entry);
         long revision = saved.revision + added;
         return counters(saved.appliedSlot, revision, revision, saved.chainHash);
+    }
+
+    /** Returns a meta entry for a state with other {@link #tables()}. */
+    static byte[] withTables(String name, byte[] entry, UnaryOperator<byte[]> change) {
+        return name.equals(SESSIONS) ? change.apply(entry) : entry;
     }
 
     private record Counters(long appliedSlot, long revision, long compactRevision, long chainHash) {

@@ -50,6 +50,7 @@ public final class StateMachine {
     private final AuthTable auth = new AuthTable();
     private final QuotaTable quotas = new QuotaTable();
     private final ClassTable classes = new ClassTable();
+    private final FollowCommands follow;
     private final SavedState saved;
     private volatile ReadView published;
 
@@ -63,9 +64,10 @@ public final class StateMachine {
         this.limits = limits;
         chain = new StateHash(limits.fingerprint());
         revisions = new Revisions(store, chain, leases, quotas);
-        executor = new CommandExecutor(store, revisions, leases, auth, quotas, classes, limits);
+        follow = new FollowCommands(store, revisions, leases, chain);
+        executor = new CommandExecutor(store, revisions, leases, auth, quotas, classes, follow, limits);
         sessions = new SessionTable(limits);
-        saved = new SavedState(store, revisions, chain, sessions, leases, auth, quotas, classes);
+        saved = new SavedState(store, revisions, chain, sessions, leases, auth, quotas, classes, follow);
         published = viewAt(saved.restore());
     }
 
@@ -203,6 +205,7 @@ public final class StateMachine {
                 auth.state(),
                 quotas,
                 classes.state(),
+                follow.state(),
                 Principal.NODE,
                 limits,
                 revisions.current(),

@@ -3,6 +3,8 @@ package dev.paxoskv.node.statemachine;
 import dev.paxoskv.node.statemachine.store.BinaryWriter;
 import dev.paxoskv.node.statemachine.store.StateSink;
 import dev.paxoskv.node.statemachine.store.Version;
+import java.util.function.BiFunction;
+import java.util.function.UnaryOperator;
 
 /**
  * Writes the counters and the session table of a {@link CapturedState} to a {@link StateSink} that has received its
@@ -31,9 +33,31 @@ public final class StateRestorer {
      * @param added the number to add to the revision; 0 to change nothing
      */
     public static StateSink withHigherRevision(StateSink sink, long added) {
-        if (added == 0) {
-            return sink;
-        }
+        return added == 0 ? sink : withMeta(sink, (name, entry) -> SavedState.withHigherRevision(name, entry, added));
+    }
+
+    /** Returns a sink for an {@link ImportedState} that follows the etcd from which it comes. */
+    public static StateSink following(StateSink sink) {
+        return withTables(sink, tables -> {
+            AuthTable auth = new AuthTable();
+            AuthTableCodec.decode(tables, auth);
+            return FollowStateCodec.encode(FollowState.following(auth.state().revision()), tables);
+        });
+    }
+
+    /** Returns a sink that changes whether a state follows an etcd. */
+    public static StateSink withFollowState(StateSink sink, UnaryOperator<FollowState> change) {
+        return withTables(sink, tables -> {
+            FollowStateCodec.Decoded found = FollowStateCodec.decode(tables);
+            return FollowStateCodec.encode(change.apply(found.state()), found.others());
+        });
+    }
+
+    private static StateSink withTables(StateSink sink, UnaryOperator<byte[]> change) {
+        return withMeta(sink, (name, entry) -> SavedState.withTables(name, entry, change));
+    }
+
+    private static StateSink withMeta(StateSink sink, BiFunction<String, byte[], byte[]> change) {
         return new StateSink() {
             @Override
             public void expectRevisionOrder(long compactRevision) {
@@ -47,7 +71,7 @@ public final class StateRestorer {
 
             @Override
             public void putMeta(String name, byte[] value) {
-                sink.putMeta(name, SavedState.withHigherRevision(name, value, added));
+                sink.putMeta(name, change.apply(name, value));
             }
         };
     }
@@ -61,12 +85,13 @@ public final class StateRestorer {
         QuotaTable quotas = new QuotaTable();
         ClassTable classes = new ClassTable();
         AuthTable auth = new AuthTable();
-        RevisionTimesCodec.Decoded dated = RevisionTimesCodec.decode(sessions);
+        FollowStateCodec.Decoded followed = FollowStateCodec.decode(sessions);
+        RevisionTimesCodec.Decoded dated = RevisionTimesCodec.decode(followed.others());
         byte[] others = AuthTableCodec.decode(
                 QuotaTableCodec.decode(ClassTableCodec.decode(dated.others(), classes), quotas), auth);
         BinaryWriter tables = QuotaTableCodec.encode(
                 quotas, AuthTableCodec.withoutTokenKeys(auth.state(), LeaseTableCodec.withoutSessions(others)));
-        return RevisionTimesCodec.encode(dated.times(), ClassTableCodec.encode(classes, tables))
+        return FollowStateCodec.encode(followed.state(), RevisionTimesCodec.encode(dated.times(), ClassTableCodec.encode(classes, tables)))
                 .toBytes();
     }
 }

@@ -31,8 +31,21 @@ final class Machine {
         this(Limits.DEFAULT);
     }
 
+    /** Returns an empty copy of an etcd. */
+    static Machine following() {
+        MemoryStateStore restored = new MemoryStateStore();
+        new ImportedState().complete(StateRestorer.following(restored.sink()), Limits.DEFAULT, 0, 1, 0);
+        Machine copy = new Machine(Limits.DEFAULT, restored);
+        copy.machine.featureLevel(Limits.FOLLOW_LEVEL);
+        return copy;
+    }
+
     Machine(Limits limits) {
-        store = new MemoryStateStore();
+        this(limits, new MemoryStateStore());
+    }
+
+    private Machine(Limits limits, MemoryStateStore store) {
+        this.store = store;
         machine = new StateMachine(store, limits);
         machine.featureLevel(Limits.LEASES_LEVEL);
         machine.apply(SESSION, 0, 0, new OpenSession(1, 1));

@@ -5,6 +5,7 @@ import static dev.paxoskv.node.statemachine.Machine.text;
 
 import dev.paxoskv.node.statemachine.command.Compare;
 import dev.paxoskv.node.statemachine.command.ErrorCode;
+import dev.paxoskv.node.statemachine.command.FollowOperation;
 import dev.paxoskv.node.statemachine.command.KeyValue;
 import dev.paxoskv.node.statemachine.command.Operation;
 import dev.paxoskv.node.statemachine.command.Operation.AuthOperation;
@@ -155,6 +156,7 @@ final class NaiveModel {
                 updateTime(time, seen);
                 yield new LeaseReply(revision, List.of());
             }
+            case FollowOperation _ -> throw new IllegalArgumentException("the model is live");
             case Operation.ClassOperation _ -> throw new IllegalArgumentException("classes do not affect keys");
             case SetQuota quota
             when quota.maxKeys() == 0 && quota.maxBytes() == 0 -> new Failure(ErrorCode.INVALID_QUOTA, revision);

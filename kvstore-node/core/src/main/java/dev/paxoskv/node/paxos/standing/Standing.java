@@ -38,6 +38,7 @@ public final class Standing {
     private List<Configuration> configurations = List.of();
 
     private boolean leaving;
+    private boolean copying;
     private boolean retired;
     private String displacement;
 
@@ -130,6 +131,11 @@ public final class Standing {
         }
     }
 
+    /** Sets whether the applied state is a copy of an etcd that may have newer writes. */
+    public void copies(boolean isCopying) {
+        copying = isCopying;
+    }
+
     /** The removal of this member is settled. */
     public void retire() {
         retired = true;
@@ -215,7 +221,7 @@ public final class Standing {
     public Verdict verdict() {
         List<MemberId> differing = comparison.differing();
         Exclusion exclusion = exclusion(differing);
-        return exclusion == null && differing.isEmpty() ? Verdict.IN : new Verdict(exclusion, differing);
+        return exclusion == null && differing.isEmpty() && !copying ? Verdict.IN : new Verdict(exclusion, differing, copying);
     }
 
     /** Of several causes, the first one has the right advice. For example, a copy must not advise to replace its original. */

@@ -9,10 +9,15 @@ import org.jspecify.annotations.Nullable;
  *
  * @param exclusion why it may not; null if it may
  * @param differing the members whose data differs from its own. It exchanges no messages with them
+ * @param standsBy whether load balancers must keep away, because an etcd may have newer data. It answers clients that ask it
  */
-public record Verdict(@Nullable Exclusion exclusion, List<MemberId> differing) {
+public record Verdict(@Nullable Exclusion exclusion, List<MemberId> differing, boolean standsBy) {
     /** Nothing speaks against the node. */
     public static final Verdict IN = new Verdict(null, List.of());
+
+    public Verdict(@Nullable Exclusion exclusion, List<MemberId> differing) {
+        this(exclusion, differing, false);
+    }
 
     public boolean isOut() {
         return exclusion != null;

@@ -88,6 +88,12 @@ public enum ErrorCode {
     USER_WITHOUT_PASSWORD(Status.UNKNOWN, "auth: authentication failed, password was given for no password user"),
     INVALID_TOKEN(Status.UNAUTHENTICATED, "etcdserver: invalid auth token"),
     PERMISSION_DENIED(Status.PERMISSION_DENIED, "etcdserver: permission denied"),
+    FOLLOWING(Status.UNAVAILABLE, "this cluster follows an etcd, so nothing was done: write to etcd until the cut-over"),
+    SEALED(Status.UNAVAILABLE, "the cut-over from etcd is not finished, so nothing was done: retry"),
+    NOT_FOLLOWING(Status.FAILED_PRECONDITION, "this cluster is live, and follows no etcd"),
+    FOLLOW_CONFLICT(Status.FAILED_PRECONDITION, "the state of following does not allow this: read the status"),
+    INVALID_FOLLOW_REQUEST(Status.INVALID_ARGUMENT, "the request of the follower is malformed"),
+    COPY_DIFFERS(Status.INVALID_ARGUMENT, "the revisions do not fit the stored keys"),
     /** The cluster is below {@link Limits#LARGE_REQUESTS_LEVEL}. Never the result of a command in the log. */
     LARGE_REQUESTS_UNAVAILABLE(
             Status.FAILED_PRECONDITION,
@@ -102,6 +108,7 @@ public enum ErrorCode {
         FAILED_PRECONDITION,
         PERMISSION_DENIED,
         UNAUTHENTICATED,
+        UNAVAILABLE,
         UNKNOWN
     }
 

@@ -10,7 +10,17 @@ import java.util.List;
  * zero byte for all keys from {@code key} on. Any other end stands for the keys from {@code key} to the end, exclusive,
  * which are none if the end is not after the key.
  */
-public sealed interface Operation {
+public sealed interface Operation
+        permits Operation.TxnOperation,
+                Operation.Compact,
+                Operation.TokenWrite,
+                Operation.OpenSession,
+                Operation.LeaseOperation,
+                Operation.OnBehalf,
+                Operation.QuotaOperation,
+                Operation.ClassOperation,
+                Operation.AuthOperation,
+                FollowOperation {
 
     /** The operations that are allowed inside a transaction. */
     sealed interface TxnOperation extends Operation permits Put, DeleteRange, Range, Txn {}

@@ -1,6 +1,7 @@
 package dev.paxoskv.node.statemachine.command;
 
 import java.nio.charset.StandardCharsets;
+import java.util.Locale;
 
 /** Describes operations for people: with their keys, but without values and passwords. */
 public final class OperationText {
@@ -44,6 +45,12 @@ public final class OperationText {
             case Operation.RemoveQuota(byte[] prefix) -> "remove quota of " + text(prefix);
             case Operation.SetClass(RequestClass rule) -> "set class " + rule.name() + " to " + text(rule);
             case Operation.RemoveClass(String name) -> "remove class " + name;
+            case FollowOperation.SetFollowState step ->
+                "set follow state " + step.next().name().toLowerCase(Locale.ROOT) + " in attempt " + step.attempt()
+                        + ", final revision " + step.finalRevision();
+            case FollowOperation.ApplyRevisions copy ->
+                "apply " + copy.revisions().size() + " revisions of etcd after " + copy.expectedRevision();
+            case FollowOperation.Report report -> "report of follower, lag " + report.lagMillis() + " ms";
             case Operation.OpenSession open ->
                 "open session of member " + Long.toHexString(open.memberId()) + ", incarnation " + open.incarnation();
         };

@@ -1,5 +1,11 @@
 package dev.paxoskv.node.statemachine.command;
 
+import dev.paxoskv.node.statemachine.command.FollowOperation.ApplyRevisions;
+import dev.paxoskv.node.statemachine.command.FollowOperation.Change;
+import dev.paxoskv.node.statemachine.command.FollowOperation.Deleted;
+import dev.paxoskv.node.statemachine.command.FollowOperation.Report;
+import dev.paxoskv.node.statemachine.command.FollowOperation.SetFollowState;
+import dev.paxoskv.node.statemachine.command.FollowOperation.Written;
 import dev.paxoskv.node.statemachine.command.Operation.AddRole;
 import dev.paxoskv.node.statemachine.command.Operation.AddTokenKey;
 import dev.paxoskv.node.statemachine.command.Operation.AddUser;
@@ -63,7 +69,10 @@ public final class OperationValidator {
             case QuotaOperation quota -> check(quota);
             case SetClass(RequestClass rule) -> rule.problem() == null ? null : ErrorCode.INVALID_CLASS;
             case RemoveClass(String name) -> isShort(name) ? null : ErrorCode.CLASS_NOT_FOUND;
-            case Compact _, OpenSession _, LeaseOperation _ -> null;
+            case ApplyRevisions copy -> checkCopy(copy, limits);
+            case Report report ->
+                malformedIf((report.sourceRevision() | report.lagMillis() | report.comparedRevision() | report.sourceCompacted()) < 0);
+            case Compact _, OpenSession _, LeaseOperation _, SetFollowState _ -> null;
         };
     }
 
@@ -83,6 +92,8 @@ public final class OperationValidator {
      */
     public static @Nullable ErrorCode checkLevel(Operation operation, int featureLevel) {
         return switch (operation) {
+            case FollowOperation _, OnBehalf(Principal _, FollowOperation _)
+            when featureLevel < Limits.FOLLOW_LEVEL -> ErrorCode.NOT_FOLLOWING;
             case ClassOperation _, OnBehalf(Principal _, ClassOperation _)
             when featureLevel < Limits.CLASSES_LEVEL -> ErrorCode.CLASSES_UNAVAILABLE;
             case QuotaOperation _, OnBehalf(Principal _, QuotaOperation _)
@@ -115,6 +126,26 @@ public final class OperationValidator {
             case SwitchAuth _, DeleteUser _, GrantRole _, RevokeRole _, DeleteRole _, RevokePermission _ -> true;
         };
         return fits ? null : ErrorCode.REQUEST_TOO_LARGE;
+    }
+
+    private static @Nullable ErrorCode checkCopy(ApplyRevisions copy, Limits limits) {
+        for (Change change : copy.changes()) {
+            ErrorCode error = switch (change) {
+                case Written put ->
+                    checkSizes(malformedIf(put.key().length == 0 || put.version() < 1 || put.createRevision() < 1), put.key(), put.value(), limits);
+                case Deleted delete -> malformedIf(delete.key().length == 0 || (delete.isRange() && delete.count() < 1));
+            };
+            if (error != null) {
+                return error;
+            }
+        }
+        return malformedIf(copy.source() == 0
+                || copy.revisions().stream().anyMatch(List::isEmpty)
+                || copy.leases().stream().anyMatch(lease -> lease.id() == 0 || lease.ttl() < 0 || lease.ttl() > MAX_TTL));
+    }
+
+    private static @Nullable ErrorCode malformedIf(boolean wrong) {
+        return wrong ? ErrorCode.INVALID_FOLLOW_REQUEST : null;
     }
 
     private static boolean isShort(String name) {

@@ -5,6 +5,7 @@ import dev.paxoskv.node.statemachine.command.Reply.ClassReply;
 import dev.paxoskv.node.statemachine.command.Reply.CompactReply;
 import dev.paxoskv.node.statemachine.command.Reply.DeleteReply;
 import dev.paxoskv.node.statemachine.command.Reply.Failure;
+import dev.paxoskv.node.statemachine.command.Reply.FollowReply;
 import dev.paxoskv.node.statemachine.command.Reply.LeaseReply;
 import dev.paxoskv.node.statemachine.command.Reply.PutReply;
 import dev.paxoskv.node.statemachine.command.Reply.QuotaReply;
@@ -30,7 +31,7 @@ public final class ReplySize {
             case TxnReply txn -> REPLY_BYTES + ofAll(txn.responses());
             case LeaseReply lease ->
                 REPLY_BYTES + (long) Long.BYTES * lease.ttls().size();
-            case CompactReply _, AuthReply _, QuotaReply _, ClassReply _, TokenReply _, SessionReply _, Failure _ ->
+            case CompactReply _, AuthReply _, QuotaReply _, ClassReply _, FollowReply _, TokenReply _, SessionReply _, Failure _ ->
                 REPLY_BYTES;
         };
     }

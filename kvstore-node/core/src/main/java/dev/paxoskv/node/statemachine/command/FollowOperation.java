@@ -1,0 +1,116 @@
+package dev.paxoskv.node.statemachine.command;
+
+import java.util.List;
+
+/** An operation of a cluster that follows an etcd. Members know these from {@link Limits#FOLLOW_LEVEL} on. */
+@SuppressWarnings("ArrayRecordComponent") // changes are never compared
+public sealed interface FollowOperation extends Operation {
+    /** How far a cluster is in taking over from an etcd. */
+    enum Phase {
+        /** Clients can write. No other phase follows. */
+        LIVE,
+        /** Revisions come from etcd, and the writes of clients are rejected. */
+        FOLLOWING,
+        /** A cut-over is in progress, and the writes of clients wait for its end. */
+        SEALED
+    }
+
+    /**
+     * Takes a step of the cut-over, if the cluster is in the expected phase and attempt.
+     *
+     * @param finalRevision the one to record if the cluster stays sealed; otherwise the recorded one, or 0 for none
+     */
+    record SetFollowState(Phase expected, long attempt, Phase next, long finalRevision) implements FollowOperation {}
+
+    /**
+     * Applies revisions of etcd, all or none.
+     *
+     * @param source the cluster id of etcd
+     * @param expectedRevision the revision before the first one; ignored if there is none
+     * @param leases are created first, or get these TTLs
+     * @param endedLeases are removed last, unless they have keys
+     */
+    record ApplyRevisions(
+            Phase expected,
+            long attempt,
+            long source,
+            long expectedRevision,
+            List<GrantLease> leases,
+            List<List<Change>> revisions,
+            List<Long> endedLeases)
+            implements FollowOperation {
+        /** The changes of all revisions. */
+        public List<Change> changes() {
+            return revisions.stream().flatMap(List::stream).toList();
+        }
+    }
+
+    /** A part of a revision. */
+    sealed interface Change {
+        byte[] key();
+
+        /** The size of its keys and its value. */
+        long bytes();
+    }
+
+    /** The last version that a key got in a revision. */
+    record Written(byte[] key, byte[] value, long lease, long createRevision, long version) implements Change {
+        @Override
+        public long bytes() {
+            return (long) key.length + value.length;
+        }
+    }
+
+    /**
+     * The deletion of a key, which may be missing, or of exactly {@code count} keys of a range.
+     *
+     * @param lease selects the keys of a range; 0 for all
+     */
+    record Deleted(byte[] key, byte[] rangeEnd, long lease, long count) implements Change {
+        public boolean isRange() {
+            return rangeEnd.length > 0;
+        }
+
+        /** Whether it deletes a key of its range that has this lease. */
+        public boolean selects(long leaseOfKey) {
+            return !isRange() || lease == 0 || lease == leaseOfKey;
+        }
+
+        @Override
+        public long bytes() {
+            return (long) key.length + rangeEnd.length;
+        }
+    }
+
+    /**
+     * What a follower has seen.
+     *
+     * @param millis the time of the node that has received it; 0 if there is no report
+     * @param obstacles what prevents a cut-over now
+     * @param comparedRevision the revision at which both stores were found equal; 0 for none
+     * @param failure why the copy is unusable; empty if it is not
+     * @param sourceCompacted a revision up to which etcd has compacted
+     */
+    record Report(
+            long millis,
+            long sourceRevision,
+            long lagMillis,
+            List<String> obstacles,
+            long comparedRevision,
+            String failure,
+            long sourceCompacted)
+            implements FollowOperation {
+        private static final int MAX_OBSTACLES = 16;
+        private static final int LONGEST_TEXT = 500;
+
+        /** Shortens the texts, because the state keeps them, and removes what a terminal would obey. */
+        public Report {
+            obstacles = obstacles.stream().limit(MAX_OBSTACLES).map(Report::plain).toList();
+            failure = plain(failure);
+        }
+
+        private static String plain(String text) {
+            return text.substring(0, Math.min(text.length(), LONGEST_TEXT)).replaceAll("[\\p{Cc}\\p{Cs}]", " ");
+        }
+    }
+}
