@@ -1,5 +1,6 @@
 package dev.paxoskv.node.archive;
 
+import dev.paxoskv.node.statemachine.command.FollowOperation;
 import dev.paxoskv.node.statemachine.command.Operation;
 import dev.paxoskv.node.statemachine.command.Outcome;
 import dev.paxoskv.node.statemachine.command.Reply;
@@ -170,6 +171,7 @@ public final class ChangeLog {
             case Operation.Put _ -> "put";
             case Operation.DeleteRange _ -> "delete";
             case Operation.Txn txn -> request(txn);
+            case FollowOperation _ -> "follow";
             case Operation.TokenWrite _ -> "token-write";
             case Operation.RevokeLease _ -> "lease-revoke";
             case Operation.LeaseOperation _ -> "lease-expiry";

@@ -9,6 +9,7 @@ import dev.paxoskv.command.v1.PutOp;
 import dev.paxoskv.command.v1.QuotaOp;
 import dev.paxoskv.command.v1.TokenWriteOp;
 import dev.paxoskv.node.paxos.model.Payload;
+import dev.paxoskv.node.statemachine.command.FollowOperation;
 import dev.paxoskv.node.statemachine.command.Operation;
 import dev.paxoskv.node.statemachine.command.Principal;
 
@@ -22,7 +23,7 @@ import dev.paxoskv.node.statemachine.command.Principal;
 public final class OperationCodec {
 
     /** The newest version of the log's commands that this build writes and reads. */
-    public static final int VERSION = 5;
+    public static final int VERSION = 6;
 
     /** The version of log commands that every node reads. */
     private static final int FIRST_VERSION = 1;
@@ -38,6 +39,9 @@ public final class OperationCodec {
 
     /** The first version with classes. */
     private static final int CLASSES_VERSION = 5;
+
+    /** The first version that can follow an etcd. */
+    private static final int FOLLOW_VERSION = 6;
 
     private OperationCodec() {}
 
@@ -74,6 +78,7 @@ public final class OperationCodec {
                 out.setVersion(QUOTAS_VERSION).setQuota(quota(quota));
             case Operation.ClassOperation change ->
                 out.setVersion(CLASSES_VERSION).setRequestClass(ClassCodec.encode(change));
+            case FollowOperation follow -> out.setVersion(FOLLOW_VERSION).setFollow(FollowCodec.encode(follow));
             case Operation.OnBehalf(Principal principal, Operation inner) -> {
                 LogCommand.Builder command = message(inner);
                 yield command.setVersion(Math.max(USERS_VERSION, command.getVersion()))
@@ -117,6 +122,7 @@ public final class OperationCodec {
             case AUTH -> AuthCodec.decode(in.getAuth());
             case QUOTA -> quota(in.getQuota());
             case REQUEST_CLASS -> ClassCodec.decode(in.getRequestClass());
+            case FOLLOW -> FollowCodec.decode(in.getFollow());
             case OPERATION_NOT_SET -> throw new MalformedException("a log command without an operation");
         };
     }

@@ -1,6 +1,7 @@
 package dev.paxoskv.node.fairness;
 
 import dev.paxoskv.node.statemachine.command.Compare;
+import dev.paxoskv.node.statemachine.command.FollowOperation.ApplyRevisions;
 import dev.paxoskv.node.statemachine.command.Operation;
 import dev.paxoskv.node.statemachine.command.Operation.DeleteRange;
 import dev.paxoskv.node.statemachine.command.Operation.Put;
@@ -53,6 +54,8 @@ public final class Cost {
                 }
                 yield bytes;
             }
+            case ApplyRevisions copy ->
+                KEY * copy.leases().size() + copy.changes().stream().mapToLong(change -> KEY + change.bytes()).sum();
             case Operation _ -> 0;
         };
     }

@@ -22,10 +22,16 @@ import org.jspecify.annotations.Nullable;
  * @param node the collecting node
  * @param members of its newest configuration; none if it has no cluster
  * @param placements what each member has last reported, also if it does not answer now
+ * @param following the {@link FollowAlarms}
  */
-public record ClusterStatus(NodeStatus node, List<Reported> members, Map<MemberId, Placed> placements) {
+public record ClusterStatus(NodeStatus node, List<Reported> members, Map<MemberId, Placed> placements, List<Alarm> following) {
     /** Reports are not taken at the same moment, so a busy member seems to lag a little. */
     static final long MAX_LAG = 10_000;
+
+    /** Creates the status of a live cluster. */
+    public ClusterStatus(NodeStatus node, List<Reported> members, Map<MemberId, Placed> placements) {
+        this(node, members, placements, List.of());
+    }
 
     /**
      * A member and its answer.
@@ -124,6 +130,7 @@ public record ClusterStatus(NodeStatus node, List<Reported> members, Map<MemberI
         }
         return Stream.of(
                         ofCluster().stream(),
+                        following.stream(),
                         members.stream().flatMap(each -> ofMember(each).stream()),
                         Dangers.ofArchive(statuses()).stream(),
                         members.stream().flatMap(each -> Dangers.ofTls(each, true)))

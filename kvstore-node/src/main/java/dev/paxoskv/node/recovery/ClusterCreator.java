@@ -9,6 +9,7 @@ import dev.paxoskv.node.snapshot.SnapshotHeader;
 import dev.paxoskv.node.snapshot.SnapshotSink;
 import dev.paxoskv.node.snapshot.StateFiller;
 import dev.paxoskv.node.snapshot.etcd.EtcdSummary;
+import dev.paxoskv.node.statemachine.FollowState;
 import dev.paxoskv.node.statemachine.StateRestorer;
 import dev.paxoskv.node.statemachine.command.Limits;
 import dev.paxoskv.node.statemachine.store.StateSink;
@@ -36,6 +37,7 @@ final class ClusterCreator implements SnapshotSink, AutoCloseable {
     private final FirstMember founder;
     private final ClusterId cluster;
     private final RevisionBump bump;
+    private final boolean follows;
     private long addedRevisions;
     private @Nullable Genesis genesis;
     private @Nullable StateInstall install;
@@ -48,8 +50,10 @@ final class ClusterCreator implements SnapshotSink, AutoCloseable {
      * @param founder the only member
      * @param cluster the new cluster's id
      * @param bump raises the revision
+     * @param follows whether a state of etcd starts to follow it, and one of PaxosKV stays in its phase; otherwise it is live
      */
-    ClusterCreator(NodeStorage storage, FirstMember founder, ClusterId cluster, RevisionBump bump) {
+    ClusterCreator(NodeStorage storage, FirstMember founder, ClusterId cluster, RevisionBump bump, boolean follows) {
+        this.follows = follows;
         this.bump = bump;
         this.storage = storage;
         this.founder = founder;
@@ -66,14 +70,24 @@ final class ClusterCreator implements SnapshotSink, AutoCloseable {
         addedRevisions = bump.addedTo(header.revision());
         StateSink state =
                 begin(header.genesis().alpha(), header.latestConfiguration().epoch() + 1, header.featureLevel());
-        StateFiller filling = StateFiller.otherCluster(state, Limits.DEFAULT);
+        StateFiller filling = StateFiller.otherCluster(StateRestorer.withFollowState(state, this::continued), Limits.DEFAULT);
         filling.begin(header);
         filler = filling;
+    }
+
+    private FollowState continued(FollowState old) {
+        if (!follows) {
+            return FollowState.NEVER;
+        }
+        return addedRevisions == 0 ? old : old.withOwnRevision();
     }
 
     /** Begins with a state from another system, whose revision is not known yet. */
     StateSink beginImport(boolean hasLargeValues) {
         addedRevisions = bump.addedTo(0);
+        if (follows) {
+            return StateRestorer.following(begin(DEFAULT_ALPHA, 1, Limits.FOLLOW_LEVEL));
+        }
         return begin(DEFAULT_ALPHA, 1, hasLargeValues ? Limits.LARGE_REQUESTS_LEVEL : Envelope.AUTOMATIC_LEVEL);
     }
 

@@ -171,7 +171,8 @@ public final class QuorumLoss implements AutoCloseable {
             throw new IllegalArgumentException("the loss of cluster " + acknowledged + " was acknowledged, not that of "
                     + survivor.genesis().cluster());
         }
-        Created founded = Replacement.build(held, engine, founder, cluster, bump, this::moveTo);
+        // a copy must not start to accept writes beside its etcd
+        Created founded = Replacement.build(held, engine, founder, cluster, bump, true, this::moveTo);
         return new Recovery(founded, survivor, held.replace());
     }
 

@@ -24,9 +24,10 @@ final class Replacement {
             FirstMember founder,
             ClusterId cluster,
             RevisionBump bump,
+            boolean follows,
             SnapshotOrigin<E> origin)
             throws E {
-        return buildWith(held, engine, founder, cluster, bump, (Content<E>) foundation -> {
+        return buildWith(held, engine, founder, cluster, bump, follows, (Content<E>) foundation -> {
             origin.readInto(foundation);
             return foundation.complete();
         });
@@ -39,9 +40,10 @@ final class Replacement {
             FirstMember founder,
             ClusterId cluster,
             RevisionBump bump,
+            boolean follows,
             EtcdSnapshot snapshot)
             throws IOException {
-        return buildWith(held, engine, founder, cluster, bump, (Content<IOException>) foundation -> {
+        return buildWith(held, engine, founder, cluster, bump, follows, (Content<IOException>) foundation -> {
             EtcdSummary read =
                     snapshot.readInto(foundation.beginImport(snapshot.hasLargeValues()), Limits.DEFAULT, FIRST_SLOT);
             return foundation.complete(read, FIRST_SLOT);
@@ -59,13 +61,14 @@ final class Replacement {
             FirstMember founder,
             ClusterId cluster,
             RevisionBump bump,
+            boolean follows,
             Content<E> content)
             throws E {
         boolean built = false;
         try {
             Created founded;
             try (NodeStorage fresh = engine.open(held.beginReplacement(), StorageOptions.defaults());
-                    ClusterCreator foundation = new ClusterCreator(fresh, founder, cluster, bump)) {
+                    ClusterCreator foundation = new ClusterCreator(fresh, founder, cluster, bump, follows)) {
                 fresh.space().stopWaiting(); // on a full volume, the command must fail
                 founded = content.fill(foundation);
             }

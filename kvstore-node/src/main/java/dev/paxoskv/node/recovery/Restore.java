@@ -43,7 +43,7 @@ public final class Restore {
             RevisionBump bump)
             throws E {
         return run(
-                engine, directory, cluster, held -> Replacement.build(held, engine, founder, cluster, bump, snapshot));
+                engine, directory, cluster, held -> Replacement.build(held, engine, founder, cluster, bump, false, snapshot));
     }
 
     /**
@@ -61,7 +61,15 @@ public final class Restore {
             RevisionBump bump)
             throws IOException {
         return run(engine, directory, cluster, (Builder<IOException>)
-                held -> Replacement.build(held, engine, founder, cluster, bump, snapshot));
+                held -> Replacement.build(held, engine, founder, cluster, bump, false, snapshot));
+    }
+
+    /** The same for a cluster that follows that etcd until a cut-over. */
+    public static RestoreResult following(
+            EtcdSnapshot snapshot, StorageEngine engine, Path directory, FirstMember founder, ClusterId cluster)
+            throws IOException {
+        return run(engine, directory, cluster, (Builder<IOException>)
+                held -> Replacement.build(held, engine, founder, cluster, RevisionBump.NONE, true, snapshot));
     }
 
     /**

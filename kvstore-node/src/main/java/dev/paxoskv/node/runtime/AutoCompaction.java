@@ -32,6 +32,12 @@ final class AutoCompaction implements AutoCloseable {
     /** A full cluster gets this time to free space after a compaction, and watchers to read its last revision. */
     private static final Duration PATIENCE = Duration.ofSeconds(20);
 
+    /** Idle watchers of etcd resume at their last progress report, which it sends every ten minutes. */
+    private static final Duration HISTORY_OF_COPY = Duration.ofMinutes(30);
+
+    /** The time between two compactions of a copy, and for the watchers of etcd to resume after a cut-over. */
+    private static final Duration PAUSE_OF_COPY = Duration.ofMinutes(5);
+
     private final ReplicatedStore service;
     private final BooleanSupplier isFull;
     private final NodeStorage storage;
@@ -46,6 +52,8 @@ final class AutoCompaction implements AutoCloseable {
     private long stuckAt;
 
     private long stuckSince;
+    private long copyDueAt;
+    private long policyStartsAt;
 
     /**
      * Creates a compaction that has not started.
@@ -72,6 +80,8 @@ final class AutoCompaction implements AutoCloseable {
         this.service = service;
         this.isFull = isFull;
         this.nanoTime = nanoTime;
+        copyDueAt = nanoTime.getAsLong();
+        policyStartsAt = copyDueAt;
         this.policy = new CompactionPolicy(retention.toNanos(), maxRevisions, nanoTime.getAsLong());
         policy.resume(storage.revisionAges(), nanoTime.getAsLong());
     }
@@ -85,7 +95,11 @@ final class AutoCompaction implements AutoCloseable {
     /** Records the current revision, and compacts if that is due. */
     void look() {
         var _ = service.read(Consistency.STALE).thenAccept(view -> {
-            if (policy.isOn()) {
+            if (!view.follow().isLive()) {
+                compactCopy(view);
+                return;
+            }
+            if (policy.isOn() && nanoTime.getAsLong() - policyStartsAt >= 0) {
                 compact(view);
             }
             if (isStuck(view) && service.status().role() == Role.LEADER) {
@@ -100,6 +114,20 @@ final class AutoCompaction implements AutoCloseable {
             var _ = write(view, new Operation.Compact(due.getAsLong()));
         }
         storage.saveRevisionAges(policy.ages(nanoTime.getAsLong()));
+    }
+
+    /** Keeps more history than etcd. It also runs without a policy, because the clients that compact are still there. */
+    private void compactCopy(ReadView view) {
+        long nanos = nanoTime.getAsLong();
+        policyStartsAt = nanos + PAUSE_OF_COPY.toNanos();
+        long now = millis.getAsLong();
+        long kept = Math.max(HISTORY_OF_COPY.toMillis(), retention.toMillis());
+        long old = view.times().at(now - kept, now) instanceof RevisionTimes.Found(long revision) ? revision : 0;
+        long target = Math.min(old, view.follow().report().sourceCompacted());
+        if (target > view.compactRevision() && nanos - copyDueAt >= 0 && service.status().role() == Role.LEADER) {
+            copyDueAt = nanos + PAUSE_OF_COPY.toNanos();
+            var _ = write(view, new Operation.Compact(target));
+        }
     }
 
     private boolean isStuck(ReadView view) {

@@ -293,7 +293,7 @@ final class ClusterMember implements RenewalBackup {
                         space,
                         onFailure,
                         new ReplicaEvents(
-                                metrics, started, runner, watches, Objects.requireNonNull(chronicle), judge)));
+                                metrics, started, runner, watches, Objects.requireNonNull(chronicle), judge, this::isCopying)));
         transport = started;
         replica = running;
         running.start();
@@ -318,6 +318,11 @@ final class ClusterMember implements RenewalBackup {
         publisher = publishing;
         Thread.ofPlatform().name("paxos-publish").daemon(true).start(() -> publishing.run(opened.journalEnd() > 0));
         LOG.infof("%s: member %s of cluster %s", config.name(), opened.member(), genesis.cluster());
+    }
+
+    /** For the threads of the replica, which start before the gate knows it. */
+    private boolean isCopying() {
+        return Objects.requireNonNull(replica).applied().follow().isCopying();
     }
 
     private SharedStanding loadStanding(NodeStorage opened, Membership membership) {

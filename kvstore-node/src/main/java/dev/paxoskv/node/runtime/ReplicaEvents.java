@@ -13,6 +13,7 @@ import dev.paxoskv.node.transport.PeerTransport;
 import dev.paxoskv.node.transport.SharedStanding;
 import dev.paxoskv.node.transport.formation.FormationRunner;
 import dev.paxoskv.node.watch.Watches;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /** Forwards events of a replica to the metrics and the timeline, configurations to the transport, and new states to the watchers. */
@@ -22,7 +23,8 @@ record ReplicaEvents(
         FormationRunner formation,
         Watches watches,
         Chronicle chronicle,
-        SharedStanding standing)
+        SharedStanding standing,
+        BooleanSupplier isCopying)
         implements ReplicaListener {
 
     @Override
@@ -57,18 +59,27 @@ record ReplicaEvents(
 
     @Override
     public void applied(long slot) {
-        watches.published();
+        published();
         metrics.applied(slot);
     }
 
     @Override
     public void installed(long slot) {
-        watches.published();
+        published();
         metrics.installed(slot);
     }
 
     @Override
     public void evidence(Consumer<Standing> evidence) {
         standing.report(evidence);
+    }
+
+    /** A node is not ready before it has applied the opening of its session, so the verdict knows of following in time. */
+    private void published() {
+        boolean copying = isCopying.getAsBoolean();
+        if (copying != standing.verdict().standsBy()) {
+            standing.report(now -> now.copies(copying));
+        }
+        watches.published();
     }
 }

@@ -11,8 +11,10 @@ import dev.paxoskv.node.service.auth.ProtectedAdministrationException;
 import dev.paxoskv.node.statemachine.AuthState;
 import dev.paxoskv.node.statemachine.Authorization;
 import dev.paxoskv.node.statemachine.DeniedException;
+import dev.paxoskv.node.statemachine.FollowState;
 import dev.paxoskv.node.statemachine.ReadView;
 import dev.paxoskv.node.statemachine.command.ErrorCode;
+import dev.paxoskv.node.statemachine.command.FollowOperation;
 import dev.paxoskv.node.statemachine.command.Limits;
 import dev.paxoskv.node.statemachine.command.Operation;
 import dev.paxoskv.node.statemachine.command.Operation.AddUser;
@@ -27,6 +29,7 @@ import dev.paxoskv.node.statemachine.command.Principal;
 import dev.paxoskv.node.statemachine.command.Reply;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -35,6 +38,9 @@ import java.util.function.Supplier;
  * canceled with the request. Thread-safe; no call blocks.
  */
 final class Access {
+    /** How often waiting writes look whether a cut-over has ended. */
+    private static final long SEALED_TICK_MILLIS = 5;
+
     private final ReplicatedStore node;
 
     /** Whether administration needs the certificate of the user root even while authentication is disabled. */
@@ -43,6 +49,7 @@ final class Access {
     private final Meter meter;
     private final Turns turns;
     private final Levels levels;
+    private final SealedWrites sealed;
     private final ReadPool reads = new ReadPool("client-read-", Turns.LIST_THREADS);
 
     /** A hash reads the whole store, and must not delay other reads. */
@@ -53,12 +60,23 @@ final class Access {
         this.turns = turns;
         this.node = node;
         meter = new Meter(node, turns);
+        sealed = new SealedWrites(
+                () -> follow().phase() == FollowOperation.Phase.SEALED,
+                turns.timeoutNanos(),
+                System::nanoTime,
+                CompletableFuture.delayedExecutor(SEALED_TICK_MILLIS, TimeUnit.MILLISECONDS));
         this.protectsAdministration = protectsAdministration;
     }
 
     /** The store with all rights. */
     ReplicatedStore node() {
         return node;
+    }
+
+    /** The state of following, as far as this node knows. */
+    FollowState follow() {
+        ReadView state = node.applied();
+        return state == null ? FollowState.NEVER : state.follow();
     }
 
     Turns turns() {
@@ -167,7 +185,7 @@ final class Access {
 
     /** A client that has not logged in is rejected here, since its commands would only fill the log. */
     CompletableFuture<Reply> propose(RequestContext request, Operation operation) {
-        if (isProtected(operation) || operation instanceof Compact) {
+        if (isAudited(operation)) {
             request.audit().administers(OperationText.of(operation));
         }
         if (!protectsAdministration || !isProtected(operation)) {
@@ -181,14 +199,22 @@ final class Access {
 
     private CompletableFuture<Reply> writeAtLevel(RequestContext request, Operation operation) {
         return levels.write(
-                () -> writeAsClient(request, operation), second -> request.hold(Cost.bytes(operation), second));
+                () -> sealed.write(request, operation, () -> writeAsClient(request, operation)), second -> request.hold(Cost.bytes(operation), second));
+    }
+
+    /** The revisions and reports of a follower would flood the audit log. */
+    private static boolean isAudited(Operation operation) {
+        return operation instanceof FollowOperation
+                ? operation instanceof FollowOperation.SetFollowState
+                : isProtected(operation) || operation instanceof Compact;
     }
 
     /** Compaction is not protected, because clients such as the API server of Kubernetes do it themselves. */
     private static boolean isProtected(Operation operation) {
         return operation instanceof AuthOperation
                 || operation instanceof QuotaOperation
-                || operation instanceof ClassOperation;
+                || operation instanceof ClassOperation
+                || operation instanceof FollowOperation;
     }
 
     /** Always names a known user, because authentication may be enabled before the operation takes effect. */

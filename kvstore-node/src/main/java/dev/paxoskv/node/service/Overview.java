@@ -10,6 +10,7 @@ import dev.paxoskv.node.browse.PrefixSizes;
 import dev.paxoskv.node.insight.ClusterStatus;
 import dev.paxoskv.node.insight.FlowLoad;
 import dev.paxoskv.node.insight.Flows;
+import dev.paxoskv.node.insight.FollowAlarms;
 import dev.paxoskv.node.insight.Pressure;
 import dev.paxoskv.node.insight.Timeline;
 import dev.paxoskv.node.insight.Usage;
@@ -137,7 +138,7 @@ public final class Overview {
                         history,
                         (status, oldest) -> new Status(
                                 status,
-                                Stream.concat(Pressure.notices(status.members(), knowsClass), status.notices().stream())
+                                Stream.of(FollowAlarms.notices(access.follow(), System.currentTimeMillis(), rights.isAdministrator()), Pressure.notices(status.members(), knowsClass), status.notices().stream()).flatMap(notices -> notices)
                                         .toList(),
                                 oldest.orElse(null)));
     }
@@ -218,7 +219,7 @@ public final class Overview {
     }
 
     private ClusterStatus statusOf(List<ClusterStatus.Reported> members) {
-        return new ClusterStatus(access.node().status(), members, placements.remember(members));
+        return new ClusterStatus(access.node().status(), members, placements.remember(members), FollowAlarms.of(access.follow(), System.currentTimeMillis()));
     }
 
     private static ClusterStatus.Reported reported(Member member, PeerReports.Answer answer) {

@@ -28,6 +28,7 @@ public final class Services implements AutoCloseable {
     private final Locks locks;
     private final Users users;
     private final Quotas quotas;
+    private final Following following;
     private final Members members;
     private final Classes classes;
     private final Maintenance maintenance;
@@ -64,6 +65,7 @@ public final class Services implements AutoCloseable {
         locks = new Locks(access, leases, backend.watches());
         users = new Users(access, authenticator);
         quotas = new Quotas(access);
+        following = new Following(access);
         overview = new Overview(access, backend.cluster(), backend.watches());
         members = new Members(access, membership);
         classes = new Classes(access, membership);
@@ -113,6 +115,10 @@ public final class Services implements AutoCloseable {
     /** Who the client is and what it may do. Needs no quorum. */
     public Rights rights(RequestContext request) {
         return Rights.of(access, request);
+    }
+
+    public Following following() {
+        return following;
     }
 
     public Quotas quotas() {

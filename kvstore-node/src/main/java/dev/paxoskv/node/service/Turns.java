@@ -49,6 +49,7 @@ public final class Turns {
     private final LongSupplier clock;
     private final Executor nextTick;
     private final RequestSize largestRequest;
+    private final long timeoutNanos;
     private final Scheduler<Turn> scheduler;
 
     private final Rejections rejections = new Rejections();
@@ -95,8 +96,9 @@ public final class Turns {
         this.nextTick = nextTick;
 
         largestRequest = options.largestRequest();
+        timeoutNanos = options.requestTimeout().toNanos();
         scheduler = new Scheduler<>(
-                options.pendingBytes(), LIST_THREADS, options.requestTimeout().toNanos(), clock.getAsLong());
+                options.pendingBytes(), LIST_THREADS, timeoutNanos, clock.getAsLong());
     }
 
     /** A monotonic clock that starts at the time of day, so that it roughly agrees with those of the other members. */
@@ -113,6 +115,10 @@ public final class Turns {
 
     public Rejections rejections() {
         return rejections;
+    }
+
+    long timeoutNanos() {
+        return timeoutNanos;
     }
 
     RequestSize largestRequest() {

@@ -25,13 +25,16 @@ import dev.paxoskv.node.snapshot.SnapshotFormat;
 import dev.paxoskv.node.snapshot.SnapshotHeader;
 import dev.paxoskv.node.statemachine.AuthState;
 import dev.paxoskv.node.statemachine.CapturedState;
+import dev.paxoskv.node.statemachine.ImportedState;
 import dev.paxoskv.node.statemachine.ReadView;
 import dev.paxoskv.node.statemachine.StateMachine;
+import dev.paxoskv.node.statemachine.StateRestorer;
 import dev.paxoskv.node.statemachine.command.Limits;
 import dev.paxoskv.node.statemachine.command.Operation;
 import dev.paxoskv.node.statemachine.command.Outcome;
 import dev.paxoskv.node.statemachine.command.Principal;
 import dev.paxoskv.node.statemachine.command.Reply;
+import dev.paxoskv.node.statemachine.memory.MemoryStateStore;
 import dev.paxoskv.node.storage.versions.BlockSizes;
 import dev.paxoskv.node.storage.versions.HeapStateFile;
 import dev.paxoskv.node.storage.versions.VersionStore;
@@ -120,6 +123,16 @@ public final class LocalKeyValueService implements ReplicatedStore, SnapshotServ
         reads.clear();
         snapshots.clear();
         machine.featureLevel(Limits.QUOTA_LEVEL);
+        machine.apply(SESSION, 0, 0, new Operation.OpenSession(MEMBER.value(), 1));
+        finish();
+    }
+
+    /** Replaces the store with an empty copy of an etcd. */
+    public synchronized void follow() {
+        MemoryStateStore restored = new MemoryStateStore();
+        new ImportedState().complete(StateRestorer.following(restored.sink()), Limits.DEFAULT, 0, 1, 0);
+        machine = new StateMachine(restored, Limits.DEFAULT);
+        machine.featureLevel(Limits.FOLLOW_LEVEL);
         machine.apply(SESSION, 0, 0, new Operation.OpenSession(MEMBER.value(), 1));
         finish();
     }

@@ -97,7 +97,7 @@ final class PackageTable {
             entry("replica.peers", Set.of("paxos.model", "paxos.message", "snapshot")),
             entry("service.metrics", Set.of()),
             entry("admission", Set.of("memory", "scope", "replica", "tls")),
-            entry("api.probes", Set.of("paxos.model", "replica")),
+            entry("api.probes", Set.of("paxos.standing", "paxos.model", "replica")),
             entry(
                     "port",
                     Set.of(
@@ -169,7 +169,7 @@ final class PackageTable {
                             "snapshot",
                             "watch",
                             "replica")),
-            // uses codec only to get the arrays of protobuf fields
+            // uses codec only to get the arrays of protobuf fields, and for the requests of a follower
             entry(
                     "api.etcd",
                     Set.of(
@@ -285,7 +285,7 @@ final class PackageTable {
             entry("dev.paxoskv.peer.", Set.of("codec", "transport")),
             entry("com.google.protobuf.", Set.of("codec", "transport", "api.etcd", "cli", "snapshot.etcd", "port")),
             entry("io.grpc.", Set.of("network", "tls", "transport", "api.etcd", "cli", "port", "admission")),
-            entry("dev.paxoskv.etcd.", Set.of("api.etcd", "cli", "snapshot.etcd", "port")),
+            entry("dev.paxoskv.etcd.", Set.of("codec", "api.etcd", "cli", "snapshot.etcd", "port")),
             entry("io.quarkus.", Set.of("runtime", "network", "api.rest", "cli", "port")),
             entry("jakarta.", Set.of("runtime", "network", "service.metrics", "api.rest", "port")),
             entry("org.graalvm.", Set.of("executable")),

@@ -218,7 +218,7 @@ class RestoreTest {
 
     private static Created buildWithoutReplacing(byte[] file, Path to) throws Exception {
         try (HeldDirectory held = Cluster.ENGINE.hold(to)) {
-            return Replacement.build(held, Cluster.ENGINE, FOUNDER, NEW, RevisionBump.NONE, reading(file));
+            return Replacement.build(held, Cluster.ENGINE, FOUNDER, NEW, RevisionBump.NONE, false, reading(file));
         }
     }
 

@@ -6,6 +6,11 @@ import dev.paxoskv.node.api.LocalKeyValueService;
 import dev.paxoskv.node.replica.ReplicatedStore.Consistency;
 import dev.paxoskv.node.statemachine.ReadView;
 import dev.paxoskv.node.statemachine.RevisionTimes;
+import dev.paxoskv.node.statemachine.command.FollowOperation.ApplyRevisions;
+import dev.paxoskv.node.statemachine.command.FollowOperation.Phase;
+import dev.paxoskv.node.statemachine.command.FollowOperation.Report;
+import dev.paxoskv.node.statemachine.command.FollowOperation.SetFollowState;
+import dev.paxoskv.node.statemachine.command.FollowOperation.Written;
 import dev.paxoskv.node.statemachine.command.Operation;
 import dev.paxoskv.node.storage.NodeStorage;
 import dev.paxoskv.node.storage.StorageEngines;
@@ -13,6 +18,7 @@ import dev.paxoskv.node.storage.StorageListener;
 import dev.paxoskv.node.storage.StorageOptions;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -130,6 +136,30 @@ class AutoCompactionTest {
         service.write(new Operation.Compact(deleted + 2)).join();
         waitMinutes(5);
         assertThat(view().revision()).as("after a put").isEqualTo(deleted + 2);
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {0, 7, 1000})
+    void aCopyKeepsHalfAnHourAndAllThatEtcdHas(long compactedInEtcd) {
+        service.follow();
+        service.write(new Report(millis, 0, 0, List.of(), 0, "", compactedInEtcd)).join();
+        for (long revision = 1; revision <= 57; revision++) {
+            millis += 60_000;
+            service.dateWrites(millis);
+            Written put = new Written(new byte[1], new byte[1], 0, 2, revision);
+            service.write(new ApplyRevisions(Phase.FOLLOWING, 0, 1, revision, List.of(), List.of(List.of(put)), List.of())).join();
+            waitMinutes(1);
+        }
+        long expected = Math.min(compactedInEtcd, 58 - 31);
+        assertThat(view().compactRevision()).isEqualTo(expected);
+
+        service.write(new SetFollowState(Phase.FOLLOWING, 0, Phase.SEALED, 0)).join();
+        service.write(new SetFollowState(Phase.SEALED, 1, Phase.SEALED, 58)).join();
+        service.write(new SetFollowState(Phase.SEALED, 1, Phase.LIVE, 58)).join();
+        waitMinutes(4 + RETENTION_MINUTES);
+        assertThat(view().compactRevision()).isEqualTo(expected);
+        waitMinutes(1);
+        assertThat(view().compactRevision()).isGreaterThan(expected);
     }
 
     private void waitMinutes(int minutes) {

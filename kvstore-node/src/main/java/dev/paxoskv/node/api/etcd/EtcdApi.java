@@ -40,6 +40,7 @@ public final class EtcdApi {
                 new ElectionService(calls).bindService(),
                 new ClusterService(calls, tls.scheme(), tls.peerScheme()).bindService(),
                 new MaintenanceService(calls, servesRest).bindService(),
+                new FollowService(calls).bindService(),
                 new AuthService(calls).bindService());
     }
 

@@ -36,6 +36,7 @@ public final class EtcdErrors {
             case FAILED_PRECONDITION -> Status.FAILED_PRECONDITION;
             case PERMISSION_DENIED -> Status.PERMISSION_DENIED;
             case UNAUTHENTICATED -> Status.UNAUTHENTICATED;
+            case UNAVAILABLE -> Status.UNAVAILABLE;
             case UNKNOWN -> Status.UNKNOWN;
         };
         return status.withDescription(code.message()).asRuntimeException();
@@ -51,7 +52,7 @@ public final class EtcdErrors {
         return answer.exceptionallyCompose(failure -> {
             Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
             return switch (cause) {
-                case StoreException rejected ->
+                case StoreException rejected when rejected.failure().code().status() != ErrorCode.Status.UNAVAILABLE ->
                     throw withoutStatus(rejected.failure().code().message());
                 case LostPlaceException _ -> throw withoutStatus("mutex: session is expired");
                 case null, default -> answer;

@@ -24,6 +24,11 @@ public record EtcdProbe(boolean good, boolean json, String body) {
     /** The name of the alarm of a node without space. */
     public static final String NO_SPACE = "NOSPACE";
 
+    /** The name of the check that fails while etcd has the clients. */
+    private static final String FOLLOWING = "FOLLOWING";
+
+    private static final String STANDS_BY = "the cluster follows an etcd";
+
     record Versions(String etcdserver, String etcdcluster, String storage) {}
 
     record Health(String health, String reason) {}
@@ -36,13 +41,14 @@ public record EtcdProbe(boolean good, boolean json, String body) {
      */
     public static Optional<EtcdProbe> of(String path, boolean local, Collection<String> excluded, NodeStatus status) {
         boolean serving = status.serves();
+        boolean standsBy = serving && status.verdict().standsBy() && !excluded.contains(FOLLOWING);
         return switch (path) {
             case "/version" -> Optional.of(json(true, new Versions(API_VERSION, API_VERSION, API_VERSION)));
             case "/health" ->
-                Optional.of(health(local ? serving : status.isReady(), local || excluded.contains(NO_SPACE), status));
+                Optional.of(standsBy && !local ? health(false, STANDS_BY) : health(local ? serving : status.isReady(), local || excluded.contains(NO_SPACE), status));
             case "/livez", "/livez/serializable_read" -> Optional.of(text(isLive(status), status));
             case "/readyz" ->
-                Optional.of(text(excluded.contains("linearizable_read") ? serving : status.isReady(), status));
+                Optional.of(standsBy ? new EtcdProbe(false, false, STANDS_BY + "\n") : text(excluded.contains("linearizable_read") ? serving : status.isReady(), status));
             case "/readyz/linearizable_read" -> Optional.of(text(status.isReady(), status));
             case "/readyz/serializable_read" -> Optional.of(text(serving, status));
             case "/readyz/data_corruption" -> Optional.of(text(!status.isCorrupt(), status));

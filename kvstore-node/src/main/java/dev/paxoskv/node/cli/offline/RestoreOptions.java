@@ -72,6 +72,9 @@ public final class RestoreOptions {
         void read(Consumer<SnapshotSink> state);
 
         void readEtcd(EtcdSnapshot snapshot) throws IOException;
+
+        /** Takes the snapshot of an etcd that the new cluster follows. */
+        void follow(EtcdSnapshot snapshot) throws IOException;
     }
 
     /**
@@ -93,6 +96,17 @@ public final class RestoreOptions {
                 report(
                         console,
                         Restore.fromEtcd(snapshot, founding.engine(), directory, only, cluster, founding.bumpOfEtcd()));
+            }
+
+            @Override
+            public void follow(EtcdSnapshot snapshot) throws IOException {
+                if (founding.bumpOfEtcd().addedTo(0) != 0) {
+                    throw new CommandFailure(ExitCode.USAGE, "--follow keeps the revisions of etcd: leave out --bump-revision");
+                }
+                RestoreResult restored = Restore.following(snapshot, founding.engine(), directory, only, cluster);
+                report(console, restored);
+                console.err().println("The cluster rejects writes until the cut-over. Start 'paxoskv follow run' as soon as"
+                        + " the node runs, before etcd compacts the revision of the snapshot.");
             }
         };
         try {

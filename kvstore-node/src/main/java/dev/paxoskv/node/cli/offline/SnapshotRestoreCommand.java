@@ -2,6 +2,7 @@ package dev.paxoskv.node.cli.offline;
 
 import dev.paxoskv.node.archive.encryption.KeyRing;
 import dev.paxoskv.node.archive.location.SnapshotLocation;
+import dev.paxoskv.node.cli.common.CommandFailure;
 import dev.paxoskv.node.cli.common.Console;
 import dev.paxoskv.node.cli.common.EncryptionOption;
 import dev.paxoskv.node.cli.common.ExitCode;
@@ -16,6 +17,7 @@ import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code paxoskv snapshot restore FILE}: restores a snapshot as the first member of a new cluster. */
@@ -42,6 +44,11 @@ public final class SnapshotRestoreCommand implements Callable<Integer> {
             description = "The snapshot: a file, or s3://BUCKET/KEY.")
     private @Nullable SnapshotLocation file;
 
+    @Option(
+            names = "--follow",
+            description = "For a snapshot of a running etcd: reject writes until 'paxoskv follow cutover'.")
+    private boolean follow;
+
     @Mixin
     private WorkDirectory work = new WorkDirectory();
 
@@ -66,9 +73,16 @@ public final class SnapshotRestoreCommand implements Callable<Integer> {
     private void pass(SnapshotInput input, RestoreOptions.Reader reader) throws IOException {
         if (input.isEtcd()) {
             try (EtcdSnapshot etcd = input.etcd(work, console)) {
-                reader.readEtcd(etcd);
+                if (follow) {
+                    reader.follow(etcd);
+                } else {
+                    reader.readEtcd(etcd);
+                }
             }
             return;
+        }
+        if (follow) {
+            throw new CommandFailure(ExitCode.USAGE, "--follow needs a snapshot of etcd, from 'etcdctl snapshot save'");
         }
         reader.read(sink -> {
             SnapshotHeader header = input.read(sink, console).header();

@@ -3,6 +3,7 @@ package dev.paxoskv.node.port.bridge;
 import dev.paxoskv.etcd.AuthGrpc;
 import dev.paxoskv.etcd.ClusterGrpc;
 import dev.paxoskv.etcd.ElectionGrpc;
+import dev.paxoskv.etcd.FollowGrpc;
 import dev.paxoskv.etcd.HealthGrpc;
 import dev.paxoskv.etcd.KVGrpc;
 import dev.paxoskv.etcd.LeaseGrpc;
@@ -90,6 +91,13 @@ final class ServiceBeans {
     static class Health extends Bean {
         Health(GrpcRoute route) {
             super(route.service(HealthGrpc.SERVICE_NAME));
+        }
+    }
+
+    @GrpcService
+    static class Follow extends Bean {
+        Follow(GrpcRoute route) {
+            super(route.service(FollowGrpc.SERVICE_NAME));
         }
     }
 }

@@ -1,5 +1,6 @@
 package dev.paxoskv.node.replica.space;
 
+import dev.paxoskv.node.statemachine.command.FollowOperation;
 import dev.paxoskv.node.statemachine.command.Operation;
 import dev.paxoskv.node.statemachine.command.Operation.TxnOperation;
 import dev.paxoskv.node.statemachine.command.Principal;
@@ -17,6 +18,9 @@ public final class AddedData {
             case Operation.Txn txn -> isInAny(txn.success()) || isInAny(txn.failure());
             case Operation.DeleteRange _, Operation.Range _, Operation.Compact _ -> false;
             case Operation.OnBehalf(Principal _, Operation inner) -> isIn(inner);
+            case FollowOperation.ApplyRevisions copy ->
+                !copy.leases().isEmpty() || copy.changes().stream().anyMatch(FollowOperation.Written.class::isInstance);
+            case FollowOperation.SetFollowState _, FollowOperation.Report _ -> false;
             case Operation.OpenSession _, Operation.LeaseOperation _ -> false;
             case Operation.AuthOperation _, Operation.QuotaOperation _, Operation.ClassOperation _ -> false;
         };

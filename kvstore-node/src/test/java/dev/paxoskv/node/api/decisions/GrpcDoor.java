@@ -6,6 +6,7 @@ import com.google.protobuf.util.JsonFormat;
 import dev.paxoskv.etcd.AuthGrpc;
 import dev.paxoskv.etcd.ClusterGrpc;
 import dev.paxoskv.etcd.ElectionGrpc;
+import dev.paxoskv.etcd.FollowGrpc;
 import dev.paxoskv.etcd.HealthGrpc;
 import dev.paxoskv.etcd.KVGrpc;
 import dev.paxoskv.etcd.LeaseGrpc;
@@ -101,6 +102,7 @@ record GrpcDoor(ManagedChannel channel) implements Door {
                         WatchGrpc.getServiceDescriptor(),
                         LeaseGrpc.getServiceDescriptor(),
                         LockGrpc.getServiceDescriptor(),
+                        FollowGrpc.getServiceDescriptor(),
                         ElectionGrpc.getServiceDescriptor(),
                         HealthGrpc.getServiceDescriptor(),
                         AuthGrpc.getServiceDescriptor(),

@@ -1,0 +1,87 @@
+package dev.paxoskv.node.api.etcd;
+
+import dev.paxoskv.etcd.ApplyRevisionsRequest;
+import dev.paxoskv.etcd.FollowGrpc;
+import dev.paxoskv.etcd.FollowReport;
+import dev.paxoskv.etcd.FollowStatus;
+import dev.paxoskv.etcd.FollowStatusRequest;
+import dev.paxoskv.etcd.SetFollowStateRequest;
+import dev.paxoskv.node.codec.FollowCodec;
+import dev.paxoskv.node.codec.MalformedException;
+import dev.paxoskv.node.codec.UnknownCommandException;
+import dev.paxoskv.node.service.Following;
+import dev.paxoskv.node.statemachine.FollowState;
+import dev.paxoskv.node.statemachine.command.ErrorCode;
+import dev.paxoskv.node.statemachine.command.FollowOperation;
+import io.grpc.stub.StreamObserver;
+import java.util.function.Supplier;
+
+/** The service {@code paxoskv.Follow}, which etcd does not have. */
+final class FollowService extends FollowGrpc.FollowImplBase {
+    /** In the log, a request also has the name of its user. */
+    private static final int COMMAND_BYTES = 8 << 10;
+
+    private final Following following;
+    private final Calls.Kind requests;
+    private final int maxRequestBytes;
+
+    FollowService(Calls calls) {
+        following = calls.services().following();
+        requests = calls.of("follow");
+        maxRequestBytes = calls.services().largestRequest().messageBytes() - COMMAND_BYTES;
+    }
+
+    @Override
+    public void status(FollowStatusRequest request, StreamObserver<FollowStatus> observer) {
+        requests.begin(observer).answer(following::status, this::encode);
+    }
+
+    @Override
+    public void setState(SetFollowStateRequest request, StreamObserver<FollowStatus> observer) {
+        execute(() -> FollowCodec.step(request), observer);
+    }
+
+    @Override
+    public void apply(ApplyRevisionsRequest request, StreamObserver<FollowStatus> observer) {
+        execute(() -> FollowCodec.copy(request), observer);
+    }
+
+    @Override
+    public void report(FollowReport request, StreamObserver<FollowStatus> observer) {
+        execute(() -> FollowCodec.report(request, System.currentTimeMillis()), observer);
+    }
+
+    private void execute(Supplier<FollowOperation> request, StreamObserver<FollowStatus> observer) {
+        requests.begin(observer).answer(context -> following.execute(context, decode(request)), this::encode);
+    }
+
+    private static FollowOperation decode(Supplier<FollowOperation> request) {
+        try {
+            return request.get();
+        } catch (MalformedException | UnknownCommandException _) {
+            throw EtcdErrors.of(ErrorCode.INVALID_FOLLOW_REQUEST);
+        }
+    }
+
+    private FollowStatus encode(Following.Status status) {
+        FollowState state = status.state();
+        return FollowStatus.newBuilder()
+                .setPhase(FollowCodec.phase(state.phase()))
+                .setAttempt(state.attempt())
+                .setFinalRevision(state.finalRevision())
+                .setSourceClusterId(state.source())
+                .setSourceAuthRevision(state.authRevision())
+                .setRevision(status.revision())
+                .setCompactRevision(status.compactRevision())
+                .setReport(FollowCodec.report(state.report()))
+                .setReportAgeMillis(age(state.report().millis()))
+                .setComparisonAgeMillis(age(state.comparedMillis()))
+                .setHistoryMillis(Math.max(0, age(status.historySinceMillis())))
+                .setMaxRequestBytes(maxRequestBytes)
+                .build();
+    }
+
+    private static long age(long millis) {
+        return millis == 0 ? -1 : Math.max(0, System.currentTimeMillis() - millis);
+    }
+}

@@ -1,0 +1,33 @@
+package dev.paxoskv.node.runtime;
+
+import dev.paxoskv.node.replica.ReplicatedStore;
+import dev.paxoskv.node.statemachine.FollowState;
+import dev.paxoskv.node.statemachine.ReadView;
+import dev.paxoskv.node.statemachine.command.FollowOperation.Phase;
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.MeterRegistry;
+import java.util.function.ToDoubleFunction;
+
+/** The gauges of a cluster that follows an etcd. All are 0 once it is live, which ends their alerts. */
+record FollowMetrics(MeterRegistry registry, ReplicatedStore store) {
+    private static final double MILLIS = 1000;
+
+    void register() {
+        gauge("paxoskv.follow.active", "1 until the cluster has taken over from etcd", _ -> 1);
+        gauge("paxoskv.follow.sealed", "1 during a cut-over", state -> state.phase() == Phase.SEALED ? 1 : 0);
+        gauge("paxoskv.follow.failed", "1 if the copy of etcd is unusable", state -> state.hasFailed() ? 1 : 0);
+        gauge("paxoskv.follow.obstacles", "Reported obstacles to a cut-over", state -> state.report().obstacles().size());
+        gauge("paxoskv.follow.lag.seconds", "The reported lag behind etcd", state -> state.report().lagMillis() / MILLIS);
+        gauge("paxoskv.follow.report.timestamp.seconds", "When a follower last reported", state -> state.report().millis() / MILLIS);
+        gauge("paxoskv.follow.comparison.timestamp.seconds", "When both stores were last found equal", state -> state.comparedMillis() / MILLIS);
+    }
+
+    private void gauge(String name, String description, ToDoubleFunction<FollowState> value) {
+        Gauge.builder(name, () -> read(value)).description(description).register(registry);
+    }
+
+    private double read(ToDoubleFunction<FollowState> value) {
+        ReadView view = store.applied();
+        return view == null || view.follow().isLive() ? 0 : value.applyAsDouble(view.follow());
+    }
+}

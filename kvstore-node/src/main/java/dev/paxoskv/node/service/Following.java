@@ -1,0 +1,42 @@
+package dev.paxoskv.node.service;
+
+import dev.paxoskv.node.replica.ReplicatedStore.Consistency;
+import dev.paxoskv.node.statemachine.FollowState;
+import dev.paxoskv.node.statemachine.ReadView;
+import dev.paxoskv.node.statemachine.RevisionTimes;
+import dev.paxoskv.node.statemachine.command.FollowOperation;
+import dev.paxoskv.node.statemachine.command.Reply.FollowReply;
+import java.util.concurrent.CompletableFuture;
+
+/** What the follower of an etcd needs. Only administrators may use it. */
+public final class Following {
+    private final Access access;
+
+    /**
+     * The state of following, and that of the store.
+     *
+     * @param historySinceMillis the time back to which the history is known to reach; 0 if there is none
+     */
+    public record Status(FollowState state, long revision, long compactRevision, long historySinceMillis) {}
+
+    Following(Access access) {
+        this.access = access;
+    }
+
+    public CompletableFuture<Status> status(RequestContext request) {
+        return access.open(request, Consistency.LINEARIZABLE, Following::statusOf);
+    }
+
+    /** Executes an operation, and completes with a status that includes it. */
+    public CompletableFuture<Status> execute(RequestContext request, FollowOperation operation) {
+        access.rights(request).requireAdministrator(); // the commands of others would only fill the log
+        return access.write(request, operation, FollowReply.class)
+                .thenCompose(_ -> access.open(request, Consistency.STALE, Following::statusOf));
+    }
+
+    private static Status statusOf(ReadView view) {
+        view.authorization().requireAdministrator();
+        long since = view.times().at(0) instanceof RevisionTimes.TooEarly(long first) ? first : 0;
+        return new Status(view.follow(), view.revision(), view.compactRevision(), since);
+    }
+}

@@ -1,0 +1,31 @@
+package dev.paxoskv.node.insight;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.paxoskv.client.internal.wire.Alarm;
+import dev.paxoskv.node.statemachine.FollowState;
+import dev.paxoskv.node.statemachine.command.FollowOperation.Report;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class FollowAlarmsTest {
+    private static FollowState reported(String failure) {
+        return FollowState.following(1).with(new Report(1000, 9, 12, List.of(), 8, failure, 0));
+    }
+
+    @Test
+    void aFollowerMayBeSilentForAMinute() {
+        assertThat(FollowAlarms.of(reported(""), 61_000)).isEmpty();
+        assertThat(FollowAlarms.of(reported(""), 61_001)).extracting(Alarm::code).containsExactly("follow_stale");
+        assertThat(FollowAlarms.of(FollowState.NEVER, 61_001)).isEmpty();
+    }
+
+    @Test
+    void onlyAdministratorsLearnWhichKeyDiffers() {
+        FollowState failed = reported("secret differs");
+
+        assertThat(FollowAlarms.of(failed, 1000).toString()).contains("follow_failed").doesNotContain("secret");
+        assertThat(FollowAlarms.notices(failed, 1000, false).toList().toString()).contains("12 ms", "revision 8").doesNotContain("secret");
+        assertThat(FollowAlarms.notices(failed, 1000, true).toList().toString()).contains("secret differs");
+    }
+}
