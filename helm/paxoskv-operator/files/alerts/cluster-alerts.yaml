@@ -313,3 +313,47 @@ spec:
             summary: The archive of PaxosKV cluster {{ $labels.paxoskv_dev_cluster }} gets no snapshots
             description: A snapshot of {{ $labels.namespace }}/{{ $labels.paxoskv_dev_cluster }} has been due for {{ $value | humanizeDuration }}. The archive grows, and restores take longer.
             runbook_url: https://github.com/paxoskv/paxoskv/blob/main/src-docs/operations/monitoring.md#paxoskvarchivesnapshotoverdue
+        - alert: PaxosKVLearnerLags
+          expr: |-
+            max by (namespace, paxoskv_dev_cluster, learner) (paxoskv_learner_lag_seconds{paxoskv_dev_cluster!=""}) > 30
+          for: 5m
+          labels:
+            severity: warning
+          annotations:
+            summary: PaxosKV learner {{ $labels.learner }} lags
+            description: A learner of {{ $labels.namespace }}/{{ $labels.paxoskv_dev_cluster }} is more than 30 seconds behind. A recovery from it would lose the newer writes.
+            runbook_url: https://github.com/paxoskv/paxoskv/blob/main/src-docs/operations/monitoring.md#paxoskvlearnerlags
+        - alert: PaxosKVFollowerBehind
+          expr: |-
+            max by (namespace, paxoskv_dev_cluster) (paxoskv_follow_active{paxoskv_dev_cluster!=""}) > 0
+            and (
+              time() - max by (namespace, paxoskv_dev_cluster) (paxoskv_follow_report_timestamp_seconds{paxoskv_dev_cluster!=""}) > 60
+              or max by (namespace, paxoskv_dev_cluster) (paxoskv_follow_lag_seconds{paxoskv_dev_cluster!=""}) > 30
+            )
+          for: 1m
+          labels:
+            severity: warning
+          annotations:
+            summary: PaxosKV cluster {{ $labels.paxoskv_dev_cluster }} falls behind its etcd
+            description: The follower of {{ $labels.namespace }}/{{ $labels.paxoskv_dev_cluster }} is silent or slow. If etcd compacts the missing revisions, the copy needs a new restore.
+            runbook_url: https://github.com/paxoskv/paxoskv/blob/main/src-docs/operations/monitoring.md#paxoskvfollowerbehind
+        - alert: PaxosKVFollowFailed
+          expr: |-
+            max by (namespace, paxoskv_dev_cluster) (paxoskv_follow_failed{paxoskv_dev_cluster!=""}) > 0
+          for: 1m
+          labels:
+            severity: warning
+          annotations:
+            summary: PaxosKV cluster {{ $labels.paxoskv_dev_cluster }} is no longer a copy of its etcd
+            description: The follower of {{ $labels.namespace }}/{{ $labels.paxoskv_dev_cluster }} has found a difference or a gap. paxoskv follow status shows it.
+            runbook_url: https://github.com/paxoskv/paxoskv/blob/main/src-docs/operations/monitoring.md#paxoskvfollowfailed
+        - alert: PaxosKVCutoverStalls
+          expr: |-
+            max by (namespace, paxoskv_dev_cluster) (paxoskv_follow_sealed{paxoskv_dev_cluster!=""}) > 0
+          for: 1m
+          labels:
+            severity: critical
+          annotations:
+            summary: The cut-over to PaxosKV cluster {{ $labels.paxoskv_dev_cluster }} is not finished
+            description: The cluster {{ $labels.namespace }}/{{ $labels.paxoskv_dev_cluster }} is sealed, and its etcd may reject writes too. Repeat the cut-over, or abort it.
+            runbook_url: https://github.com/paxoskv/paxoskv/blob/main/src-docs/operations/monitoring.md#paxoskvcutoverstalls
