@@ -9,6 +9,7 @@ import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
+import java.util.ArrayList;
 import java.util.List;
 
 /** The HTTP endpoints of etcd for probes and monitoring tools. The gRPC port serves them too. */
@@ -28,7 +29,8 @@ public class EtcdHttpResource {
             @QueryParam("serializable") boolean local,
             @QueryParam("exclude") List<String> excluded) {
         // a load balancer must keep full nodes, so that clients can delete keys
-        List<String> ignored = name.equals("health") ? List.of(EtcdProbe.NO_SPACE) : excluded;
+        List<String> ignored = new ArrayList<>(excluded);
+        ignored.add(EtcdProbe.NO_SPACE);
         EtcdProbe probe =
                 EtcdProbe.of("/" + name, local, ignored, services.status()).orElseThrow();
         return Response.status(probe.good() ? Response.Status.OK : Response.Status.SERVICE_UNAVAILABLE)
