@@ -15,6 +15,7 @@ import dev.paxoskv.node.cli.common.Settings;
 import dev.paxoskv.node.cli.common.TlsClientOptions;
 import dev.paxoskv.node.cli.login.LoginOptions;
 import dev.paxoskv.node.cli.usage.Quantities;
+import dev.paxoskv.node.tls.ClientTls;
 import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;
@@ -22,6 +23,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import javax.net.ssl.SSLSocketFactory;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
@@ -136,6 +138,16 @@ public final class EndpointOptions {
         } catch (CommandFailure unreadable) {
             return previous; // a file is being replaced
         }
+    }
+
+    /** Reads the current certificates. */
+    public ClientTls tls() {
+        return tls.read(settings());
+    }
+
+    /** Returns the source of the token, or null if the login has none. */
+    public @Nullable Supplier<String> token() {
+        return login.token(settings());
     }
 
     /** Returns the user and the password, or fails if there is no user. */

@@ -9,6 +9,7 @@ import dev.paxoskv.node.cli.common.ExitCode;
 import dev.paxoskv.node.cli.common.PasswordPrompt;
 import dev.paxoskv.node.cli.common.Settings;
 import dev.paxoskv.node.cli.common.TextInput;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
@@ -90,18 +91,28 @@ public final class LoginOptions {
 
     /** Returns a new login for one connection. */
     public Login login(Settings settings) {
-        String bearer = bearer(settings);
-        if (bearer != null) {
-            return Login.withHeader("Bearer " + checked(bearer));
-        }
-        String file = tokenFile(settings);
-        if (file != null) {
-            TextInput input = new TextInput(console != null ? console : Console.ofProcess(), file);
-            LoginOptions reader = tokenReader != null ? tokenReader : this;
-            return new SuppliedToken(() -> reader.tokenIn(input));
+        Supplier<String> source = token(settings);
+        if (source != null) {
+            return new SuppliedToken(source);
         }
         UserPassword credentials = passwordLogin(settings);
         return credentials == null ? Login.NONE : credentials.login(settings::warn);
+    }
+
+    /** Returns the source of the current token, or null if the login has none. */
+    public @Nullable Supplier<String> token(Settings settings) {
+        String bearer = bearer(settings);
+        if (bearer != null) {
+            String fixed = checked(bearer);
+            return () -> fixed;
+        }
+        String file = tokenFile(settings);
+        if (file == null) {
+            return null;
+        }
+        TextInput input = new TextInput(console != null ? console : Console.ofProcess(), file);
+        LoginOptions reader = tokenReader != null ? tokenReader : this;
+        return () -> reader.tokenIn(input);
     }
 
     /** A pipe is read once. A file can be empty or missing for a moment while it is replaced. */
