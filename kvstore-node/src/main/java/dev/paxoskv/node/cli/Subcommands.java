@@ -5,6 +5,7 @@ import dev.paxoskv.node.cli.bench.BenchCommand;
 import dev.paxoskv.node.cli.common.Console;
 import dev.paxoskv.node.cli.context.ContextCommand;
 import dev.paxoskv.node.cli.etcd.EtcdCommand;
+import dev.paxoskv.node.cli.follow.FollowCommand;
 import dev.paxoskv.node.cli.insight.DiagnoseCommand;
 import dev.paxoskv.node.cli.insight.HoldersCommand;
 import dev.paxoskv.node.cli.insight.TopCommand;
@@ -68,7 +69,7 @@ final class Subcommands {
             new Task("Look back and undo", List.of("history", "diff", "revert", "compact")),
             new Task("Coordinate programs", List.of("lease", "lock", "elect", "holders")),
             new Task("Check a cluster", List.of("status", "health", "diagnose", "top", "bench")),
-            new Task("Run a cluster", List.of("local", "node", "etcd", "member", "leader")),
+            new Task("Run a cluster", List.of("local", "node", "etcd", "member", "leader", "follow")),
             new Task("Control access and load", List.of("user", "role", "auth", "login", "whoami", "quota", "class")),
             new Task("Back up and repair", List.of("snapshot", "archive", "recover", "readmit", "log")),
             new Task("Use this command line", List.of("context", "shell", "completion", "help", "version")));
@@ -139,6 +140,7 @@ final class Subcommands {
             case "top" -> new TopCommand(console);
             case "member" -> MemberCommand.commandLine(console);
             case "leader" -> LeaderCommand.commandLine(console);
+            case "follow" -> FollowCommand.commandLine(console);
             case "user" -> new UserCommand(console);
             case "role" -> new RoleCommand(console);
             case "quota" -> new QuotaCommand(console);

@@ -69,7 +69,11 @@ class EveryCommandIT {
 
         assertThat(String.join("\n", tour.failures())).isEmpty();
         // TlsNode runs the first. The second has fixed ports, so SecureClusterIT runs it in a network of its own.
-        assertThat(tour.unvisited()).as("commands that this test lacks").containsOnly("node", "local");
+        // The others need a real etcd, so FollowIT and CutoverIT run them.
+        assertThat(tour.unvisited())
+                .as("commands that this test lacks")
+                .containsOnly(
+                        "node", "local", "follow run", "follow status", "follow cutover", "follow abort", "follow promote");
     }
 
     private void keys(CommandTour tour) throws IOException {

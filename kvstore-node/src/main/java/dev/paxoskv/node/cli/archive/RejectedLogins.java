@@ -2,6 +2,7 @@ package dev.paxoskv.node.cli.archive;
 
 import dev.paxoskv.node.archive.ArchiveException;
 import dev.paxoskv.node.archive.s3.Bucket;
+import dev.paxoskv.node.cli.common.RepeatedTasks;
 import dev.paxoskv.node.input.Causes;
 import java.io.IOException;
 import java.time.Duration;
@@ -12,10 +13,10 @@ import org.jspecify.annotations.Nullable;
  * Ends an archiver whose credentials the cluster or the bucket keeps rejecting. Only a new process gets new variables, such as
  * those of a Kubernetes Secret. Members keep their log meanwhile, so the restart leaves no gap.
  */
-final class RejectedLogins implements ArchiverTasks.Task {
+final class RejectedLogins implements RepeatedTasks.Task {
     static final Duration PATIENCE = Duration.ofMinutes(1);
 
-    private final ArchiverTasks.Task task;
+    private final RepeatedTasks.Task task;
     private final LongSupplier nanoTime;
     private @Nullable Long since;
 
@@ -26,7 +27,7 @@ final class RejectedLogins implements ArchiverTasks.Task {
         }
     }
 
-    RejectedLogins(ArchiverTasks.Task task, LongSupplier nanoTime) {
+    RejectedLogins(RepeatedTasks.Task task, LongSupplier nanoTime) {
         this.task = task;
         this.nanoTime = nanoTime;
     }

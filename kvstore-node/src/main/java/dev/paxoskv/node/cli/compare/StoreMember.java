@@ -6,9 +6,9 @@ import dev.paxoskv.etcd.AuthGrpc;
 import dev.paxoskv.etcd.AuthenticateRequest;
 import dev.paxoskv.node.cli.common.CommandFailure;
 import dev.paxoskv.node.network.Sockets;
+import dev.paxoskv.node.tls.ClientTls;
 import io.grpc.CallOptions;
 import io.grpc.Channel;
-import io.grpc.ClientCall;
 import io.grpc.ClientInterceptors;
 import io.grpc.ConnectivityState;
 import io.grpc.ManagedChannel;
@@ -29,8 +29,6 @@ import org.jspecify.annotations.Nullable;
 /** A gRPC connection to one member of etcd or PaxosKV. Thread-safe. Calls block, and throw {@link StoreFailure}. */
 public final class StoreMember {
     private static final Metadata.Key<String> TOKEN = Metadata.Key.of("token", Metadata.ASCII_STRING_MARSHALLER);
-    private static final Metadata.Key<String> HAS_LEADER =
-            Metadata.Key.of("hasleader", Metadata.ASCII_STRING_MARSHALLER);
     /** By default, etcd disconnects a client that pings more often than every five seconds. */
     private static final int PING_SECONDS = 10;
 
@@ -78,15 +76,20 @@ public final class StoreMember {
         }
     }
 
-    /**
-     * Logs in again, and returns a stream that the caller starts and cancels. It has no deadline, but fails if the member
-     * loses its leader or answers no pings.
-     */
-    public <Q, A> ClientCall<Q, A> stream(MethodDescriptor<Q, A> method) {
+    /** Logs in again, for a connection of the caller. Returns an empty token if none is needed. */
+    public String freshToken() {
         token = null;
-        Metadata headers = identity(within(access.timeout()));
-        headers.put(HAS_LEADER, "true");
-        return with(headers).newCall(method, CallOptions.DEFAULT);
+        String fresh = identity(within(access.timeout())).get(TOKEN);
+        return fresh == null ? "" : fresh;
+    }
+
+    /** Reads the current certificates, for a connection of the caller. */
+    public ClientTls tls() {
+        try {
+            return access.tls().get();
+        } catch (CommandFailure unreadable) {
+            throw failure(Status.UNAVAILABLE.withCause(unreadable));
+        }
     }
 
     /** Describes the status with which a call or a stream has failed. */
@@ -159,7 +162,7 @@ public final class StoreMember {
         NettyChannelBuilder builder = NettyChannelBuilder.forAddress(Endpoints.host(address), Endpoints.port(address))
                 .eventLoopGroup(threads)
                 .channelType(Sockets.connection())
-                .maxInboundMessageSize(Integer.MAX_VALUE) // a message of a watch holds up to 1,000 revisions
+                .maxInboundMessageSize(Integer.MAX_VALUE) // lists of leases have no pages
                 .keepAliveTime(PING_SECONDS, TimeUnit.SECONDS)
                 .keepAliveTimeout(PING_SECONDS, TimeUnit.SECONDS);
         return (Endpoints.isSecure(address) ? access.tls().get().secure(builder) : builder.usePlaintext()).build();

@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** A process of the real etcd with an empty store, if etcd is installed. */
-final class EtcdProcess implements AutoCloseable {
+public final class EtcdProcess implements AutoCloseable {
 
     private static final String OPTION = "etcd.binary";
 
@@ -37,7 +37,7 @@ final class EtcdProcess implements AutoCloseable {
     }
 
     /** Finds the program by the system property {@code etcd.binary}, by {@code ETCD_BINARY}, or in the {@code PATH}. */
-    static Optional<Path> binary() {
+    public static Optional<Path> binary() {
         String named = System.getProperty(OPTION, System.getenv().getOrDefault("ETCD_BINARY", ""));
         Stream<Path> candidates = named.isEmpty()
                 ? Stream.of(System.getenv().getOrDefault("PATH", "").split(":", -1))

@@ -1,0 +1,64 @@
+package dev.paxoskv.node.cli.follow;
+
+import dev.paxoskv.etcd.KVGrpc;
+import dev.paxoskv.etcd.RangeRequest;
+import dev.paxoskv.etcd.RangeResponse;
+import dev.paxoskv.node.cli.compare.KeyComparison;
+import dev.paxoskv.node.cli.compare.Store;
+import dev.paxoskv.node.cli.compare.StoreFailure;
+import dev.paxoskv.node.cli.compare.StoreMember;
+import io.grpc.Status;
+import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
+
+/** Compares all keys of the two stores, each time at another pair of members. Used by one thread. */
+final class Comparisons {
+    private final Source source;
+    private final Target target;
+    private final Consumer<String> log;
+    private int round;
+
+    Comparisons(Source source, Target target, Consumer<String> log) {
+        this.source = source;
+        this.target = target;
+        this.log = log;
+    }
+
+    /** Compares at the cluster's revision, and returns that. A difference makes the copy unusable. */
+    long next(KeyComparison.Pace pace) {
+        round++;
+        long revision = target.status().getRevision();
+        StoreMember theirs = choose(source.store());
+        StoreMember ours = choose(target.store());
+        KeyComparison.Pages identified = (request, maxBytes) -> {
+            RangeResponse page = KeyComparison.Pages.of(theirs).read(request, maxBytes);
+            source.identify(theirs, page.getHeader());
+            return page;
+        };
+        try {
+            KeyComparison.Result result = KeyComparison.run(identified, KeyComparison.Pages.of(ours), revision, pace);
+            if (!result.isEqual()) {
+                throw target.giveUp(
+                        ours.address() + " differs from " + theirs.address() + " at revision " + revision, result.differences());
+            }
+            log.accept("all " + result.keys() + " keys are equal at revision " + revision);
+            return revision;
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+            throw theirs.failure(Status.CANCELLED);
+        }
+    }
+
+    /** Returns the member of this round, or another one if it cannot serve. */
+    private StoreMember choose(Store store) {
+        UnaryOperator<StoreMember> serving = member -> {
+            member.call(KVGrpc.getRangeMethod(), RangeRequest.newBuilder().setKey(Store.ZERO).setCountOnly(true).build());
+            return member;
+        };
+        try {
+            return serving.apply(store.members().get(round % store.members().size()));
+        } catch (StoreFailure _) {
+            return store.atAnyMember(serving);
+        }
+    }
+}

@@ -1,0 +1,37 @@
+package dev.paxoskv.node.cli.follow;
+
+import dev.paxoskv.node.cli.common.Console;
+import dev.paxoskv.node.cli.common.ExitCode;
+import dev.paxoskv.node.cli.compare.SourceOptions;
+import dev.paxoskv.node.cli.compare.Store;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+
+/** {@code paxoskv follow abort}: gives the writes back to etcd, unless the cluster is live. */
+@Command(
+        name = "abort",
+        description = "End an unfinished cut-over: this cluster follows again, and etcd accepts writes.",
+        footer = {"", "Example:", "  paxoskv follow abort --source etcd1:2379"})
+final class FollowAbortCommand extends TargetCommand {
+    @Mixin
+    private SourceOptions sourceOptions = new SourceOptions();
+
+    FollowAbortCommand(Console console) {
+        super(console);
+    }
+
+    @Override
+    int run(Target target) {
+        try (Store etcd = sourceOptions.connect(console, endpoints.timeout())) {
+            Source source = FirstContact.with(etcd, target);
+            Stage found = new Cutover(target, source, console.err()::println).abort();
+            console.out().println((found.isFollowing() ? "no cut-over is running" : "aborted attempt " + found.attempt())
+                    + "; the cluster follows, and has removed its fences from etcd");
+            if (found.isComplete()) {
+                console.err().println("warning: --switch may have run. Make sure that all clients use etcd");
+            }
+            source.alarms().forEach(alarm -> console.err().println("warning: etcd still has " + Obstacles.describe(alarm)));
+            return ExitCode.OK;
+        }
+    }
+}

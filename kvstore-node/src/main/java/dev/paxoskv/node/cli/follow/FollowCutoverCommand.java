@@ -1,0 +1,101 @@
+package dev.paxoskv.node.cli.follow;
+
+import dev.paxoskv.client.internal.http.RestClient;
+import dev.paxoskv.node.cli.common.CommandFailure;
+import dev.paxoskv.node.cli.common.Console;
+import dev.paxoskv.node.cli.common.ExitCode;
+import dev.paxoskv.node.cli.compare.SourceOptions;
+import dev.paxoskv.node.cli.compare.Store;
+import dev.paxoskv.node.cli.usage.Quantities;
+import java.time.Duration;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** {@code paxoskv follow cutover}: moves the writes from etcd to the cluster. */
+@Command(
+        name = "cutover",
+        description = "Check the copy, stop the writes of etcd, move its clients, and let this cluster accept writes.",
+        footer = {
+            "",
+            "After a crash, repeat the command, or run 'paxoskv follow abort'. Until then, etcd may reject writes.",
+            "",
+            "Examples:",
+            "  paxoskv follow cutover --source etcd1:2379 --dry-run",
+            "  paxoskv follow cutover --source etcd1:2379 --switch ./move-clients.sh"
+        })
+final class FollowCutoverCommand extends TargetCommand {
+    @Mixin
+    private SourceOptions sourceOptions = new SourceOptions();
+
+    @Option(
+            names = "--switch",
+            paramLabel = "SCRIPT",
+            description = "A shell command that sends the clients to this cluster, and closes all their connections to etcd."
+                    + " It must be repeatable.")
+    private @Nullable String command;
+
+    @Option(
+            names = "--switch-timeout",
+            paramLabel = "DURATION",
+            converter = Quantities.Time.class,
+            description = "Kill --switch after this time, and leave the cluster sealed (default: 1m).")
+    private Duration switchTimeout = Duration.ofMinutes(1);
+
+    @Option(
+            names = "--max-pause",
+            paramLabel = "DURATION",
+            converter = Quantities.Time.class,
+            description = "Abort if fencing etcd and copying the rest take longer (default: 3s).")
+    private Duration maxPause = Duration.ofSeconds(3);
+
+    @Option(names = "--dry-run", description = "Only copy, compare and check. This changes nothing in etcd.")
+    private boolean dryRun;
+
+    FollowCutoverCommand(Console console) {
+        super(console);
+    }
+
+    @Override
+    int run(Target target) {
+        requireSensible("--max-pause", maxPause);
+        SwitchScript script = script();
+        long start = System.nanoTime();
+        Consumer<String> progress =
+                line -> console.err().println(String.format(Locale.ROOT, "%7.3fs %s", (System.nanoTime() - start) / 1e9, line));
+        try (Store etcd = sourceOptions.connect(console, endpoints.timeout());
+                RestClient client = endpoints.connect()) {
+            Source source = FirstContact.with(etcd, target);
+            Obstacles obstacles = new Obstacles(source, target, client);
+            try (CutoverSteps steps = new CutoverSteps(obstacles, script, maxPause, endpoints.timeout(), progress)) {
+                return dryRun ? check(target.stage(), steps) : printLive(new Cutover(target, source, progress).run(steps));
+            }
+        }
+    }
+
+    private SwitchScript script() {
+        requireSensible("--switch-timeout", switchTimeout);
+        if (command == null && !dryRun) {
+            throw new CommandFailure(ExitCode.USAGE, "give --switch with a command that moves the clients, or --dry-run");
+        }
+        SwitchScript script = new SwitchScript(Objects.requireNonNullElse(command, "false"), switchTimeout);
+        script.check();
+        return script;
+    }
+
+    private int check(Stage stage, CutoverSteps steps) {
+        if (stage.isLive()) {
+            return printLive(stage);
+        }
+        if (!stage.isFollowing()) {
+            throw new CommandFailure(ExitCode.CONFLICT, FollowStatusCommand.unfinished(stage));
+        }
+        steps.check(stage);
+        console.out().println("ready for the cut-over; etcd was not changed");
+        return ExitCode.OK;
+    }
+}

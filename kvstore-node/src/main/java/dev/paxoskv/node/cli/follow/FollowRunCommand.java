@@ -1,0 +1,79 @@
+package dev.paxoskv.node.cli.follow;
+
+import dev.paxoskv.client.internal.http.RestClient;
+import dev.paxoskv.node.cli.common.Console;
+import dev.paxoskv.node.cli.common.ExitCode;
+import dev.paxoskv.node.cli.common.RepeatedTasks;
+import dev.paxoskv.node.cli.compare.SourceOptions;
+import dev.paxoskv.node.cli.compare.Store;
+import dev.paxoskv.node.cli.compare.StoreFailure;
+import dev.paxoskv.node.cli.usage.Quantities;
+import java.time.Duration;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** {@code paxoskv follow run}: copies etcd until the cluster is live. */
+@Command(
+        name = "run",
+        description = "Copy each revision and lease of etcd, and compare the stores regularly, until the cut-over.",
+        footer = {
+            "",
+            "The command only reads etcd. It tries again after failures, and continues where an earlier run ended.",
+            "Two followers may run at once.",
+            "",
+            "Example:",
+            "  paxoskv follow run --source https://etcd1:2379 --source-cacert ca.pem --source-user root"
+        })
+final class FollowRunCommand extends TargetCommand {
+    private static final Duration RETRY = Duration.ofMillis(250);
+
+    @Mixin
+    private SourceOptions sourceOptions = new SourceOptions();
+
+    @Option(
+            names = "--compare-interval",
+            paramLabel = "DURATION",
+            converter = Quantities.Time.class,
+            description = "The time between two comparisons of all keys (default: 10m).")
+    private Duration compareInterval = Duration.ofMinutes(10);
+
+    FollowRunCommand(Console console) {
+        super(console);
+    }
+
+    @Override
+    int run(Target target) throws InterruptedException {
+        requireSensible("--compare-interval", compareInterval);
+        try (Store etcd = sourceOptions.connect(console, endpoints.timeout())) {
+            Source source = awaitStores(etcd, target);
+            try (RestClient client = endpoints.connect();
+                    RevisionCopy revisions = new RevisionCopy(source, target, endpoints.timeout());
+                    RepeatedTasks tasks = new RepeatedTasks(console.err())) {
+                tasks.info("following the etcd cluster " + Long.toHexString(source.clusterId()));
+                new Follower(new Obstacles(source, target, client), tasks, compareInterval).run(revisions);
+            }
+        }
+        Stage stage = target.stage();
+        return stage.isLive() ? printLive(stage) : ExitCode.OK;
+    }
+
+    /** Wrong options end the command, but a node that is just starting does not. */
+    private Source awaitStores(Store etcd, Target target) throws InterruptedException {
+        long end = System.nanoTime() + endpoints.timeout().toNanos();
+        while (true) {
+            try {
+                Source source = FirstContact.with(etcd, target);
+                if (Stage.of(target.usableStatus()).isFollowing()) {
+                    var _ = source.revision();
+                }
+                return source;
+            } catch (StoreFailure failure) {
+                if (!failure.isTransient() || System.nanoTime() - end > 0) {
+                    throw failure;
+                }
+                Thread.sleep(RETRY);
+            }
+        }
+    }
+}

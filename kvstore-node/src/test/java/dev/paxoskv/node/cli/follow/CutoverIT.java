@@ -1,0 +1,236 @@
+package dev.paxoskv.node.cli.follow;
+
+import static dev.paxoskv.node.cli.follow.StoreClient.bytes;
+import static dev.paxoskv.node.cli.follow.StoreClient.delete;
+import static dev.paxoskv.node.cli.follow.StoreClient.put;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.paxoskv.client.internal.http.RestClient;
+import dev.paxoskv.etcd.AlarmRequest;
+import dev.paxoskv.etcd.AlarmType;
+import dev.paxoskv.etcd.ApplyRevisionsRequest;
+import dev.paxoskv.etcd.CopiedPut;
+import dev.paxoskv.etcd.CopiedRevision;
+import dev.paxoskv.etcd.FollowGrpc;
+import dev.paxoskv.etcd.FollowPhase;
+import dev.paxoskv.etcd.MaintenanceGrpc;
+import dev.paxoskv.node.cli.client.EndpointOptions;
+import dev.paxoskv.node.cli.common.Console;
+import dev.paxoskv.node.cli.compare.SourceOptions;
+import dev.paxoskv.node.cli.compare.Store;
+import dev.paxoskv.node.cluster.NodeProcess;
+import dev.paxoskv.node.cluster.TestCluster;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import picocli.CommandLine;
+
+/** Cuts over from a real etcd. {@link CutoverSimulationTest} covers the orders of requests that a test cannot arrange here. */
+@Tag("full")
+class CutoverIT {
+    private static final class Death extends RuntimeException {}
+
+    @TempDir
+    Path directory;
+
+    @ParameterizedTest
+    @ValueSource(strings = {"values", "lease", "version", "create revision", "mod revision", "only in the source", "only in this"})
+    void plantedDifferenceBlocksTheCutover(String difference) throws IOException {
+        try (FollowedEtcd stores = new FollowedEtcd(directory, false)) {
+            stores.start();
+            stores.etcd.write(put("a", "new", 0), put("c", "new", 0));
+            stores.etcd.write(put("b", "new", 0));
+            stores.etcd.write(put("d", "new", 0));
+            CopiedPut.Builder b = copied("b", 3, 2);
+            List<CopiedPut.Builder> fourth = new ArrayList<>(List.of(copied("a", 2, 2), copied("c", 4, 1)));
+            List<CopiedPut.Builder> fifth = new ArrayList<>(List.of(b));
+            switch (difference) {
+                case "values" -> b.setValue(bytes("now"));
+                case "lease" -> b.setLease(stores.etcd.grant(3600));
+                case "version" -> b.setVersion(3);
+                case "create revision" -> b.setCreateRevision(2);
+                case "mod revision" -> fifth.add(fourth.removeFirst());
+                case "only in the source" -> fourth.removeLast();
+                default -> fifth.add(copied("e", 5, 1));
+            }
+            plant(stores, List.of(fourth, fifth, List.of(copied("d", 6, 1))));
+
+            assertThat(stores.cutOver(4, "true")).contains("differs from", difference).doesNotContain("fenced");
+
+            stores.etcd.write(delete("\0", "\0"));
+            assertThat(stores.cutOver(4, "true")).contains("the copy is unusable");
+            assertThat(stores.copy.acceptsWrites()).isFalse();
+        }
+    }
+
+    private static CopiedPut.Builder copied(String key, long created, long version) {
+        return CopiedPut.newBuilder().setKey(bytes(key)).setValue(bytes("new")).setCreateRevision(created).setVersion(version);
+    }
+
+    private static void plant(FollowedEtcd stores, List<List<CopiedPut.Builder>> revisions) {
+        ApplyRevisionsRequest.Builder request = ApplyRevisionsRequest.newBuilder()
+                .setSourceClusterId(stores.etcd.header().getClusterId())
+                .setExpectedPhase(FollowPhase.FOLLOWING)
+                .setExpectedRevision(3);
+        for (List<CopiedPut.Builder> puts : revisions) {
+            CopiedRevision.Builder revision = request.addRevisionsBuilder();
+            puts.forEach(each -> revision.addChangesBuilder().setPut(each));
+        }
+        stores.copy.call(FollowGrpc.getApplyMethod(), request.build());
+    }
+
+    @Test
+    void deathAfterEachStepLeavesAtMostOneWritableStore() throws IOException {
+        try (FollowedEtcd stores = new FollowedEtcd(directory, true);
+                NodeProcess killed = stores.process("killed", "cutover", "--max-pause=1m", "--switch=kill -9 $PPID")) {
+            stores.start();
+            stores.follower.start();
+            for (String step : List.of("sealed", "fenced", "copied", "switched")) {
+                dieAfter(stores, step);
+                assertThat(stores.copy.acceptsWrites()).isFalse();
+                assertThat(stores.expect(1, "status")).contains("unfinished");
+                abort(stores);
+                assertThat(stores.expect(4, "promote")).contains("no cut-over has fenced etcd");
+
+                dieAfter(stores, step);
+                assertThat(stores.cutOver(1, "false")).contains("exit code 1", "stays sealed");
+                assertFenced(stores);
+                stores.assertEqual();
+                abort(stores);
+            }
+            assertThat(killed.start().awaitEnd(TestCluster.PATIENCE)).as(killed::output).isEqualTo(137);
+            stores.restartEtcd();
+            stores.restartNode();
+            assertFenced(stores);
+            assertThat(stores.copy.acceptsWrites()).isFalse();
+
+            stores.cutOver(0, "true");
+            assertLive(stores);
+        }
+    }
+
+    @Test
+    void interferenceNeverLetsBothStoresAcceptWrites() throws IOException {
+        try (FollowedEtcd stores = new FollowedEtcd(directory, false)) {
+            stores.start();
+            assertThat(stores.cutOver(2, "./missing.sh")).contains("missing or not executable");
+            assertThatThrownBy(() -> cutOver(stores, Duration.ofNanos(1), "sealed", _ -> {}))
+                    .hasMessageContainingAll("--max-pause", "Attempt 1 is aborted");
+            assertThatThrownBy(() -> cutOver(stores, TestCluster.PATIENCE, "fenced", etcd -> etcd.unfence(2)))
+                    .hasMessageContainingAll("somebody has disarmed", "Attempt 2 is aborted");
+            // this fence arrives after the abort of its attempt
+            assertThatThrownBy(() -> cutOver(stores, TestCluster.PATIENCE, "sealed", _ -> stores.expect(0, "abort")))
+                    .hasMessageContaining("Attempt 3 is aborted");
+            stores.etcd.write(put("after", "aborts", 0));
+            assertThatThrownBy(() -> cutOver(stores, TestCluster.PATIENCE, "switched", _ -> stores.expect(0, "abort")))
+                    .hasMessageContaining("Move the clients back");
+            assertThat(stores.expect(1, "cutover", "--max-pause=1m", "--switch=tail -f /dev/null", "--switch-timeout=2s"))
+                    .contains("was killed");
+            stores.expect(0, "abort");
+
+            AlarmRequest.Builder full = AlarmRequest.newBuilder().setMemberID(1).setAlarm(AlarmType.NOSPACE);
+            stores.etcd.call(MaintenanceGrpc.getAlarmMethod(), full.setAction(AlarmRequest.AlarmAction.ACTIVATE).build());
+            assertThat(stores.cutOver(4, "true")).contains("etcd has the alarm NOSPACE");
+            assertThat(stores.expect(0, "abort")).contains("still has the alarm NOSPACE");
+            stores.etcd.call(MaintenanceGrpc.getAlarmMethod(), full.setAction(AlarmRequest.AlarmAction.DEACTIVATE).build());
+
+            cutOver(stores, TestCluster.PATIENCE, "switched", etcd -> {
+                etcd.fence(5); // late requests of earlier attempts
+                etcd.unfence(5);
+                etcd.unfence(4);
+            });
+            assertLive(stores);
+        }
+    }
+
+    @Test
+    void raceOfAbortAndPromoteHasOneWinner() throws IOException {
+        try (FollowedEtcd stores = new FollowedEtcd(directory, false)) {
+            stores.start();
+            // the head start of the abort shrinks, until it loses
+            for (int headStart = 200; ; headStart -= 20) {
+                dieAfter(stores, "switched");
+                CompletableFuture<Integer> promote = after(headStart, stores, "promote");
+                CompletableFuture<Integer> abort = after(-headStart, stores, "abort");
+                assertThat(List.of(promote.join(), abort.join())).containsExactlyInAnyOrder(0, 4);
+                if (promote.join() == 0) {
+                    break;
+                }
+                assertThat(stores.copy.acceptsWrites()).isFalse();
+            }
+            assertLive(stores);
+        }
+    }
+
+    private static CompletableFuture<Integer> after(int millis, FollowedEtcd stores, String command) {
+        Executor delayed = CompletableFuture.delayedExecutor(millis, TimeUnit.MILLISECONDS, Thread.ofPlatform()::start);
+        return CompletableFuture.supplyAsync(() -> stores.run(command).exitCode(), delayed)
+                .orTimeout(TestCluster.PATIENCE.toSeconds(), TimeUnit.SECONDS);
+    }
+
+    private static void abort(FollowedEtcd stores) {
+        stores.expect(0, "abort");
+        stores.etcd.write(put("after", "abort", 0));
+        assertThat(stores.copy.acceptsWrites()).isFalse();
+        stores.awaitCopy();
+    }
+
+    private static void assertFenced(FollowedEtcd stores) {
+        assertThatThrownBy(() -> stores.etcd.write(put("behind", "fence", 0))).hasMessageContaining("corrupt cluster");
+    }
+
+    private static void assertLive(FollowedEtcd stores) {
+        assertThat(stores.expect(4, "abort")).contains("the cluster is live");
+        stores.expect(0, "promote");
+        stores.cutOver(0, "false");
+        assertFenced(stores);
+        stores.assertEqual();
+        assertThat(stores.copy.write(put("first", "write", 0))).isEqualTo(stores.etcd.revision() + 1);
+    }
+
+    /** A signal could not hit the moment. Like a killed process, the command sends nothing afterwards. */
+    private static void dieAfter(FollowedEtcd stores, String step) {
+        assertThatThrownBy(() -> cutOver(stores, TestCluster.PATIENCE, step, _ -> {
+                    throw new Death();
+                }))
+                .isInstanceOf(Death.class);
+    }
+
+    /** Runs a cut-over with an action after one step. etcd gets a key and two leases just before the fence. */
+    private static void cutOver(FollowedEtcd stores, Duration maxPause, String step, Consumer<Source> action) {
+        var endpoints = CommandLine.populateCommand(new EndpointOptions(), stores.targetOptions().toArray(String[]::new));
+        var options = CommandLine.populateCommand(new SourceOptions(), stores.sourceOptions().toArray(String[]::new));
+        try (Store cluster = Store.of(endpoints);
+                Store etcd = options.connect(Console.ofProcess(), TestCluster.PATIENCE);
+                RestClient client = endpoints.connect()) {
+            Target target = new Target(cluster);
+            Source source = FirstContact.with(etcd, target);
+            Consumer<String> progress = line -> {
+                if (line.startsWith("sealed")) {
+                    stores.etcd.grant(7200);
+                    stores.etcd.write(put("last", step, stores.etcd.grant(3600)));
+                }
+                if (line.startsWith(step)) {
+                    action.accept(source);
+                }
+            };
+            SwitchScript script = new SwitchScript("true", TestCluster.PATIENCE);
+            try (CutoverSteps steps =
+                    new CutoverSteps(new Obstacles(source, target, client), script, maxPause, TestCluster.PATIENCE, progress)) {
+                new Cutover(target, source, progress).run(steps);
+            }
+        }
+    }
+}
