@@ -54,6 +54,7 @@ class DocumentedCommandsIT {
             "src-docs/operations/security.md",
             "src-docs/how-to/undo-a-mistake.md",
             "src-docs/how-to/migrate-from-etcd.md",
+            "src-docs/how-to/follow-etcd.md",
             "src-docs/reference/cli.md",
             "src-docs/reference/configuration.md");
 
