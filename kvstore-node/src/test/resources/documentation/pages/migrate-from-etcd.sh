@@ -6,6 +6,3 @@ fi
 use_own_data
 start_etcd
 etcdctl --endpoints=etcd1:2379 put color red
-
-# Only make-mirror may write to PaxosKV.
-change_keys() { :; }

@@ -3,6 +3,7 @@ package dev.paxoskv.node.cli;
 import dev.paxoskv.node.cli.archive.ArchiveCommand;
 import dev.paxoskv.node.cli.bench.BenchCommand;
 import dev.paxoskv.node.cli.common.Console;
+import dev.paxoskv.node.cli.compare.CompareCommand;
 import dev.paxoskv.node.cli.context.ContextCommand;
 import dev.paxoskv.node.cli.etcd.EtcdCommand;
 import dev.paxoskv.node.cli.insight.DiagnoseCommand;
@@ -67,7 +68,7 @@ final class Subcommands {
                     List.of("put", "get", "del", "keys", "search", "watch", "txn", "export", "import")),
             new Task("Look back and undo", List.of("history", "diff", "revert", "compact")),
             new Task("Coordinate programs", List.of("lease", "lock", "elect", "holders")),
-            new Task("Check a cluster", List.of("status", "health", "diagnose", "top", "bench")),
+            new Task("Check a cluster", List.of("status", "health", "diagnose", "top", "compare", "bench")),
             new Task("Run a cluster", List.of("local", "node", "etcd", "member", "leader")),
             new Task("Control access and load", List.of("user", "role", "auth", "login", "whoami", "quota", "class")),
             new Task("Back up and repair", List.of("snapshot", "archive", "recover", "readmit", "log")),
@@ -137,6 +138,7 @@ final class Subcommands {
             case "health" -> new HealthCommand(console);
             case "diagnose" -> new DiagnoseCommand(console);
             case "top" -> new TopCommand(console);
+            case "compare" -> new CompareCommand(console);
             case "member" -> MemberCommand.commandLine(console);
             case "leader" -> LeaderCommand.commandLine(console);
             case "user" -> new UserCommand(console);

@@ -41,6 +41,7 @@ public final class Variables {
             "TOKEN_FILE",
             "READY_FILE",
             "RESULT_FILE",
+            "SOURCE_PASSWORD",
             "TIMEOUT",
             "TOKEN",
             "USER");

@@ -45,7 +45,7 @@ public final class EtcdDirectory {
     private static String steps(Path given, Successor node) {
         return """
                 %s has data of etcd, which PaxosKV cannot use in place; nothing was changed.
-                To migrate it, stop the clients, start etcd again with its usual flags, and run these commands
+                To migrate it, stop all clients and watchers, start etcd again with its usual flags, and run these commands
                 with your addresses and TLS options. The first one must succeed: then the member has all writes.
                   etcdctl --endpoints=127.0.0.1:2379 get any-key
                   etcdctl --endpoints=127.0.0.1:2379 snapshot save etcd.db

@@ -57,6 +57,7 @@ class EveryCommandIT {
                 rules(tour);
                 archive(tour);
             }
+            compare(tour);
             tour.run("archive retire\ncompact 3");
             snapshots(tour);
             tools(tour, node);
@@ -176,6 +177,15 @@ class EveryCommandIT {
             bucket.requireToken(Files.writeString(directory.resolve("token"), "token-of-pod"));
             tour.run("snapshot delete s3://backups/one");
             tour.fails("snapshot status s3://backups/one", 1, "no such file");
+        }
+    }
+
+    private void compare(CommandTour tour) {
+        try (TlsNode empty = new TlsNode(directory, "empty")) {
+            String line = "compare --source %s --source-cacert %s --source-cert %s --source-key %s"
+                    .formatted(empty.etcdUrl(), TestCertificates.NODE.authority(), TestCertificates.NODE.certificate(), TestCertificates.NODE.key());
+            tour.run(line + " --at 1 => equal");
+            tour.fails(line, 4, "revision: 1 in the source");
         }
     }
 

@@ -42,8 +42,8 @@ public final class KubeApiServer implements AutoCloseable {
         this(List.of(store), directory);
     }
 
-    /** The same with several endpoints. */
-    KubeApiServer(List<NodePorts> stores, Path directory) throws IOException {
+    /** The same with several endpoints, and more flags. */
+    KubeApiServer(List<NodePorts> stores, Path directory, String... flags) throws IOException {
         Path authority = Files.createDirectories(directory).resolve("ca.pem");
         Path certificate = directory.resolve("server.pem");
         Path key = directory.resolve("server-key.pem");
@@ -70,7 +70,7 @@ public final class KubeApiServer implements AutoCloseable {
                 "--service-account-issuer=https://kubernetes.default.svc",
                 "--service-account-key-file=" + certificate,
                 "--service-account-signing-key-file=" + key);
-        process = new NodeProcess(arguments, directory.resolve("kube-apiserver.log"))
+        process = new NodeProcess(Stream.concat(arguments.stream(), Stream.of(flags)).toList(), directory.resolve("kube-apiserver.log"))
                 .launchedBy(Path.of(PROGRAM))
                 .start();
     }
@@ -95,6 +95,18 @@ public final class KubeApiServer implements AutoCloseable {
         HttpResponse<String> response = http.send(request(method, path, body), BodyHandlers.ofString());
         assertThat(response.statusCode()).as(response.body()).isBetween(200, 299);
         return Wire.tree(response.body().getBytes(UTF_8));
+    }
+
+    /** Sends a request that may fail. */
+    HttpResponse<String> attempt(String method, String path, String body) throws IOException, InterruptedException {
+        return http.send(request(method, path, body), BodyHandlers.ofString());
+    }
+
+    /** Opens a watch, and returns its events as they arrive. */
+    Stream<JsonNode> events(String path) throws IOException, InterruptedException {
+        return http.send(request("GET", path + "?watch=true&timeoutSeconds=1800", ""), BodyHandlers.ofLines())
+                .body()
+                .map(event -> Wire.tree(event.getBytes(UTF_8)));
     }
 
     /** Returns the types of the first events of a collection after a resource version. */

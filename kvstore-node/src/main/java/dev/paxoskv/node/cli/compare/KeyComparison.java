@@ -1,7 +1,6 @@
 package dev.paxoskv.node.cli.compare;
 
 import com.google.protobuf.ByteString;
-import dev.paxoskv.etcd.KVGrpc;
 import dev.paxoskv.etcd.KeyValue;
 import dev.paxoskv.etcd.RangeRequest;
 import dev.paxoskv.etcd.RangeResponse;
@@ -16,12 +15,12 @@ import java.util.TreeMap;
 /**
  * Compares all fields of all keys of two stores at one revision.
  *
- * <p>etcd walks through the whole range of a request to count it, and does not limit the bytes of an answer. So each page
- * comes from the target first, and the source is asked only for the range of that page, whose size is then known.
+ * <p>A store may walk through the whole range of a request to count it, so a {@link Listing} of the target gives each page
+ * its end. etcd does not limit the bytes of an answer, so it is asked only after the page of the target has proved small.
  */
 public final class KeyComparison {
     static final int PAGE_BYTES = 1 << 20;
-    private static final int LARGEST_PAGE_BYTES = 4 * PAGE_BYTES;
+    static final int LARGEST_PAGE_BYTES = 4 * PAGE_BYTES;
     private static final int MOST_KEYS = 1000;
     /** A page has at most this many times the keys of the previous one. */
     private static final int GROWTH = 4;
@@ -30,12 +29,14 @@ public final class KeyComparison {
     public interface Pages {
         RangeResponse read(RangeRequest request, int maxBytes);
 
+        boolean hasLease(long id);
+
         static Pages of(StoreMember member) {
-            return (request, maxBytes) -> member.callForAtMost(maxBytes, KVGrpc.getRangeMethod(), request);
+            return new RemotePages.OfMember(member);
         }
 
         static Pages of(Store store) {
-            return (request, maxBytes) -> store.atAnyMember(member -> of(member).read(request, maxBytes));
+            return new RemotePages.OfStore(store);
         }
     }
 
@@ -64,6 +65,7 @@ public final class KeyComparison {
     private final Pages source;
     private final Pages target;
     private final long revision;
+    private final Listing listing;
     private final Mismatches found = new Mismatches();
     private ByteString from = Store.ZERO;
     private int limit = 1;
@@ -74,6 +76,7 @@ public final class KeyComparison {
         this.source = source;
         this.target = target;
         this.revision = revision;
+        listing = new Listing(target, revision);
     }
 
     /**
@@ -103,23 +106,38 @@ public final class KeyComparison {
     }
 
     private boolean comparePage() {
-        RangeResponse ours = read(target, Store.ZERO, limit);
-        ByteString end = ours.getMore() ? after(ours) : Store.ZERO;
+        ByteString listed = listing.end(from, limit);
+        RangeResponse ours = read(target, listed, limit);
+        ByteString end = ours.getMore() ? after(ours) : listed;
         RangeResponse theirs = read(source, end, Math.max(1, ours.getKvsCount()));
         SortedMap<ByteString, KeyValue> inTarget = byKey(ours);
         if (theirs.getMore()) {
             end = after(theirs);
             inTarget = inTarget.headMap(end);
         }
-        found.compare(byKey(theirs), inTarget, key -> "key " + OneLine.of(key.toByteArray()), KeyComparison::fields);
+        SortedMap<ByteString, KeyValue> inSource = byKey(theirs);
         for (KeyValue each : theirs.getKvsList()) {
             keys++;
             bytes += each.getKey().size() + each.getValue().size();
+            KeyValue copy = inTarget.get(each.getKey());
+            if (copy != null && copy.getLease() == 0 && isOrphaned(each)) {
+                inSource.put(each.getKey(), each.toBuilder().clearLease().build());
+            }
         }
+        found.compare(inSource, inTarget, key -> "key " + OneLine.of(key.toByteArray()), KeyComparison::fields);
         from = end;
         int size = Math.max(1, Math.max(ours.getSerializedSize(), theirs.getSerializedSize()));
         limit = Math.clamp((long) limit * PAGE_BYTES / size, 1, Math.min(MOST_KEYS, GROWTH * limit));
         return !end.equals(Store.ZERO) && !found.isFull();
+    }
+
+    /** A key of etcd can outlive its lease. It never expires then, and a restore gives it no lease. */
+    private boolean isOrphaned(KeyValue entry) {
+        if (entry.getLease() == 0 || source.hasLease(entry.getLease())) {
+            return false;
+        }
+        RangeRequest now = RangeRequest.newBuilder().setKey(entry.getKey()).build();
+        return source.read(now, Integer.MAX_VALUE).getKvsList().contains(entry);
     }
 
     /** A single key may have any size that its store has accepted. */

@@ -16,6 +16,7 @@ import dev.paxoskv.node.snapshot.SnapshotException;
 import dev.paxoskv.node.snapshot.SnapshotFile;
 import dev.paxoskv.node.snapshot.SnapshotHeader;
 import dev.paxoskv.node.snapshot.SnapshotSink;
+import dev.paxoskv.node.snapshot.etcd.EtcdAlarm;
 import dev.paxoskv.node.snapshot.etcd.EtcdSnapshot;
 import dev.paxoskv.node.storage.EtcdDirectory;
 import dev.paxoskv.node.storage.StorageException;
@@ -119,6 +120,7 @@ final class SnapshotInput {
                         .println("warning: " + file + " is the database of a member of etcd, which can lack writes"
                                 + " that are only in its write-ahead log; prefer 'etcdctl snapshot save'");
             }
+            warnOfAlarms(etcd, console);
             return etcd;
         } catch (UncheckedIOException e) {
             throw new CommandFailure(
@@ -126,6 +128,23 @@ final class SnapshotInput {
                     "cannot copy " + file + " to " + work.path() + ": "
                             + Causes.of(Objects.requireNonNull(e.getCause()))
                             + "; choose another directory with --work-dir");
+        }
+    }
+
+    /** An alarm does not prevent a restore, because a migration fences etcd with one. */
+    private void warnOfAlarms(EtcdSnapshot etcd, Console console) {
+        try {
+            for (EtcdAlarm alarm : etcd.alarms()) {
+                String advice = alarm.isCorruption()
+                        ? "; unless you have set it to fence etcd, the data may be damaged:"
+                                + " check with 'etcdctl endpoint hashkv --cluster' that the saved member agrees with the majority"
+                        : "; a restore does not keep it";
+                console.err()
+                        .println("warning: " + file + " has etcd's alarm " + alarm.type() + " for member "
+                                + Long.toHexString(alarm.member()) + advice);
+            }
+        } catch (SnapshotException | IOException e) {
+            console.err().println("warning: cannot read etcd's alarms in " + file + ": " + e.getMessage());
         }
     }
 

@@ -14,6 +14,7 @@ import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.TreeMap;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
@@ -131,6 +132,11 @@ public final class EtcdSnapshot implements AutoCloseable {
      */
     public EtcdSummary check() throws IOException {
         return readInto(NOTHING, Limits.DEFAULT, 1);
+    }
+
+    /** Returns the alarms of etcd, which a restore does not keep. */
+    public List<EtcdAlarm> alarms() throws IOException {
+        return EtcdAlarm.read(file);
     }
 
     /** Whether it is a copy of a member's database, and not what a client has saved. */

@@ -1,0 +1,106 @@
+package dev.paxoskv.node.cli.compare;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.paxoskv.etcd.ResponseHeader;
+import dev.paxoskv.node.cli.client.ClientCommand;
+import dev.paxoskv.node.cli.client.OutputJson;
+import dev.paxoskv.node.cli.common.CommandFailure;
+import dev.paxoskv.node.cli.common.Console;
+import dev.paxoskv.node.cli.common.ExitCode;
+import dev.paxoskv.node.cli.common.Output;
+import dev.paxoskv.node.cli.compare.KeyComparison.Pace;
+import dev.paxoskv.node.cli.compare.KeyComparison.Pages;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** Checks a move between etcd and PaxosKV, in either direction. */
+@Command(
+        name = "compare",
+        description = {
+            "Compare this cluster with an etcd, or with another cluster.",
+            "Compares the revision, all fields of all keys, leases, users and roles. It only reads.",
+            "Exits with 0 if the stores are equal, and with 4 if they differ."
+        },
+        footer = {"%nExample:", "  paxoskv compare --source http://etcd1:2379"})
+public final class CompareCommand extends ClientCommand {
+    @Mixin
+    private final SourceOptions sourceOptions = new SourceOptions();
+
+    @Mixin
+    private final Output output = new Output();
+
+    @Option(
+            names = "--at",
+            paramLabel = "REVISION",
+            description = "Compare only the keys, as they were at this revision. Use it if a store has changed since.")
+    private @Nullable Long at;
+
+    public CompareCommand(Console console) {
+        super(console);
+    }
+
+    @Override
+    public Integer call() throws InterruptedException {
+        if (at != null && at < 1) {
+            throw new CommandFailure(ExitCode.USAGE, "--at must be a revision of at least 1, got " + at);
+        }
+        try (Store source = sourceOptions.connect(console, endpoints.timeout());
+                Store target = Store.of(endpoints)) {
+            return compare(source, target);
+        } catch (StoreFailure failure) {
+            throw failure.asCommandFailure();
+        }
+    }
+
+    private int compare(Store source, Store target) throws InterruptedException {
+        ResponseHeader theirs = source.header();
+        ResponseHeader ours = target.header();
+        if (theirs.getClusterId() == ours.getClusterId()) {
+            throw new CommandFailure(
+                    ExitCode.ERROR,
+                    "--source and --endpoints reach the same cluster; give the addresses of members, not of a proxy");
+        }
+        long common = Math.min(theirs.getRevision(), ours.getRevision());
+        long revision = at == null ? common : Math.min(at, common);
+        Mismatches found = new Mismatches();
+        if (at == null ? theirs.getRevision() != ours.getRevision() : at > common) {
+            found.add("revision: " + Mismatches.both(theirs.getRevision(), ours.getRevision()));
+        }
+        if (at == null) { // before the keys, during which leases may expire
+            Unversioned.read(source).compareWith(Unversioned.read(target), found);
+        }
+        List<String> differences = new ArrayList<>(found.lines());
+        try {
+            KeyComparison.Result keys = KeyComparison.run(Pages.of(source), Pages.of(target), revision, Pace.NONE);
+            differences.addAll(keys.differences());
+            print(revision, keys.keys(), differences, keys.isEqual() ? "the keys are equal" : "the keys differ");
+        } catch (StoreFailure failure) {
+            if (!failure.isCompacted() || differences.isEmpty()) {
+                throw failure;
+            }
+            print(revision, 0, differences, "one store has compacted the keys");
+        }
+        return differences.isEmpty() ? ExitCode.OK : ExitCode.CONFLICT;
+    }
+
+    private void print(long revision, long keys, List<String> differences, String ofKeys) {
+        List<String> lines = new ArrayList<>(differences);
+        String compared = keys + (keys == 1 ? " key" : " keys") + (at == null ? ", and all leases, users and roles" : "");
+        lines.add(
+                differences.isEmpty()
+                        ? "The stores are equal at revision " + revision + ": " + compared + "."
+                        : "The stores differ. At revision " + revision + ", " + ofKeys + ".");
+        output.print(console, lines, () -> {
+            ObjectNode json = OutputJson.object()
+                    .put("equal", differences.isEmpty())
+                    .put("revision", Long.toString(revision))
+                    .put("keys", Long.toString(keys));
+            differences.forEach(json.putArray("differences")::add);
+            return json;
+        });
+    }
+}

@@ -1,0 +1,114 @@
+package dev.paxoskv.node.cluster;
+
+import static dev.paxoskv.node.cluster.Move.await;
+import static dev.paxoskv.node.cluster.Move.etcdctl;
+import static dev.paxoskv.node.cluster.Move.url;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.paxoskv.node.cli.CommandLineRun;
+import dev.paxoskv.node.cli.common.ExitCode;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Takes the steps of the guide "Migrate from etcd" with a real etcd. */
+@Tag("full")
+@Timeout(900)
+class MoveBySnapshotIT {
+    @TempDir
+    Path directory;
+
+    @Test
+    void aWatcherSeesEachChangeOnceInBothDirections() throws IOException {
+        try (Move move = new Move(directory)) {
+            NodeProcess etcd = move.startEtcd("old");
+            move.startProxy();
+            NodeProcess watcher = move.start(etcdctl(move.proxy, "watch --prefix app/ --rev 1"));
+            String lease = move.putWithLease(move.etcd, "app/worker", 5);
+            move.run("curl --fail " + url(move.etcd) + "/v3/maintenance/alarm"
+                    + " -d '{\"action\":\"ACTIVATE\",\"memberID\":\"1\",\"alarm\":\"CORRUPT\"}'");
+            long revision = move.get(move.etcd, "any").at("/header/revision").asLong();
+            move.run(etcdctl(move.etcd, "snapshot save etcd.db"));
+            assertThat(move.restore("")).contains("alarm CORRUPT for member 1");
+            assertThat(CommandLineRun.of("snapshot", "status", directory.resolve("etcd.db").toString()).errors())
+                    .contains("alarm CORRUPT for member 1");
+            await(etcd, "the lease is overdue", () -> move.run(etcdctl(move.etcd, "lease timetolive -w json " + lease))
+                    .contains("\"ttl\":-"));
+            move.run("./disconnect etcd");
+            NodeProcess node = move.startNode();
+            compare(move, "--at " + revision, ExitCode.OK);
+            move.run("./connect node");
+            assertThat(move.get(move.etcd, "any").at("/header/revision").asLong()).isEqualTo(revision);
+            etcd.kill();
+            move.run(etcdctl(move.proxy, "put app/moved 1"));
+            await(watcher, "the lease expires", () -> watcher.output().contains("DELETE"));
+
+            move.putWithLease(move.proxy, "lasting", 3600);
+            move.run("./disconnect node");
+            move.run("paxoskv snapshot save last.snapshot");
+            move.run("paxoskv snapshot export last.snapshot --format etcd --to back.db");
+            move.run("etcdutl snapshot restore back.db " + move.etcdMember("back"));
+            move.startEtcd("back");
+            compare(move, "", ExitCode.OK);
+            node.kill();
+            move.run("./connect etcd");
+            move.run(etcdctl(move.proxy, "put app/returned 1"));
+
+            await(watcher, "the last event arrives", () -> watcher.output().contains("app/returned"));
+            assertThat(watcher.output().lines().filter(line -> line.startsWith("app/")))
+                    .containsExactlyInAnyOrder("app/worker", "app/worker", "app/moved", "app/returned");
+        }
+    }
+
+    @Test
+    void theComparisonPassesOnlyForEqualStores() {
+        try (Move move = new Move(directory)) {
+            NodeProcess etcd = move.startEtcd("old");
+            move.fill("a", 100, 10);
+            move.fill("b", 10, 1_400_000);
+            move.putWithLease(move.etcd, "lock", 3600);
+            for (String command : List.of(
+                    "role add app", "role grant-permission app read a --prefix", "user add root:secret", "user grant-role root root", "auth enable")) {
+                move.run(etcdctl(move.etcd, command));
+            }
+            move.run(etcdctl(move.etcd, "--user root:secret snapshot save etcd.db"));
+            assertThat(move.restore("")).doesNotContain("alarm");
+            move.startNode();
+            String logins = "--user root:secret --source-user root:secret";
+
+            assertThat(compare(move, logins, ExitCode.OK)).contains("equal at revision 112: 111 keys");
+            assertThat(compare(move, "", ExitCode.ERROR)).contains("--source-user");
+            assertThat(compare(move, logins + " --at 113", ExitCode.CONFLICT)).contains("revision: 112");
+
+            for (String command : List.of(
+                    "auth disable", "put lock leased", "lease grant 3600", "user grant-role root app", "role grant-permission app read b")) {
+                move.run(etcdctl(move.etcd, "--user root:secret " + command));
+            }
+            assertThat(compare(move, logins, ExitCode.CONFLICT))
+                    .contains("revision: 113 in the source, 112", "authentication:", "user root:", "role app:")
+                    .containsPattern("lease \\w+: only in the source");
+            move.run(etcdctl(move.node, "--user root:secret put lock leased --ignore-lease"));
+            assertThat(compare(move, logins + " --at 113", ExitCode.CONFLICT)).contains("key lock: lease 0 in the source");
+            compare(move, logins + " --at 112", ExitCode.OK);
+
+            move.run(etcdctl(move.etcd, "compact 113"));
+            assertThat(compare(move, logins + " --at 112", ExitCode.ERROR)).contains("compacted");
+            etcd.kill();
+            compare(move, logins, ExitCode.UNAVAILABLE);
+            assertThat(compare(move, logins + " --source " + url(move.node), ExitCode.ERROR)).contains("the same cluster");
+        }
+    }
+
+    private static String compare(Move move, String flags, int exitCode) {
+        String line = "compare --timeout 2m --source %s --endpoints %s %s"
+                .formatted(url(move.etcd), url(move.node.withGrpcOnHttp()), flags);
+        CommandLineRun run = CommandLineRun.of(line.strip().split(" ", -1));
+        String output = run.text() + run.errors();
+        assertThat(run.exitCode()).as(output).isEqualTo(exitCode);
+        return output;
+    }
+}
