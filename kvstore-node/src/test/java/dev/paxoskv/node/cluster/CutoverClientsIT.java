@@ -30,7 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 class CutoverClientsIT {
     private static final int MEGABYTES = Integer.getInteger("move.megabytes", 8);
     /** A comparison must end before its revision is compacted. */
-    private static final int COMPACTION_SECONDS = 20 + MEGABYTES / 25;
+    private static final int COMPACTION_SECONDS = 20 + MEGABYTES / 12;
 
     private static final String MAPS = "/api/v1/namespaces/shop/configmaps";
     private static final int TTL = 30;
