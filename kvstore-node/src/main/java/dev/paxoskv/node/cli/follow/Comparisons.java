@@ -2,7 +2,7 @@ package dev.paxoskv.node.cli.follow;
 
 import dev.paxoskv.etcd.KVGrpc;
 import dev.paxoskv.etcd.RangeRequest;
-import dev.paxoskv.etcd.RangeResponse;
+import dev.paxoskv.etcd.ResponseHeader;
 import dev.paxoskv.node.cli.compare.KeyComparison;
 import dev.paxoskv.node.cli.compare.Store;
 import dev.paxoskv.node.cli.compare.StoreFailure;
@@ -30,14 +30,11 @@ final class Comparisons {
         long revision = target.status().getRevision();
         StoreMember theirs = choose(source.store());
         StoreMember ours = choose(target.store());
-        KeyComparison.Pages identified = (request, maxBytes) -> {
-            RangeResponse page = KeyComparison.Pages.of(theirs).read(request, maxBytes);
-            source.identify(theirs, page.getHeader());
-            return page;
-        };
+        source.identify(theirs, header(theirs));
         try {
-            KeyComparison.Result result = KeyComparison.run(identified, KeyComparison.Pages.of(ours), revision, pace);
+            KeyComparison.Result result = KeyComparison.run(KeyComparison.Pages.of(theirs), KeyComparison.Pages.of(ours), revision, pace);
             if (!result.isEqual()) {
+                source.identify(theirs, header(theirs)); // the address may lead elsewhere by now
                 throw target.giveUp(
                         ours.address() + " differs from " + theirs.address() + " at revision " + revision, result.differences());
             }
@@ -49,10 +46,15 @@ final class Comparisons {
         }
     }
 
+    private static ResponseHeader header(StoreMember member) {
+        RangeRequest read = RangeRequest.newBuilder().setKey(Store.ZERO).setCountOnly(true).build();
+        return member.call(KVGrpc.getRangeMethod(), read).getHeader();
+    }
+
     /** Returns the member of this round, or another one if it cannot serve. */
     private StoreMember choose(Store store) {
         UnaryOperator<StoreMember> serving = member -> {
-            member.call(KVGrpc.getRangeMethod(), RangeRequest.newBuilder().setKey(Store.ZERO).setCountOnly(true).build());
+            var _ = header(member);
             return member;
         };
         try {

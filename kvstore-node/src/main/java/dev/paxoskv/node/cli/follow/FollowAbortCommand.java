@@ -25,7 +25,7 @@ final class FollowAbortCommand extends TargetCommand {
         try (Store etcd = sourceOptions.connect(console, endpoints.timeout())) {
             Source source = FirstContact.with(etcd, target);
             Stage found = new Cutover(target, source, console.err()::println).abort();
-            console.out().println((found.isFollowing() ? "no cut-over is running" : "aborted attempt " + found.attempt())
+            console.out().println((found.isFollowing() ? "no attempt was open" : "aborted attempt " + found.attempt())
                     + "; the cluster follows, and has removed its fences from etcd");
             if (found.isComplete()) {
                 console.err().println("warning: --switch may have run. Make sure that all clients use etcd");

@@ -2,6 +2,7 @@ package dev.paxoskv.node.cli.follow;
 
 import dev.paxoskv.etcd.FollowPhase;
 import dev.paxoskv.etcd.FollowStatus;
+import dev.paxoskv.etcd.SetFollowStateRequest;
 
 /**
  * How far a cluster is on its way from following to live. No stage occurs twice, so a late request that expects an earlier
@@ -29,6 +30,15 @@ record Stage(FollowPhase phase, long attempt, long finalRevision) {
 
     Stage aborted() {
         return new Stage(FollowPhase.FOLLOWING, attempt, 0);
+    }
+
+    SetFollowStateRequest requestFor(Stage next) {
+        return SetFollowStateRequest.newBuilder()
+                .setExpectedPhase(phase)
+                .setExpectedAttempt(attempt)
+                .setPhase(next.phase)
+                .setFinalRevision(isComplete() ? finalRevision : next.finalRevision)
+                .build();
     }
 
     boolean isFollowing() {

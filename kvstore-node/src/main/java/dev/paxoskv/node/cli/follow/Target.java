@@ -71,12 +71,7 @@ record Target(Store store) implements Cutover.NewStore {
 
     @Override
     public Stage change(Stage expected, Stage next) {
-        SetFollowStateRequest request = SetFollowStateRequest.newBuilder()
-                .setExpectedPhase(expected.phase())
-                .setExpectedAttempt(expected.attempt())
-                .setPhase(next.phase())
-                .setFinalRevision(Math.max(expected.finalRevision(), next.finalRevision()))
-                .build();
+        SetFollowStateRequest request = expected.requestFor(next);
         return Stage.of(conditionally(FollowGrpc.getSetStateMethod(), request, now -> !Stage.of(now).equals(expected)));
     }
 

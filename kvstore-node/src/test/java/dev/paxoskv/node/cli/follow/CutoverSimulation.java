@@ -3,17 +3,21 @@ package dev.paxoskv.node.cli.follow;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.paxoskv.etcd.FollowPhase;
+import dev.paxoskv.etcd.SetFollowStateRequest;
 import dev.paxoskv.node.cli.common.CommandFailure;
 import dev.paxoskv.node.cli.common.ExitCode;
+import dev.paxoskv.node.statemachine.FollowState;
+import dev.paxoskv.node.statemachine.command.FollowOperation;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeSet;
 import java.util.function.Supplier;
 
 /**
- * Runs the real {@link Cutover} against models of both stores. A seed decides how commands interleave, when they die, and which
+ * Runs the real {@link Cutover} and the real transitions of {@link FollowState} against a model of etcd. A seed decides how commands interleave, when they die, and which
  * requests get lost, lose their answer, or arrive late.
  *
  * <p>There are no threads: to take a step, a command runs again from its start with the answers that it has got, up to its next
@@ -60,6 +64,7 @@ final class CutoverSimulation {
     private int faultPercent;
     private Data old = new Data(1, 0);
     private Data copy = old;
+    private FollowState state = FollowState.following(1);
     private Stage current = new Stage(FollowPhase.FOLLOWING, 0, 0);
 
     CutoverSimulation(long seed, Defect defect) {
@@ -220,22 +225,26 @@ final class CutoverSimulation {
                 unfence(expected.attempt());
             }
             Stage now = request(() -> {
-                if (matches(expected, next)) {
-                    assertThat(kind == Kind.CUTOVER && current.isComplete() && next.isFollowing())
-                            .as("an automatic abort strands clients")
-                            .isFalse();
-                    current = next;
-                }
+                Stage after = transition(expected, next);
+                assertThat(kind == Kind.CUTOVER && current.isComplete() && after.isFollowing())
+                        .as("an automatic abort strands clients")
+                        .isFalse();
+                current = after;
                 return current;
             });
             return defect == Defect.ABORT_ASSUMED_TO_SUCCEED && next.isFollowing() ? next : now;
         }
 
-        private boolean matches(Stage expected, Stage next) {
-            return current.phase() == expected.phase()
-                    && (current.attempt() == expected.attempt() || defect == Defect.CHANGE_IGNORES_ATTEMPT)
-                    && (current.finalRevision() == expected.finalRevision()
-                            || (defect == Defect.AUTOMATIC_ABORT_OF_COMPLETE_ATTEMPT && next.isFollowing()));
+        private Stage transition(Stage expected, Stage next) {
+            SetFollowStateRequest request = expected.requestFor(next);
+            boolean ignoresRecord = defect == Defect.AUTOMATIC_ABORT_OF_COMPLETE_ATTEMPT && next.isFollowing();
+            var step = new FollowOperation.SetFollowState(
+                    FollowOperation.Phase.valueOf(request.getExpectedPhase().name()),
+                    defect == Defect.CHANGE_IGNORES_ATTEMPT ? current.attempt() : request.getExpectedAttempt(),
+                    FollowOperation.Phase.valueOf(request.getPhase().name()),
+                    ignoresRecord ? current.finalRevision() : request.getFinalRevision());
+            state = Objects.requireNonNullElse(state.after(step, copy.revision()), state);
+            return new Stage(FollowPhase.valueOf(state.phase().name()), state.attempt(), state.finalRevision());
         }
 
         @Override
