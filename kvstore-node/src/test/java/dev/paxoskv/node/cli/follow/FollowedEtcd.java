@@ -11,6 +11,7 @@ import dev.paxoskv.etcd.MaintenanceGrpc;
 import dev.paxoskv.etcd.SnapshotRequest;
 import dev.paxoskv.node.api.etcd.EtcdProcess;
 import dev.paxoskv.node.cli.CommandLineRun;
+import dev.paxoskv.node.cli.common.ExitCode;
 import dev.paxoskv.node.cluster.Await;
 import dev.paxoskv.node.cluster.NodePorts;
 import dev.paxoskv.node.cluster.NodeProcess;
@@ -127,6 +128,7 @@ final class FollowedEtcd implements AutoCloseable {
 
     void restartNode() {
         restart(node, copy);
+        await(node, () -> run("status").exitCode() != ExitCode.UNAVAILABLE); // the HTTP port opens last
     }
 
     private static void restart(NodeProcess process, StoreClient client) {
