@@ -156,7 +156,7 @@ class CutoverClientsIT {
     }
 
     private static String cutover(Move move) {
-        return "paxoskv follow cutover --switch ./switch --source " + url(move.etcd);
+        return "paxoskv follow cutover --max-pause 20s --switch ./switch --source " + url(move.etcd);
     }
 
     private static void awaitDryRun(Move move, NodeProcess follower) {
