@@ -57,6 +57,7 @@ class EveryCommandIT {
                 rules(tour);
                 archive(tour);
             }
+            compare(tour);
             tour.run("archive retire\ncompact 3");
             snapshots(tour);
             tools(tour, node);
@@ -69,7 +70,11 @@ class EveryCommandIT {
 
         assertThat(String.join("\n", tour.failures())).isEmpty();
         // TlsNode runs the first. The second has fixed ports, so SecureClusterIT runs it in a network of its own.
-        assertThat(tour.unvisited()).as("commands that this test lacks").containsOnly("node", "local");
+        // The others need a real etcd, so FollowIT and CutoverIT run them.
+        assertThat(tour.unvisited())
+                .as("commands that this test lacks")
+                .containsOnly(
+                        "node", "local", "follow run", "follow status", "follow cutover", "follow abort", "follow promote");
     }
 
     private void keys(CommandTour tour) throws IOException {
@@ -176,6 +181,15 @@ class EveryCommandIT {
             bucket.requireToken(Files.writeString(directory.resolve("token"), "token-of-pod"));
             tour.run("snapshot delete s3://backups/one");
             tour.fails("snapshot status s3://backups/one", 1, "no such file");
+        }
+    }
+
+    private void compare(CommandTour tour) {
+        try (TlsNode empty = new TlsNode(directory, "empty")) {
+            String line = "compare --source %s --source-cacert %s --source-cert %s --source-key %s"
+                    .formatted(empty.etcdUrl(), TestCertificates.NODE.authority(), TestCertificates.NODE.certificate(), TestCertificates.NODE.key());
+            tour.run(line + " --at 1 => equal");
+            tour.fails(line, 4, "revision: 1 in the source");
         }
     }
 
