@@ -8,7 +8,7 @@ import dev.paxoskv.node.cli.common.CommandFailure;
 import dev.paxoskv.node.cli.common.ExitCode;
 import dev.paxoskv.node.cli.compare.StoreFailure;
 import dev.paxoskv.node.network.Sockets;
-import io.grpc.Status;
+import dev.paxoskv.node.statemachine.command.ErrorCode;
 import io.netty.channel.EventLoopGroup;
 import java.time.Duration;
 import java.util.List;
@@ -150,8 +150,8 @@ final class RevisionCopy implements AutoCloseable {
                         .addAllRevisions(batch.tailMap(applied, false).values()));
             }
         } catch (StoreFailure failure) {
-            if (failure.code() != Status.Code.INVALID_ARGUMENT || failure.says("etcdserver:")) {
-                throw failure; // etcd's API uses this code for failed logins too
+            if (!failure.says(ErrorCode.COPY_DIFFERS.message())) {
+                throw failure;
             }
             throw target.giveUp("the cluster cannot apply a revision after " + applied, List.of(failure.getMessage()));
         }

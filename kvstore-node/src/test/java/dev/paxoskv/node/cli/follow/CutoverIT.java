@@ -75,6 +75,23 @@ class CutoverIT {
         }
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"revision 4 differs", "cannot apply a revision", "version 2 in the source"})
+    void followerStopsAtPlantedDifference(String message) throws IOException {
+        try (FollowedEtcd stores = new FollowedEtcd(directory, false)) {
+            stores.start();
+            stores.etcd.write(put("a", "new", 0));
+            stores.etcd.write(put("b", "new", 0));
+            stores.etcd.write(put(message.startsWith("cannot") ? "a" : "c", "new", 0));
+            List<CopiedPut.Builder> wrong = List.of(copied("a", 2, 7));
+            plant(stores, message.startsWith("revision") ? List.of(wrong) : List.of(wrong, List.of(copied("b", 3, 2))));
+
+            assertThat(stores.follower.start().awaitEnd(TestCluster.PATIENCE)).isEqualTo(4);
+            assertThat(stores.follower.output()).contains(message);
+            assertThat(stores.cutOver(4, "true")).contains("the copy is unusable");
+        }
+    }
+
     private static CopiedPut.Builder copied(String key, long created, long version) {
         return CopiedPut.newBuilder().setKey(bytes(key)).setValue(bytes("new")).setCreateRevision(created).setVersion(version);
     }
