@@ -1902,6 +1902,33 @@ paths:
           $ref: '#/components/responses/Unavailable'
         '504':
           $ref: '#/components/responses/Unknown'
+  /api/v1/cluster/members/{id}/demote:
+    parameters:
+      - $ref: '#/components/parameters/MemberId'
+    post:
+      tags:
+        - Cluster
+      operationId: demoteMember
+      summary: Demote a voter to a learner
+      parameters:
+        - $ref: '#/components/parameters/ExpectedEpoch'
+      responses:
+        '200':
+          description: Success
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/Changed'
+        '400':
+          $ref: '#/components/responses/BadRequest'
+        '404':
+          $ref: '#/components/responses/NoSuchMember'
+        '409':
+          $ref: '#/components/responses/ChangeRejected'
+        '503':
+          $ref: '#/components/responses/Unavailable'
+        '504':
+          $ref: '#/components/responses/Unknown'
   /api/v1/cluster/leader:
     put:
       tags:

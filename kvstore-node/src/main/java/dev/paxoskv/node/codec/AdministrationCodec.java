@@ -32,6 +32,7 @@ final class AdministrationCodec {
                         .build();
             case Change.Promote(MemberId member) ->
                 out.setPromote(member.value()).build();
+            case Change.Demote(MemberId member) -> out.setDemote(member.value()).build();
             case Change.Remove(MemberId member) -> out.setRemove(member.value()).build();
             case Change.Update(Member member) -> out.setUpdate(encode(member)).build();
             case Change.RaiseFeatures(int level) -> out.setRaiseFeatures(level).build();
@@ -51,6 +52,7 @@ final class AdministrationCodec {
                         decode(in.getClaim().getMember()),
                         new MemberId(in.getClaim().getDirectory()));
             case PROMOTE -> new Change.Promote(new MemberId(in.getPromote()));
+            case DEMOTE -> new Change.Demote(new MemberId(in.getDemote()));
             case REMOVE -> new Change.Remove(new MemberId(in.getRemove()));
             case UPDATE -> new Change.Update(decode(in.getUpdate()));
             case RAISE_FEATURES -> new Change.RaiseFeatures(in.getRaiseFeatures());

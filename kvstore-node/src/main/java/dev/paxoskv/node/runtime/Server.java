@@ -76,6 +76,7 @@ public final class Server {
     private final PeerServer peers;
     private final ClusterMember node;
     private final PeriodicGc gc = new PeriodicGc();
+    private final LearnerLag learnerLag = new LearnerLag(Metrics.globalRegistry);
     private final OpenAccessWarning openAccess;
     private final ReadyFile readyFile = new ReadyFile(
             System.getenv().getOrDefault(ReadyFile.VARIABLE, ""),
@@ -164,6 +165,7 @@ public final class Server {
             started.listenWhenLoaded(ports);
             started.gc.start(GC_INTERVAL, MemoryPlan.ofProcess()::usedDataBytes);
             started.openAccess.start();
+            started.learnerLag.start(started.service::view);
             started.readyFile.start();
         } catch (IOException | RuntimeException e) {
             started.stop();
@@ -314,6 +316,7 @@ public final class Server {
         consequences.close();
         gc.close();
         openAccess.close();
+        learnerLag.close();
         readyFile.close();
         watches.close();
         etcd.stop(PATIENCE);

@@ -87,6 +87,16 @@ public final class Members {
         return retried(request, "promote member " + member, changes -> changes.promote(member));
     }
 
+    /** Makes a voter a learner. */
+    public CompletableFuture<ChangeOutcome> demote(RequestContext request, LongSupplier epoch, Given<MemberId> member) {
+        return once(
+                        request,
+                        "demote member " + member.text(),
+                        () -> of(request)
+                                .demote(epoch.getAsLong(), member.parser().get()))
+                .thenCompose(this::settled);
+    }
+
     /** Removes a member permanently. */
     public CompletableFuture<ChangeOutcome> remove(RequestContext request, LongSupplier epoch, Given<MemberId> member) {
         return once(

@@ -1,6 +1,7 @@
 package dev.paxoskv.node.transport;
 
 import dev.paxoskv.node.paxos.message.Message;
+import dev.paxoskv.node.paxos.model.Change;
 import dev.paxoskv.node.paxos.model.Member;
 
 /** The protocol versions that introduced messages. Peers with an older version do not receive these messages. */
@@ -25,6 +26,7 @@ final class MessageVersions {
             case Message.FetchChosen _, Message.ChosenPage _ -> FIRST;
             case Message.Forward _, Message.ForwardRejected _ -> FIRST;
             case Message.TimeoutNow _, Message.Removed _, Message.StateDigest _ -> MEMBERSHIP;
+            case Message.AskChange ask when ask.change() instanceof Change.Demote -> Member.DEMOTION_LEVEL;
             case Message.AskChange ask ->
                 ask.change().needsReservationsLevel() ? Member.RESERVATIONS_LEVEL : MEMBERSHIP;
             case Message.AskTransfer _, Message.Answer _ -> MEMBERSHIP;

@@ -218,6 +218,7 @@ public final class LocalClusterAdmin implements ClusterAdmin, NodeAdmin {
     private boolean isOfUnknownMember(Change change) {
         return switch (change) {
             case Change.Promote(MemberId id) -> configuration.member(id).isEmpty();
+            case Change.Demote(MemberId id) -> configuration.member(id).isEmpty();
             case Change.Remove(MemberId id) -> configuration.member(id).isEmpty();
             case Change.AddLearner _, Change.Reserve _, Change.Claim _, Change.Update _, Change.RaiseFeatures _ ->
                 false;

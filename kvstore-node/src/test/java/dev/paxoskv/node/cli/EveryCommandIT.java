@@ -218,6 +218,10 @@ class EveryCommandIT {
                     leader transfer n2
                     leader transfer n1
                     diagnose => n2
+                    member demote n2 => learner
+                    member place n1 --zone west => west
+                    member switchover --zone east -o json => demote
+                    member switchover --zone west => n1
                     member remove %s
                     """.formatted(
                             second.url(),

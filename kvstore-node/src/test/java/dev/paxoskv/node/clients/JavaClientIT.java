@@ -298,6 +298,7 @@ class JavaClientIT {
         String self = admin.cluster().memberId();
         MemberList members = admin.members();
         admin.transferLeadership(self);
+        assertFails("epoch_mismatch", () -> admin.demote(self, members.configEpoch() + 1));
         assertFails("not_a_learner", () -> admin.promote(self, members.configEpoch()));
         assertFails(
                 "already_member",

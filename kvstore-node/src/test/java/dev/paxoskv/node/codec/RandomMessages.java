@@ -59,13 +59,14 @@ final class RandomMessages {
     }
 
     private Change change() {
-        return switch (random.nextInt(7)) {
+        return switch (random.nextInt(8)) {
             case 0 -> new Change.AddLearner(learner());
             case 1 -> new Change.Promote(new MemberId(random.nextLong()));
             case 2 -> new Change.Remove(new MemberId(random.nextLong()));
             case 3 -> new Change.Update(learner());
             case 4 -> new Change.Reserve(new MemberId(random.nextLong()), "node:3000", random.nextBoolean());
             case 5 -> new Change.Claim(learner(), new MemberId(random.nextLong()));
+            case 6 -> new Change.Demote(new MemberId(random.nextLong()));
             default -> new Change.RaiseFeatures(count());
         };
     }

@@ -85,6 +85,7 @@ class MetricsReferenceTest {
         metrics.rejected(Exclusion.Cause.ROLLED_BACK);
         metrics.connected(peer);
         metrics.roundTrip(peer, 1_000);
+        LearnerLagTest.observe(new LearnerLag(registry), 0, 1, 1, true);
         new RequestMetrics(registry).recorder("rest", "get").record(RequestMetrics.Outcome.OK, System.nanoTime());
 
         Set<String> existing = new TreeSet<>();

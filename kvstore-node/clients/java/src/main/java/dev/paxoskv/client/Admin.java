@@ -49,6 +49,11 @@ public final class Admin {
         return change(ClusterCalls.promote(Arguments.inPath(memberId)), expectedEpoch);
     }
 
+    /** Turns a voter into a learner. If it leads, the leadership is transferred first. */
+    public ClusterChange demote(String memberId, long expectedEpoch) {
+        return change(ClusterCalls.demote(Arguments.inPath(memberId)), expectedEpoch);
+    }
+
     /** Removes a member permanently. */
     public ClusterChange remove(String memberId, long expectedEpoch) {
         return change(ClusterCalls.remove(Arguments.inPath(memberId)), expectedEpoch);

@@ -101,7 +101,7 @@ final class Administration {
             answer(request, Rejected.epochMoved(epoch, expectedEpoch));
         } else if (!isFree()) {
             answer(request, busy());
-        } else if (now < movingUntil && (wanted instanceof Change.Promote || wanted instanceof Change.Remove)) {
+        } else if (now < movingUntil && affectsQuorum(wanted)) {
             // the asking node retries after this reason
             answer(
                     request,
@@ -122,6 +122,10 @@ final class Administration {
                                 .equals(member.peerAddress());
             }
         }
+    }
+
+    private static boolean affectsQuorum(Change wanted) {
+        return wanted instanceof Change.Promote || wanted instanceof Change.Demote || wanted instanceof Change.Remove;
     }
 
     /** Whether a change of the configuration is possible now. */

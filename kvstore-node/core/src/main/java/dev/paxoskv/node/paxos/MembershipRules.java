@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The rules for the changes that a leader makes, in addition to the alpha rule. The leader changes one voter at a time,
- * and adds members as learners first. It removes a voter only if the remaining voters still have a quorum. A mistake
+ * and adds members as learners first. It removes or demotes a voter only if the remaining voters still have a quorum. A mistake
  * here affects availability; only the rule for claims concerns safety.
  */
 final class MembershipRules {
@@ -45,6 +45,7 @@ final class MembershipRules {
             case Change.Reserve reserve -> cannotAdd(latest, reserve.member());
             case Change.Claim(Member member, MemberId directory) -> cannotClaim(latest, member, directory);
             case Change.Promote(MemberId id) -> cannotPromote(latest, id, now);
+            case Change.Demote(MemberId id) -> cannotDemote(latest, id, leadsSince, now);
             case Change.Remove(MemberId id) -> cannotRemove(latest, id, leadsSince, now);
             case Change.Update(Member member) -> cannotUpdate(latest, member);
             case Change.RaiseFeatures(int level) -> cannotRaiseFeatures(latest, level, now);
@@ -117,6 +118,22 @@ final class MembershipRules {
         return null;
     }
 
+    private @Nullable Rejected cannotDemote(Configuration latest, MemberId id, long leadsSince, long now) {
+        if (latest.member(id).isEmpty()) {
+            return noSuchMember(latest, id);
+        }
+        if (!latest.isVoter(id)) {
+            return new Rejected(Reason.NOT_A_VOTER, "member " + id + " is already a learner");
+        }
+        if (latest.featureLevel() < Member.DEMOTION_LEVEL && supportedLevel(latest, now) < Member.DEMOTION_LEVEL) {
+            return latest.members().stream()
+                            .anyMatch(each -> each.isStarted() && progress.mayAnswerSoon(each.id(), leadsSince, now))
+                    ? new Rejected(Reason.NOT_LEADER, "the leader has not heard from all members yet: retry")
+                    : Rejected.demotionUnsupported();
+        }
+        return cannotRemoveVoter(latest, id, leadsSince, now);
+    }
+
     private @Nullable Rejected cannotRemove(Configuration latest, MemberId id, long leadsSince, long now) {
         Member member = latest.member(id).orElse(null);
         if (member == null) {
@@ -135,7 +152,7 @@ final class MembershipRules {
         if (id.equals(self)) {
             return new Rejected(
                     Reason.IS_LEADER,
-                    "member " + id + " is the leader: transfer the leadership to another voter, then remove it");
+                    "member " + id + " is the leader: transfer the leadership to another voter, then retry");
         }
         long ready =
                 voters.stream().filter(voter -> progress.isCaughtUp(voter, now)).count();

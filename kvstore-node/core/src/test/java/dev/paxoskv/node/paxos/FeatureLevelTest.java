@@ -64,6 +64,20 @@ class FeatureLevelTest {
         assertThat(levels.getLast()).isEqualTo(version);
     }
 
+    @ParameterizedTest
+    @ValueSource(ints = {Member.DEMOTION_LEVEL - 1, Member.DEMOTION_LEVEL})
+    void risesWithTheFirstDemotionIfAllMembersSupportIt(int version) {
+        start(version);
+        for (int node = 0; node < nodes.size(); node++) {
+            arrivals.add(new Arrival(node, new Input.ChangeMembers(1, 2, new Change.Demote(id(1 - node)))));
+        }
+        run();
+
+        boolean supported = version == Member.DEMOTION_LEVEL;
+        assertThat(levels.getLast()).isEqualTo(supported ? version : Envelope.AUTOMATIC_LEVEL);
+        assertThat(nodes.getFirst().status().latest().voters()).hasSize(supported ? 1 : 2);
+    }
+
     private void start(int versionOfSecond) {
         older = versionOfSecond;
         nodes.add(new PaxosNode(TUNING, GENESIS, id(0), Envelope.PROTOCOL_VERSION, Recovered.nothing()));

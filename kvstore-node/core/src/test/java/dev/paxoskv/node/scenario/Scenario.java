@@ -35,7 +35,7 @@ import java.util.function.Predicate;
  * damage A 12                 makes a slot of the log unreadable; the process dies
  * damage A promise            makes the promise unreadable; the process dies
  * diverge A                   the state machine computes a different state from now on
- * change c1 A add D           requests a change of members from A; also promote, remove, move; c1 names the request
+ * change c1 A add D           requests a change of members from A; also promote, demote, remove, move; c1 names the request
  * transfer t1 A B             requests a leadership transfer to B from A; without B, to any voter
  * any configuration           the oracles allow any sequence of configurations
  * put w1 A key value          a client of A writes; w1 names the request
@@ -174,6 +174,7 @@ final class Scenario {
                         member.httpAddress(),
                         member.grpcAddress()));
             case "promote" -> new Change.Promote(member.id());
+            case "demote" -> new Change.Demote(member.id());
             case "remove" -> new Change.Remove(member.id());
             default -> throw new IllegalArgumentException("no such change");
         };

@@ -166,6 +166,7 @@ public final class Describe {
             case Change.Claim(Member member, MemberId directory) ->
                 "claim " + cast.name(member.id()) + " for " + directory;
             case Change.Promote(MemberId id) -> "promote " + cast.name(id);
+            case Change.Demote(MemberId id) -> "demote " + cast.name(id);
             case Change.Remove(MemberId id) -> "remove " + cast.name(id);
             case Change.Update(Member member) -> "update " + cast.name(member.id());
             case Change.RaiseFeatures(int level) -> "raise features to " + level;

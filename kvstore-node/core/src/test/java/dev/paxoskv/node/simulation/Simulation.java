@@ -116,10 +116,28 @@ public final class Simulation {
     /** Runs a seed in which members are also added before they start. */
     static WithClaims runWithClaims(long seed, int keptLines) {
         Simulation simulation = new Simulation(seed, null, keptLines, Tamper.Factory.NONE);
-        Newcomers added = new Newcomers(simulation.world, simulation.dice.split(), simulation.losses);
-        simulation.newcomers = added;
-        added.start();
+        Newcomers added = simulation.startNewcomers();
         return new WithClaims(simulation.run(), added.events());
+    }
+
+    private Newcomers startNewcomers() {
+        Newcomers added = new Newcomers(world, dice.split(), losses);
+        newcomers = added;
+        added.start();
+        return added;
+    }
+
+    /** A run, and the number of its successful demotions. */
+    record WithDemotions(Result result, int demotions) {}
+
+    /** Runs a seed in which voters also become learners. Every third one has members that promote themselves. */
+    static WithDemotions runWithDemotions(long seed, int keptLines) {
+        Simulation simulation = new Simulation(seed, null, keptLines, Tamper.Factory.NONE);
+        simulation.administrator.alsoDemote();
+        if (seed % 3 == 0) {
+            simulation.startNewcomers();
+        }
+        return new WithDemotions(simulation.run(), simulation.administrator.demotions());
     }
 
     /** The log of a run, and the hash of the whole state after each of its slots. */

@@ -75,6 +75,26 @@ class SimulationTest {
         }
     }
 
+    /** {@code simulation.demotions.from} and {@code simulation.demotions.seeds} select the seeds. */
+    @Test
+    void votersBecomeLearnersAndReturn() {
+        long[] seeds = Seeds.of("simulation.demotions", Tier.size(15, 60), 60).toArray();
+        Map<Long, String> violations = new TreeMap<>();
+        int demotions = 0;
+        for (long seed : seeds) {
+            Simulation.WithDemotions run = Simulation.runWithDemotions(seed, TRACE ? Integer.MAX_VALUE : Trace.COUNT);
+            run.result().lines().forEach(System.out::println);
+            Violation violation = run.result().violation();
+            if (violation != null) {
+                violations.put(seed, violation.toString());
+            }
+            demotions += run.demotions();
+        }
+        System.out.println(seeds.length + " seeds with " + demotions + " demotions");
+        assertThat(violations).as("violations by seed").isEmpty();
+        assertThat(demotions).isGreaterThanOrEqualTo(seeds.length / 2);
+    }
+
     private static boolean replays(long seed) {
         return seed % REPLAY_EVERY == 0;
     }

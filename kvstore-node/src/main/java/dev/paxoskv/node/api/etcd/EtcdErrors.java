@@ -128,6 +128,7 @@ public final class EtcdErrors {
             case NO_SUCH_MEMBER, REMOVED_MEMBER -> Status.NOT_FOUND.withDescription("etcdserver: member not found");
             case ALREADY_MEMBER -> precondition("member ID already exist");
             case NOT_A_LEARNER -> precondition("can only promote a learner member");
+            case NOT_A_VOTER -> precondition("can only demote a voting member");
             case NOT_CAUGHT_UP -> precondition("can only promote a learner member which is in sync with leader");
             case LAST_VOTER -> precondition("re-configuration failed due to not enough started members");
             case BAD_TARGET -> precondition("bad leader transferee");

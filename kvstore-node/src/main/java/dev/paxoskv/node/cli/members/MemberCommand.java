@@ -7,7 +7,7 @@ import picocli.CommandLine.Command;
 /** {@code paxoskv member}: the commands for the members of a cluster. */
 @Command(
         name = "member",
-        description = "List, add, promote, update, place and remove members of the cluster.",
+        description = "List, add, change and remove members of the cluster.",
         synopsisSubcommandLabel = "COMMAND",
         footer = {
             "",
@@ -25,6 +25,8 @@ public final class MemberCommand {
                 .addSubcommand(new MemberListCommand(console))
                 .addSubcommand(new MemberAddCommand(console))
                 .addSubcommand(new MemberPromoteCommand(console))
+                .addSubcommand(new MemberDemoteCommand(console))
+                .addSubcommand(new MemberSwitchoverCommand(console))
                 .addSubcommand(new MemberUpdateCommand(console))
                 .addSubcommand(new MemberPlaceCommand(console))
                 .addSubcommand(new MemberRemoveCommand(console));

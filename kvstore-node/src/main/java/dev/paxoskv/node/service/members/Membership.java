@@ -25,13 +25,13 @@ import org.jspecify.annotations.Nullable;
 /**
  * Changes the members of the cluster, for all interfaces. Each change is a compare-and-set on the configuration's epoch.
  * This class also reads the identity of a new member from the node, and transfers the leadership before the leader is
- * removed.
+ * removed or demoted.
  *
  * <p>Thread-safe; no call blocks. A future fails with an {@link AdminException} or a {@link RequestException}. It describes
  * only the step that failed.
  */
 public final class Membership {
-    /** Number of attempts to transfer the leadership away from a member that is being removed. */
+    /** Number of attempts to transfer the leadership away from a member that is being removed or demoted. */
     private static final int TRANSFERS = 3;
 
     private final ClusterAdmin admin;
@@ -199,11 +199,16 @@ public final class Membership {
 
     /** Removes a member permanently. If it leads, transfers the leadership first. */
     public CompletableFuture<ChangeOutcome> remove(long expectedEpoch, MemberId member) {
-        return remove(expectedEpoch, member, TRANSFERS);
+        return changeFollower(expectedEpoch, new Change.Remove(member), TRANSFERS);
     }
 
-    private CompletableFuture<ChangeOutcome> remove(long expectedEpoch, MemberId member, int transfers) {
-        return change(expectedEpoch, new Change.Remove(member)).thenCompose(outcome -> {
+    /** Makes a voter a learner. If it leads, transfers the leadership first. */
+    public CompletableFuture<ChangeOutcome> demote(long expectedEpoch, MemberId member) {
+        return changeFollower(expectedEpoch, new Change.Demote(member), TRANSFERS);
+    }
+
+    private CompletableFuture<ChangeOutcome> changeFollower(long expectedEpoch, Change change, int transfers) {
+        return change(expectedEpoch, change).thenCompose(outcome -> {
             boolean leads = outcome instanceof Rejected rejected && rejected.reason() == Reason.IS_LEADER;
             if (!leads || transfers == 0) {
                 return CompletableFuture.completedFuture(outcome);
@@ -211,7 +216,7 @@ public final class Membership {
             return admin.transfer(MemberId.NONE)
                     .thenCompose(moved -> moved instanceof Rejected
                             ? CompletableFuture.completedFuture(moved)
-                            : remove(expectedEpoch, member, transfers - 1));
+                            : changeFollower(expectedEpoch, change, transfers - 1));
         });
     }
 

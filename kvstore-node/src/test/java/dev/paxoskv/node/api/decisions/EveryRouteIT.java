@@ -38,6 +38,7 @@ class EveryRouteIT {
             "move a member",
             "promote a member",
             "transfer the leadership",
+            "demote a member",
             "remove a member");
 
     private static final String NEEDS_LAGGING_NODE = "stale get";

@@ -238,6 +238,7 @@ class MembersTest extends HttpTestBase {
         "NO_SUCH_MEMBER, 404, member_not_found",
         "REMOVED_MEMBER, 409, removed_member",
         "NOT_A_LEARNER, 409, not_a_learner",
+        "NOT_A_VOTER, 409, not_a_voter",
         "NOT_CAUGHT_UP, 409, not_caught_up",
         "LAST_VOTER, 409, last_voter",
         "UNSAFE, 409, quorum_at_risk",

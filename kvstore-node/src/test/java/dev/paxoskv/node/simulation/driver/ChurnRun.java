@@ -28,8 +28,24 @@ public final class ChurnRun implements BiFunction<Long, Boolean, Outcome> {
     /** A compaction waits for a checkpoint, for views (10 s), and for the captures of snapshots (a minute). */
     private static final long SETTLE_NANOS = 100 * SECOND;
 
+    private final boolean demotes;
+
     /** Creates a run. */
-    public ChurnRun() {}
+    public ChurnRun() {
+        this(false);
+    }
+
+    private ChurnRun(boolean demotes) {
+        this.demotes = demotes;
+    }
+
+    /** A run in which a voter is demoted, promoted and demoted again before it is removed. */
+    public static final class WithDemotions implements BiFunction<Long, Boolean, Outcome> {
+        @Override
+        public Outcome apply(Long seed, Boolean traced) {
+            return new ChurnRun(true).apply(seed, traced);
+        }
+    }
 
     @Override
     public Outcome apply(Long seed, Boolean traced) {
@@ -39,7 +55,7 @@ public final class ChurnRun implements BiFunction<Long, Boolean, Outcome> {
         Scheduler scheduler = new Scheduler(new SplittableRandom(dice.any()), plan.preemption());
         Cluster cluster =
                 new Cluster(scheduler, dice.split(), plan, SPARES, DriverRun.directory(), traced ? notes : null);
-        Run run = new Run(cluster, dice.split());
+        Run run = new Run(cluster, dice.split(), demotes);
         String oracle = "";
         String seen = "";
         try {
@@ -73,12 +89,12 @@ public final class ChurnRun implements BiFunction<Long, Boolean, Outcome> {
         private final Auditor auditor;
         private boolean stopped;
 
-        Run(Cluster cluster, SeededRandom dice) {
+        Run(Cluster cluster, SeededRandom dice, boolean demotes) {
             this.cluster = cluster;
             this.dice = dice;
             timeline = new Timeline(cluster);
             caller = new Caller(cluster, dice.split());
-            replacements = new Replacements(cluster, caller, dice.split());
+            replacements = new Replacements(cluster, caller, dice.split(), demotes);
             LeaseKeepers keepers = new LeaseKeepers(cluster.scheduler());
             Lifetimes lifetimes = new Lifetimes();
             churn = new Churn(cluster, caller, keepers, lifetimes, dice.split());

@@ -59,6 +59,15 @@ class DriverSimulationTest {
         }
     }
 
+    @Test
+    void everySeedHoldsWithDemotions() {
+        String property = "simulation.standby";
+        Statistics statistics =
+                runSeeds(classes.runs(ChurnRun.WithDemotions.class), property, Seeds.of(property, Tier.size(1, 10), 5));
+
+        assertThat(statistics.events).containsEntry("membership changes", 12 * statistics.runs);
+    }
+
     private static Statistics runSeeds(BiFunction<Long, Boolean, Outcome> run, String property, LongStream seeds) {
         Statistics statistics = new Statistics();
         Long single = Long.getLong(property + ".seed");

@@ -28,9 +28,14 @@ final class Replacements implements Cluster.Observer {
     private final List<Host> voters;
     private final Map<Long, Configuration> byEpoch = new TreeMap<>();
     private final Map<Long, Configuration> reportedAsDone = new TreeMap<>();
+    private final boolean demotes;
     private long changes;
 
-    Replacements(Cluster cluster, Caller caller, SeededRandom dice) {
+    /** A node with an older configuration can show a role that the member has had before. */
+    private long shownEpoch;
+
+    Replacements(Cluster cluster, Caller caller, SeededRandom dice, boolean demotes) {
+        this.demotes = demotes;
         this.cluster = cluster;
         this.caller = caller;
         this.dice = dice;
@@ -81,6 +86,11 @@ final class Replacements implements Cluster.Observer {
     }
 
     private void remove(Host old) {
+        if (demotes) {
+            change(new Change.Demote(old.id()), now -> !now.isVoter(old.id()));
+            change(new Change.Promote(old.id()), now -> now.isVoter(old.id()));
+            change(new Change.Demote(old.id()), now -> !now.isVoter(old.id()));
+        }
         change(new Change.Remove(old.id()), now -> now.isRemoved(old.id()));
         voters.remove(old);
     }
@@ -92,7 +102,8 @@ final class Replacements implements Cluster.Observer {
             Host host = caller.anyHost();
             ClusterView view = caller.ask(host, Replica::view);
             Configuration known = view == null ? null : view.configuration().orElseThrow();
-            if (known != null && isDone.test(known)) {
+            if (known != null && known.epoch() >= shownEpoch && isDone.test(known)) {
+                shownEpoch = known.epoch();
                 cluster.note(host.index(), "shows " + change);
                 changes++;
                 return;

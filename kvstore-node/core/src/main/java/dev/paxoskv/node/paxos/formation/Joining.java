@@ -18,8 +18,8 @@ import java.util.Optional;
  * The clusters that a node without a genesis has found, and whether one of them has added it. The newest configuration of
  * each cluster counts, so the response of a lagging member changes nothing.
  *
- * <p>New members are added as learners. If a configuration has this member as a voter, but the genesis did not, then this
- * disk once had promises that are lost. In this case the node does not join.
+ * <p>New members are added as learners. If a configuration has this member as a voter or a demoted one, but the genesis did
+ * not, then this disk once had promises that are lost. In this case the node does not join.
  */
 final class Joining {
 
@@ -95,7 +95,7 @@ final class Joining {
         if (!listed.get().name().equals(plan.name())) {
             return new FormationStatus(Phase.MISMATCH, otherName(cluster, listed.get()));
         }
-        boolean forgetful = listed.get().role() == Member.Role.VOTER
+        boolean forgetful = (listed.get().role() == Member.Role.VOTER || listed.get().demoted())
                 && genesis.configuration().member(self).isEmpty();
         return forgetful
                 ? new FormationStatus(

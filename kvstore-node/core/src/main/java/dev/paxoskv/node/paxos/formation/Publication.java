@@ -37,7 +37,8 @@ public record Publication(String name, String http, String grpc, List<String> cl
                 ListedPeer.withHost(http, host),
                 ListedPeer.withHost(grpc, host),
                 featureLevel < Member.RESERVATIONS_LEVEL ? List.of() : clientUrls,
-                listed.reservation());
+                listed.reservation(),
+                listed.demoted());
         if (!wanted.equals(listed)) {
             return Optional.of(new Change.Update(wanted));
         }

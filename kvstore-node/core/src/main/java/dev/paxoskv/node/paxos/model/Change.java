@@ -46,6 +46,14 @@ public sealed interface Change {
     record Promote(MemberId member) implements Change {}
 
     /**
+     * Makes a voter a learner. The same change raises the feature level to {@link Member#DEMOTION_LEVEL}, so a rejected
+     * demotion leaves the way back to an older version open.
+     *
+     * @param member the voter
+     */
+    record Demote(MemberId member) implements Change {}
+
+    /**
      * Removes a member permanently: its id is never used again.
      *
      * @param member the member
@@ -72,7 +80,7 @@ public sealed interface Change {
             case Reserve _, Claim _ -> true;
             case AddLearner(Member member) -> !member.clientUrls().isEmpty();
             case Update(Member member) -> !member.clientUrls().isEmpty();
-            case Promote _, Remove _, RaiseFeatures _ -> false;
+            case Promote _, Demote _, Remove _, RaiseFeatures _ -> false;
         };
     }
 }

@@ -19,6 +19,14 @@ public sealed interface ChangeOutcome {
      */
     record Rejected(Reason reason, String text) implements ChangeOutcome {
 
+        /** The rejection of the first demotion of a cluster, while a member may not understand it. */
+        public static Rejected demotionUnsupported() {
+            return new Rejected(
+                    Reason.FEATURE_LEVEL,
+                    "the first demotion raises the feature level to " + Member.DEMOTION_LEVEL
+                            + ", so all members must be upgraded and reachable");
+        }
+
         /** The rejection of a change that was meant for another configuration. */
         public static Rejected epochMoved(long epoch, long expectedEpoch) {
             return new Rejected(
@@ -62,6 +70,8 @@ public sealed interface ChangeOutcome {
         /** The new leader did not start in time. */
         TIMED_OUT,
         /** A limit was reached. */
-        TOO_MANY_MEMBERS
+        TOO_MANY_MEMBERS,
+        /** The member is not a voter. */
+        NOT_A_VOTER
     }
 }

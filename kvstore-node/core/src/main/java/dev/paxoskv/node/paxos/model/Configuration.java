@@ -70,6 +70,10 @@ public record Configuration(long epoch, List<Member> members, List<MemberId> rem
                         member.id().equals(node.id()) ? member.describedAs(node).claimedBy(directory) : member);
             case Change.Promote(MemberId id) ->
                 next.replaceAll(member -> member.id().equals(id) ? member.as(Member.Role.VOTER) : member);
+            case Change.Demote(MemberId id) -> {
+                next.replaceAll(member -> member.id().equals(id) ? member.afterDemotion() : member);
+                level = Math.max(level, Member.DEMOTION_LEVEL);
+            }
             case Change.Remove(MemberId id) -> {
                 next.removeIf(member -> member.id().equals(id));
                 gone.add(id);

@@ -11,6 +11,10 @@ import java.util.List;
  * which every version reads.
  */
 final class ConfigurationEncoding {
+    private static final byte LEARNER = 0;
+    private static final byte VOTER = 1;
+    private static final byte DEMOTED = 2;
+
     private static final int NOT_RESERVED = 0;
     private static final int RESERVED_LEARNER = 1;
     private static final int RESERVED_VOTER = 2;
@@ -40,7 +44,7 @@ final class ConfigurationEncoding {
         out.putInt(configuration.members().size());
         int next = 0;
         for (Member member : configuration.members()) {
-            out.putLong(member.id().value()).put((byte) (member.role() == Member.Role.VOTER ? 1 : 0));
+            out.putLong(member.id().value()).put(role(member));
             for (int i = 0; i < texts(member).size(); i++) {
                 byte[] field = fields.get(next++);
                 out.putInt(field.length).put(field);
@@ -52,6 +56,10 @@ final class ConfigurationEncoding {
             configuration.removed().forEach(id -> out.putLong(id.value()));
         }
         return out.put(reservations).array();
+    }
+
+    private static byte role(Member member) {
+        return member.role() == Member.Role.VOTER ? VOTER : member.demoted() ? DEMOTED : LEARNER;
     }
 
     /** The reservation and the client URLs of each member; nothing if no member has either. */
@@ -106,8 +114,9 @@ final class ConfigurationEncoding {
         List<Member> members = new ArrayList<>(count);
         for (int i = 0; i < count; i++) {
             MemberId id = new MemberId(in.getLong());
-            Member.Role role = in.get() == 1 ? Member.Role.VOTER : Member.Role.LEARNER;
-            members.add(new Member(id, text(in), role, text(in), text(in), text(in)));
+            byte kind = in.get();
+            Member.Role role = kind == VOTER ? Member.Role.VOTER : Member.Role.LEARNER;
+            members.add(new Member(id, text(in), role, text(in), text(in), text(in), List.of(), null, kind == DEMOTED));
         }
         return in.hasRemaining() ? extended(epoch, members, in) : new Configuration(epoch, members);
     }

@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param grpcAddress host:port for gRPC clients
  * @param clientUrls the URLs that it advertises to etcd's clients; none if that is only its gRPC address
  * @param reservation null unless it was added before its data directory was known
+ * @param demoted whether it is a learner that has been a voter, so that its disk has votes that may still count
  */
 public record Member(
         MemberId id,
@@ -23,10 +24,14 @@ public record Member(
         String httpAddress,
         String grpcAddress,
         List<String> clientUrls,
-        @Nullable Reservation reservation) {
+        @Nullable Reservation reservation,
+        boolean demoted) {
 
     /** The first feature level with reservations and client URLs. */
     public static final int RESERVATIONS_LEVEL = 13;
+
+    /** The first feature level in which a voter can become a learner. */
+    public static final int DEMOTION_LEVEL = 15;
 
     /** The maximum number of client URLs. */
     public static final int MAX_CLIENT_URLS = 32;
@@ -56,6 +61,19 @@ public record Member(
         clientUrls = List.copyOf(clientUrls);
     }
 
+    /** Creates a member that is not demoted. */
+    public Member(
+            MemberId id,
+            String name,
+            Role role,
+            String peerAddress,
+            String httpAddress,
+            String grpcAddress,
+            List<String> clientUrls,
+            @Nullable Reservation reservation) {
+        this(id, name, role, peerAddress, httpAddress, grpcAddress, clientUrls, reservation, false);
+    }
+
     /** Creates a member that has the id of its data directory, and no client URLs. */
     public Member(MemberId id, String name, Role role, String peerAddress, String httpAddress, String grpcAddress) {
         this(id, name, role, peerAddress, httpAddress, grpcAddress, List.of(), null);
@@ -79,6 +97,12 @@ public record Member(
         return new Member(id, name, other, peerAddress, httpAddress, grpcAddress, clientUrls, reservation);
     }
 
+    /** Returns this voter as a learner that does not ask for its promotion. */
+    Member afterDemotion() {
+        Reservation kept = reservation == null ? null : new Reservation(reservation.directory(), false);
+        return new Member(id, name, Role.LEARNER, peerAddress, httpAddress, grpcAddress, clientUrls, kept, true);
+    }
+
     /** Returns this member with the name, addresses and URLs of another one. */
     Member describedAs(Member other) {
         return new Member(
@@ -89,7 +113,8 @@ public record Member(
                 other.httpAddress,
                 other.grpcAddress,
                 other.clientUrls,
-                reservation);
+                reservation,
+                demoted);
     }
 
     Member claimedBy(MemberId directory) {
@@ -97,7 +122,7 @@ public record Member(
     }
 
     Member with(List<String> urls, @Nullable Reservation reserved) {
-        return new Member(id, name, role, peerAddress, httpAddress, grpcAddress, urls, reserved);
+        return new Member(id, name, role, peerAddress, httpAddress, grpcAddress, urls, reserved, demoted);
     }
 
     /** The id of the only data directory that may act as this member; {@link MemberId#NONE} until one has claimed it. */

@@ -140,6 +140,23 @@ class JoiningTest {
     }
 
     @Test
+    void aCopyFromBeforeTheClaimDoesNotReturnAsDemotedVoter() {
+        assertThat(learnsOf(demoted())).isEmpty();
+        assertThat(node.status().text()).contains("has lost the promises");
+    }
+
+    @Test
+    void aDemotedMemberKeepsItsDirectoryAndAsksForNothing() {
+        Member listed = demoted().ofDirectory(SELF).orElseThrow();
+        assertThat(claimedBy(SELF).ofDirectory(SELF).orElseThrow().awaitsPromotion()).isTrue();
+        assertThat(Publication.of(listed).next(listed, Member.DEMOTION_LEVEL)).isEmpty();
+    }
+
+    private Configuration demoted() {
+        return claimedBy(SELF).after(new Change.Promote(PLACE.id())).after(new Change.Demote(PLACE.id()));
+    }
+
+    @Test
     void aWipedFounderThatListsOnlyItselfFoundsNothingOnceItIsCalled() {
         Formation founder = node(Mode.STATIC);
         founder.calledBy("host:3001");

@@ -21,6 +21,9 @@ import org.jspecify.annotations.Nullable;
  * of the voters has an intact disk.
  */
 public final class Administrator {
+    /** The mean time between two requests in a run with demotions, in ticks. */
+    private static final int DEMOTE_EVERY = 4;
+
     private final World world;
     private final SeededRandom dice;
     private final Plan plan;
@@ -30,6 +33,8 @@ public final class Administrator {
     private int wantedVoters;
     private int done;
     private boolean stopped;
+    private boolean demotes;
+    private int demotions;
 
     public Administrator(World world, SeededRandom dice, Plan plan, Losses losses) {
         this.world = world;
@@ -39,8 +44,18 @@ public final class Administrator {
         wantedVoters = plan.nodes();
     }
 
+    /** Lets it demote voters too. Other runs draw no numbers for that, so their seeds keep their meaning. */
+    public void alsoDemote() {
+        demotes = true;
+    }
+
+    /** The number of successful demotions. */
+    public int demotions() {
+        return demotions;
+    }
+
     public void start() {
-        if (plan.changeEvery() > 0) {
+        if (demotes || plan.changeEvery() > 0) {
             pause();
         }
     }
@@ -56,7 +71,7 @@ public final class Administrator {
     }
 
     private void pause() {
-        world.after(dice.between(1, 2L * plan.changeEvery()) * World.TICK, this::act);
+        world.after(dice.between(1, 2L * (demotes ? DEMOTE_EVERY : plan.changeEvery())) * World.TICK, this::act);
     }
 
     private void act() {
@@ -118,6 +133,7 @@ public final class Administrator {
             world.trace()
                     .event(through.name(), "administrator: " + world.describe().change(change) + " " + kind(outcome));
             done += outcome instanceof ChangeOutcome.Done ? 1 : 0;
+            demotions += outcome instanceof ChangeOutcome.Done && change instanceof Change.Demote ? 1 : 0;
             world.oracles().changed(change, epoch, outcome);
             pause();
         });
@@ -141,7 +157,10 @@ public final class Administrator {
             if (member.role() == Member.Role.LEARNER && !gone) {
                 changes.add(new Change.Promote(member.id()));
             }
-            if (gone || tooMany || dice.chance(0.05)) {
+            if (demotes && dice.chance(member.role() == Member.Role.VOTER ? 0.5 : 0.05)) {
+                changes.add(new Change.Demote(member.id()));
+            }
+            if (gone || (tooMany && !demotes) || dice.chance(0.05)) {
                 changes.add(new Change.Remove(member.id()));
             }
             if (dice.chance(0.05)) {

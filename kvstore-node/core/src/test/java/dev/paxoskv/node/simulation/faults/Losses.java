@@ -37,6 +37,7 @@ public final class Losses {
         SortedSet<MemberId> voters = new TreeSet<>(known.voters());
         switch (change) {
             case Change.Promote(MemberId member) -> voters.add(member);
+            case Change.Demote(MemberId member) -> voters.remove(member);
             case Change.Remove(MemberId member) -> voters.remove(member);
             case Change.AddLearner(Member member) -> {}
             case Change.Reserve _, Change.Claim _ -> {}

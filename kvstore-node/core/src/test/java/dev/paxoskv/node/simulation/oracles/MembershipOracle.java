@@ -106,6 +106,7 @@ public final class MembershipOracle {
                                     && member.clientUrls().isEmpty()),
                     "older versions can read the log",
                     () -> what);
+            checkDemotion(before, next, member, what);
             boolean known = before.member(member.id()).isPresent();
             require(
                     known || member.role() == Member.Role.LEARNER,
@@ -131,6 +132,16 @@ public final class MembershipOracle {
         }
         require(changed.size() <= 1, "one voter at a time", () -> what);
         require(next.featureLevel() >= before.featureLevel(), "feature level never decreases", () -> what);
+    }
+
+    private static void checkDemotion(Configuration before, Configuration next, Member member, String what) {
+        boolean hasVoted = before.isVoter(member.id())
+                || before.member(member.id()).filter(Member::demoted).isPresent();
+        require(member.demoted() == (hasVoted && !next.isVoter(member.id())), "demotions are recorded", () -> what);
+        if (member.demoted()) {
+            require(!member.awaitsPromotion(), "demoted members stay learners", () -> what);
+            require(next.featureLevel() >= Member.DEMOTION_LEVEL, "older versions can read the log", () -> what);
+        }
     }
 
     /** A data directory that was empty has stored the genesis, and acts as this member from now on. */
@@ -194,6 +205,7 @@ public final class MembershipOracle {
                         .filter(owned -> owned.id().equals(member.id()))
                         .isPresent();
             case Change.Promote(MemberId member) -> made.isVoter(member);
+            case Change.Demote(MemberId member) -> made.member(member).isPresent() && !made.isVoter(member);
             case Change.Remove(MemberId member) -> made.isRemoved(member);
             case Change.Update(Member member) -> made.named(member.name()).isPresent();
             case Change.RaiseFeatures(int level) -> made.featureLevel() == level;

@@ -286,6 +286,7 @@ public record Problem(int status, String code, String detail, Effect effect) {
             case ALREADY_MEMBER,
                     REMOVED_MEMBER,
                     NOT_A_LEARNER,
+                    NOT_A_VOTER,
                     NOT_CAUGHT_UP,
                     LAST_VOTER,
                     IS_LEADER,

@@ -41,6 +41,10 @@ public final class ClusterCalls {
         return Call.write("POST", member(memberId) + "/promote");
     }
 
+    public static Call demote(String memberId) {
+        return Call.write("POST", member(memberId) + "/demote");
+    }
+
     public static Call update(String memberId, MemberWire.Update update, boolean force) {
         return Call.write("PATCH", member(memberId)).flag("force", force).json(update);
     }

@@ -183,6 +183,16 @@ public class ClusterResource {
                 .thenApply(ClusterJson::change);
     }
 
+    /** Makes a voter a learner. If it leads, transfers the leadership first. */
+    @POST
+    @Path("/members/{id}/demote")
+    @Measured("member_demote")
+    public CompletionStage<ClusterChange> demote(
+            RoutingContext http, @RestPath String id, @RestQuery(EPOCH) @Nullable String epoch) {
+        return members.demote(context(http), epoch(epoch), new Given<>(id, () -> memberId(id)))
+                .thenApply(ClusterJson::change);
+    }
+
     /** Removes a member permanently. If it leads, transfers the leadership first. */
     @DELETE
     @Path("/members/{id}")

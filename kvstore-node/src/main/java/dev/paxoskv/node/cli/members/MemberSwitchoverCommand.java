@@ -1,0 +1,125 @@
+package dev.paxoskv.node.cli.members;
+
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.paxoskv.client.error.PaxosKvException;
+import dev.paxoskv.client.internal.http.ClusterCalls;
+import dev.paxoskv.client.internal.http.RestClient;
+import dev.paxoskv.client.internal.wire.StatusReport;
+import dev.paxoskv.client.model.MemberInfo;
+import dev.paxoskv.node.cli.client.ClientCommand;
+import dev.paxoskv.node.cli.client.OutputJson;
+import dev.paxoskv.node.cli.client.Received;
+import dev.paxoskv.node.cli.common.CommandFailure;
+import dev.paxoskv.node.cli.common.Console;
+import dev.paxoskv.node.cli.common.ExitCode;
+import dev.paxoskv.node.cli.members.Switchover.Step;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** {@code paxoskv member switchover}: takes the steps of a {@link Switchover}. */
+@Command(
+        name = "switchover",
+        description = "Make the members of a zone the voters, and all others learners.",
+        footer = {
+            "",
+            "Both zones must be running. After an interruption, repeat the command, or name the old zone to go back.",
+            "",
+            "Examples:",
+            "  paxoskv member switchover --zone west --dry-run",
+            "  paxoskv member switchover --zone west"
+        })
+public final class MemberSwitchoverCommand extends ClientCommand {
+    @Option(names = "--zone", required = true, paramLabel = "ZONE", description = "The zone of the new voters.")
+    private String zone = "";
+
+    @Option(names = "--dry-run", description = "Check the members and print the steps, but change nothing.")
+    private boolean dryRun;
+
+    @Option(names = "--force", description = "Accept a zone that has too few members to tolerate a failure.")
+    private boolean force;
+
+    @Mixin
+    private ChangeOptions options = new ChangeOptions();
+
+    MemberSwitchoverCommand(Console console) {
+        super(console);
+    }
+
+    @Override
+    public Integer call() {
+        if (!options.waits()) {
+            throw new CommandFailure(
+                    ExitCode.USAGE, "--no-wait is not possible here, because each step needs the one before it");
+        }
+        try (ClusterChanges cluster = new ClusterChanges(endpoints, options, console);
+                RestClient client = endpoints.connect()) {
+            cluster.awaitSettled(cluster.confirmed().epoch());
+            ClusterInfo before = new Leadership(client, endpoints).view();
+            StatusReport status = Received.of(client.send(ClusterCalls.STATUS), StatusReport.class)
+                    .value();
+            Switchover plan = new Switchover(before, status, zone);
+            List<Step> steps = plan.steps(force);
+            report(plan, steps, dryRun ? before.epoch() : take(cluster, before, steps));
+        }
+        return ExitCode.OK;
+    }
+
+    /** Each step names the epoch of the one before it, so the change of another administrator ends the switchover. */
+    private static long take(ClusterChanges cluster, ClusterInfo before, List<Step> steps) {
+        long epoch = before.epoch();
+        try {
+            for (Step step : steps) {
+                cluster.say(text(step));
+                switch (step.action()) {
+                    case PROMOTE -> epoch = MemberPromoteCommand.promote(cluster, before, step.member(), epoch);
+                    case TRANSFER -> cluster.transfer(step.member().memberId());
+                    case DEMOTE -> epoch = MemberDemoteCommand.demote(cluster, before, step.member(), epoch);
+                }
+            }
+        } catch (CommandFailure | PaxosKvException failure) {
+            cluster.say("the switchover is incomplete, and the quorum may need both zones: repeat the command, or name"
+                    + " the old zone to go back");
+            throw failure;
+        }
+        return epoch;
+    }
+
+    private static String text(Step step) {
+        String name = step.member().name();
+        return switch (step.action()) {
+            case PROMOTE -> "promote " + name;
+            case TRANSFER -> "transfer the leadership to " + name;
+            case DEMOTE -> "demote " + name;
+        };
+    }
+
+    private void report(Switchover plan, List<Step> steps, long epoch) {
+        List<String> voters = plan.voters().stream().map(MemberInfo::name).toList();
+        String result = String.join(", ", voters) + " in zone " + zone;
+        List<String> lines = new ArrayList<>();
+        if (dryRun) {
+            steps.forEach(step -> lines.add("would " + text(step)));
+        }
+        lines.add(dryRun ? "the voters would be " + result : "the voters are " + result + ", epoch " + epoch);
+        options.output().print(console, lines, () -> json(voters, steps, epoch));
+    }
+
+    private ObjectNode json(List<String> voters, List<Step> steps, long epoch) {
+        ObjectNode json =
+                OutputJson.object().put("zone", zone).put("dry_run", dryRun).put("config_epoch", Long.toString(epoch));
+        voters.forEach(json.putArray("voters")::add);
+        ArrayNode listed = json.putArray("steps");
+        for (Step step : steps) {
+            listed.addObject()
+                    .put("action", step.action().name().toLowerCase(Locale.ROOT))
+                    .put("member_id", step.member().memberId())
+                    .put("name", step.member().name());
+        }
+        return json;
+    }
+}

@@ -1,0 +1,164 @@
+package dev.paxoskv.node.cli.members;
+
+import dev.paxoskv.client.internal.wire.Placed;
+import dev.paxoskv.client.internal.wire.StatusReport;
+import dev.paxoskv.client.model.MemberInfo;
+import dev.paxoskv.node.cli.client.PlacementReport;
+import dev.paxoskv.node.cli.common.CommandFailure;
+import dev.paxoskv.node.cli.common.ExitCode;
+import dev.paxoskv.node.paxos.model.Member;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
+
+/**
+ * Plans the steps after which the members of one zone are the only voters. They follow from the state of the cluster alone,
+ * so a new plan completes or reverses an interrupted one.
+ */
+final class Switchover {
+    /** The fewest voters that tolerate a failure. */
+    private static final int TOLERANT_SIZE = 3;
+
+    private final ClusterInfo cluster;
+    private final String zone;
+    private final Map<String, Placed> placements;
+    private final Set<String> fit = new HashSet<>();
+
+    enum Action {
+        PROMOTE,
+        TRANSFER,
+        DEMOTE
+    }
+
+    record Step(Action action, MemberInfo member) {}
+
+    /** Takes the leader's view of the cluster, if possible, and the status of all members. */
+    Switchover(ClusterInfo cluster, StatusReport status, String zone) {
+        this.cluster = cluster;
+        this.zone = zone;
+        placements = PlacementReport.of(status).members();
+        for (StatusReport.Reported member : status.members()) {
+            StatusReport.Own own = member.status();
+            if (own != null && own.report().ready() && own.report().space().state().equals("ok")) {
+                fit.add(member.memberId());
+            }
+        }
+    }
+
+    /** The voters after the last step. */
+    List<MemberInfo> voters() {
+        return members(this::isInZone);
+    }
+
+    /**
+     * Returns the steps in their order.
+     *
+     * @param force whether the zone may be too small to tolerate a failure
+     * @throws CommandFailure for an obstacle that would stop them midway, where the quorum can need both zones
+     */
+    List<Step> steps(boolean force) {
+        requireNone(
+                member -> placement(member).zone().isEmpty(),
+                "the zone of these members is unknown; start them with --member-zone, or remove them");
+        List<MemberInfo> leaving = members(member -> ClusterInfo.isVoter(member) && !isInZone(member));
+        requireSize(force ? 0 : Math.min(TOLERANT_SIZE, leaving.size()));
+        Predicate<MemberInfo> joins = member -> isInZone(member) && !ClusterInfo.isVoter(member);
+        requireNone(
+                joins.and(member -> !isFit(member)),
+                "these learners are down, not ready or short of space; repair or remove them");
+        List<Step> steps = new ArrayList<>();
+        members(joins).forEach(member -> steps.add(new Step(Action.PROMOTE, member)));
+        if (!leaving.isEmpty()) {
+            requireLevel();
+            MemberInfo successor = successor();
+            if (cluster.member(cluster.leader()).filter(this::isInZone).isEmpty()) {
+                steps.add(new Step(Action.TRANSFER, successor));
+            }
+            // a voter that is down only makes the quorum larger, so it goes first
+            leaving.stream()
+                    .sorted(Comparator.comparing(this::isFit))
+                    .forEach(member -> steps.add(new Step(Action.DEMOTE, member)));
+        }
+        return steps;
+    }
+
+    private void requireSize(int least) {
+        int size = voters().size();
+        if (size == 0) {
+            List<String> zones =
+                    placements.values().stream().map(Placed::zone).distinct().sorted().toList();
+            throw new CommandFailure(
+                    ExitCode.NOT_FOUND,
+                    "no member is in zone '" + zone + "'; the zones are " + String.join(", ", zones));
+        }
+        if (size < least) {
+            throw refusal("zone " + zone + " has too few members to tolerate a failure; add members there, or give --force");
+        }
+    }
+
+    private void requireLevel() {
+        if (cluster.node().featureLevel() >= Member.DEMOTION_LEVEL) {
+            return;
+        }
+        if (!cluster.node().memberId().equals(cluster.leader())) {
+            throw new CommandFailure(
+                    ExitCode.UNAVAILABLE,
+                    "cannot ask the leader whether all members are upgraded; retry with its address in --endpoints");
+        }
+        requireNone(
+                member -> !supportsDemotion(member),
+                "the first demotion needs feature level " + Member.DEMOTION_LEVEL
+                        + ", but these members are down or not upgraded");
+    }
+
+    private static boolean supportsDemotion(MemberInfo member) {
+        MemberInfo.Progress progress = member.progress();
+        return progress != null && progress.connected() && progress.protocolVersion() >= Member.DEMOTION_LEVEL;
+    }
+
+    private MemberInfo successor() {
+        List<MemberInfo> able = members(member -> isInZone(member) && isFit(member));
+        if (able.size() <= voters().size() / 2) {
+            throw refusal("the healthy members of zone " + zone + " would be no quorum; repair the others");
+        }
+        return able.stream()
+                .max(Comparator.comparingInt(member -> placement(member).leaderPriority()))
+                .orElseThrow();
+    }
+
+    private void requireNone(Predicate<MemberInfo> obstacle, String text) {
+        List<String> names = members(obstacle).stream().map(MemberInfo::name).toList();
+        if (!names.isEmpty()) {
+            throw refusal(text + ": " + String.join(", ", names));
+        }
+    }
+
+    private static CommandFailure refusal(String reason) {
+        return new CommandFailure(ExitCode.CONFLICT, "nothing was changed, because " + reason);
+    }
+
+    /** Leaves out reserved members that have not started. */
+    private List<MemberInfo> members(Predicate<MemberInfo> wanted) {
+        return cluster.members().stream()
+                .filter(member -> ClusterInfo.isVoter(member) || isFit(member) || !member.httpAddress().isEmpty())
+                .filter(wanted)
+                .sorted(Comparator.comparing(MemberInfo::name))
+                .toList();
+    }
+
+    private boolean isFit(MemberInfo member) {
+        return fit.contains(member.memberId());
+    }
+
+    private boolean isInZone(MemberInfo member) {
+        return placement(member).zone().equals(zone);
+    }
+
+    private Placed placement(MemberInfo member) {
+        return placements.getOrDefault(member.memberId(), Placed.NOWHERE);
+    }
+}
