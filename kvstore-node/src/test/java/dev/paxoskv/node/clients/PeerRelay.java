@@ -13,25 +13,42 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BiFunction;
 import java.util.stream.Stream;
 
 /**
- * Carries the connections between members, so that a test can cut members off without being root. Linux' {@code /proc} tells
+ * Carries the connections between members, so that a test can cut members off or delay them without being root. Linux' {@code /proc} tells
  * which member has opened a connection. Thread-safe.
  */
-final class PeerRelay implements AutoCloseable {
+public final class PeerRelay implements AutoCloseable {
+    /** The maximum number of reads that are under way in one direction of a delayed connection. */
+    private static final int MAX_DELAYED = 1024;
+
+    private final BiFunction<Member, Member, Duration> delays;
     private final List<Member> members;
     private final Set<Closeable> sockets = ConcurrentHashMap.newKeySet();
     private final Set<Integer> cutOff = ConcurrentHashMap.newKeySet();
 
     /** Takes the peer addresses of members that have not started yet, and lets the members listen on another port. */
     PeerRelay(List<Member> members) throws IOException {
+        this(members, (_, _) -> Duration.ZERO);
+    }
+
+    /** The same, with the time that bytes take between two members, in each direction. */
+    public PeerRelay(List<Member> members, BiFunction<Member, Member, Duration> delays) throws IOException {
+        this.delays = delays;
         this.members = members;
         int hidden = NodePorts.free(1).getFirst().peer();
         for (Member member : members) {
@@ -66,13 +83,44 @@ final class PeerRelay implements AutoCloseable {
 
     private void copy(Socket from, Socket to, List<Integer> ends) throws IOException {
         to.setTcpNoDelay(true);
+        Duration delay = delays.apply(members.get(ends.getFirst()), members.get(ends.getLast()));
+        if (delay.isPositive()) {
+            copyDelayed(from, to, ends, delay);
+            return;
+        }
         byte[] buffer = new byte[16 << 10];
         int length;
         do {
             length = from.getInputStream().read(buffer);
-            Await.until("the network heals", TestCluster.PATIENCE, () -> Collections.disjoint(cutOff, ends));
+            awaitHealed(ends);
             to.getOutputStream().write(buffer, 0, Math.max(length, 0));
         } while (length >= 0);
+    }
+
+    /** Keeps reading while earlier bytes wait, so that the delays do not add up. */
+    private void copyDelayed(Socket from, Socket to, List<Integer> ends, Duration delay) throws IOException {
+        Semaphore room = new Semaphore(MAX_DELAYED);
+        byte[] buffer = new byte[16 << 10];
+        try (ScheduledExecutorService line = Executors.newSingleThreadScheduledExecutor()) {
+            for (int length = from.getInputStream().read(buffer); length >= 0; length = from.getInputStream().read(buffer)) {
+                byte[] bytes = Arrays.copyOf(buffer, length);
+                awaitHealed(ends);
+                Await.until("the receiver reads", TestCluster.PATIENCE, room::tryAcquire);
+                // after a failed write, the opposite direction ends the connection
+                var _ = line.schedule(
+                        () -> {
+                            room.release();
+                            to.getOutputStream().write(bytes);
+                            return bytes.length;
+                        },
+                        delay.toNanos(),
+                        TimeUnit.NANOSECONDS);
+            }
+        }
+    }
+
+    private void awaitHealed(List<Integer> ends) {
+        Await.until("the network heals", TestCluster.PATIENCE, () -> Collections.disjoint(cutOff, ends));
     }
 
     private Member ownerOf(Socket caller) throws IOException {

@@ -51,6 +51,7 @@ class DocumentedCommandsIT {
             "src-docs/operations/inspect-the-log.md",
             "src-docs/operations/quorum-loss.md",
             "src-docs/operations/membership.md",
+            "src-docs/operations/second-site.md",
             "src-docs/operations/security.md",
             "src-docs/how-to/undo-a-mistake.md",
             "src-docs/how-to/migrate-from-etcd.md",
