@@ -1,5 +1,6 @@
 package dev.paxoskv.node.admission;
 
+import dev.paxoskv.node.network.Refusals;
 import dev.paxoskv.node.replica.request.Limit;
 import dev.paxoskv.node.scope.Budget;
 import dev.paxoskv.node.scope.Scope;
@@ -82,6 +83,11 @@ public final class ClientConnection {
         if (counts != null) {
             counts.count(limit);
         }
+    }
+
+    /** Logs why this connection is not served, or not any more. Any thread. */
+    public void refused(String cause) {
+        Refusals.log(channel, cause);
     }
 
     /** Counts bytes that have arrived. Returns false, and counts a rejection, if they do not fit. */

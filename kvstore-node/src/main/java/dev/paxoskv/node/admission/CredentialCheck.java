@@ -92,6 +92,7 @@ public final class CredentialCheck {
         String reason = certificateLapse();
         if (reason != null && !closing) {
             closing = true;
+            connection.refused(reason);
             connection.scope().schedule(connection.loop(), GRACE, connection::close);
             connection.goAway();
         }

@@ -1,5 +1,6 @@
 package dev.paxoskv.node.admission;
 
+import dev.paxoskv.node.network.Refusals;
 import dev.paxoskv.node.replica.request.Limit;
 import io.netty.channel.Channel;
 
@@ -38,9 +39,11 @@ public record Gate(PortBudgets budgets, Rejections rejections) {
     public boolean accept(Channel accepted) {
         ClientConnection connection = ClientConnection.of(accepted).reportingTo(rejections);
         if (budgets.admit(connection)) {
+            Refusals.watchTls(accepted);
             return true;
         }
         connection.rejected(Limit.CONNECTIONS);
+        Refusals.log(accepted, Limit.CONNECTIONS.cause());
         connection.scope().end();
         if (!accepted.isRegistered()) { // only a channel with an event loop can be closed
             var _ = accepted.parent().eventLoop().register(accepted);

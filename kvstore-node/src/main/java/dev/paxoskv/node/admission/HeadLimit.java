@@ -1,5 +1,7 @@
 package dev.paxoskv.node.admission;
 
+import dev.paxoskv.node.network.Refusals;
+import dev.paxoskv.node.replica.request.Limit;
 import dev.paxoskv.node.scope.Budget;
 import dev.paxoskv.node.scope.Scope;
 import io.netty.buffer.ByteBuf;
@@ -80,19 +82,20 @@ public final class HeadLimit extends ChannelInboundHandlerAdapter {
         received = Math.min(LONGEST, received + size);
         if (!complete && !hasDeadline) {
             hasDeadline = true;
-            head(context).schedule(context.executor(), arrival, () -> close(context));
+            head(context).schedule(context.executor(), arrival, () -> close(context, "its request did not arrive in time"));
         }
         if (received > SMALL) {
             long more = received - taken;
             if (ClientConnection.of(context.channel()).takeRequestBytes(head(context), memory, more)) {
                 taken += more;
             } else {
-                close(context);
+                close(context, Limit.REQUEST_BYTES.cause());
             }
         }
     }
 
-    private static void close(ChannelHandlerContext context) {
+    private static void close(ChannelHandlerContext context, String cause) {
+        Refusals.log(context.channel(), cause);
         var _ = context.close();
     }
 

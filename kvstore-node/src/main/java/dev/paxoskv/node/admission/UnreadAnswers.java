@@ -100,6 +100,7 @@ public final class UnreadAnswers {
         for (ClientConnection connection : stalled()) {
             if (room.isNeededFrom(connection) || bytes() > limit / 2) {
                 connection.rejected(Limit.UNREAD_BYTES);
+                connection.refused(Limit.UNREAD_BYTES.cause());
                 connection.close();
             }
         }

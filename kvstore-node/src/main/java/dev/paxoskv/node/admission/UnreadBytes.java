@@ -1,5 +1,6 @@
 package dev.paxoskv.node.admission;
 
+import dev.paxoskv.node.replica.request.Limit;
 import dev.paxoskv.node.scope.Scope;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
@@ -39,6 +40,7 @@ public final class UnreadBytes extends ChannelOutboundHandlerAdapter {
         if (answer == null) {
             ReferenceCountUtil.release(message);
             promise.tryFailure(new IllegalStateException("too many answers wait for their clients"));
+            connection.refused(Limit.UNREAD_BYTES.cause());
             connection.close();
         } else {
             var _ = context.write(

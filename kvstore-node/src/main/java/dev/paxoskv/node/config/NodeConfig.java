@@ -46,6 +46,7 @@ import java.util.function.Consumer;
  * @param foundingDelay how long it listens for members of an existing cluster before it founds one
  * @param exitsWhenExcluded whether the process ends when the node is out for good
  * @param isStrictReconfig whether it rejects changes of the members that endanger the quorum
+ * @param preparesReservations whether it raises the feature level for reserved members in advance
  * @param engine the name of the storage engine
  * @param storage how it uses its data directory
  * @param space how much of its volume and heap its data may use
@@ -53,6 +54,7 @@ import java.util.function.Consumer;
  * @param transport the settings of the connections to its peers
  * @param retention how long an old revision stays readable; zero for no limit
  * @param maxRevisions the number of revisions that stay readable; 0 for no limit
+ * @param revisionsInterval the time between two compactions by that number; zero for no fixed time
  * @param progressInterval the time between progress notifications of an idle watch; zero to follow the retention
  * @param scrub when and how fast it reads its data to find damage
  * @param issuers others whose tokens clients can log in with
@@ -77,6 +79,7 @@ public record NodeConfig(
         Duration foundingDelay,
         boolean exitsWhenExcluded,
         boolean isStrictReconfig,
+        boolean preparesReservations,
         String engine,
         StorageOptions storage,
         SpaceLimits space,
@@ -84,6 +87,7 @@ public record NodeConfig(
         TransportOptions transport,
         Duration retention,
         long maxRevisions,
+        Duration revisionsInterval,
         Duration progressInterval,
         ScrubOptions scrub,
         List<IssuerOptions> issuers,
@@ -137,6 +141,7 @@ public record NodeConfig(
                     settings.cluster().foundingDelay(),
                     settings.cluster().exitWhenExcluded(),
                     settings.cluster().strictReconfigCheck(),
+                    settings.cluster().prepareReservations(),
                     settings.engine().strip().toLowerCase(Locale.ROOT),
                     storage,
                     space(settings, storage),
@@ -144,6 +149,7 @@ public record NodeConfig(
                     TransportOptions.defaults(),
                     settings.compaction().retention(),
                     notNegative(settings.compaction().maxRevisions()),
+                    settings.compaction().revisionsInterval(),
                     settings.watchProgressInterval(),
                     new ScrubOptions(
                             settings.storage().scrubInterval(),
@@ -189,18 +195,17 @@ public record NodeConfig(
             throw new IllegalArgumentException("paxoskv.storage.cache-megabytes must be from 1 to " + Integer.MAX_VALUE
                     + " MiB, got " + cacheBytes + " bytes");
         }
-        return new StorageOptions((int) settings.segmentBytes(), (int) cacheMebibytes, StorageListener.NONE);
+        return new StorageOptions((int) settings.segmentBytes(), (int) cacheMebibytes, StorageListener.NONE)
+                .withSharedDirectory(settings.sharedDirectory());
     }
 
     private static TokenOptions tokens(NodeSettings.Login login) {
         Path signing = login.privateKeyFile().orElse(null);
-        if (signing != null && login.publicKeyFile().isEmpty()) {
-            throw new ConfigException("paxoskv.login.private-key-file needs paxoskv.login.public-key-file");
-        }
         return new TokenOptions(
                 login.ttl(),
                 login.publicKeyFile()
                         .map(file -> TokenOptions.Keys.read(login.algorithm().strip(), file, signing))
+                        .or(() -> login.privateKeyFile().map(file -> TokenOptions.Keys.derive(login.algorithm().strip(), file)))
                         .orElse(null),
                 login.required());
     }

@@ -169,6 +169,11 @@ public interface NodeSettings {
         /** The number of revisions that stay readable; 0 for no limit. */
         @WithDefault("1000000")
         long maxRevisions();
+
+        /** The time between two compactions by that number; 0 to compact when it is exceeded by a quarter. */
+        @WithDefault("0")
+        @WithConverter(DurationSetting.class)
+        Duration revisionsInterval();
     }
 
     /** The TLS settings of the ports. The PEM files are reloaded when they change. */
@@ -370,6 +375,11 @@ public interface NodeSettings {
         @WithConverter(StrictBoolean.class)
         boolean exitWhenExcluded();
 
+        /** Whether the node raises the feature level for reserved members before the first one needs it. */
+        @WithDefault("false")
+        @WithConverter(StrictBoolean.class)
+        boolean prepareReservations();
+
         /** Peer addresses of nodes that may know a cluster: {@code host:3000,host:3001}. */
         Optional<String> seeds();
     }
@@ -429,6 +439,11 @@ public interface NodeSettings {
         @WithDefault("16777216")
         @WithConverter(SizeSetting.class)
         long scrubBytesPerSecond();
+
+        /** Whether a new data directory may contain the files of other programs. */
+        @WithDefault("false")
+        @WithConverter(StrictBoolean.class)
+        boolean sharedDirectory();
     }
 
     /** The timing of the protocol. */

@@ -37,6 +37,7 @@ final class SettingSources {
             throw new ConfigException(SettingErrors.of(invalid));
         }
         config.getConfigSources().forEach(source -> checkEncoding(source, flaws));
+        config.getConfigSources().forEach(source -> SettingFiles.checkLineEnds(source, flaws));
         Variables.check(environment, name -> !given(config, name).orElse("").isEmpty(), flaws);
         for (String name : SettingNames.ALL) {
             given(config, name)
@@ -65,6 +66,8 @@ final class SettingSources {
         } else if (setting.equals(DATA) && value.endsWith("\r")) {
             flaws.add(DATA + " ends with a carriage return: save the file that sets it with Unix line"
                     + " ends, and rename the data directory if it exists under this name");
+        } else if (value.matches("([\"']).*\\1|.*\\s#.*") || (setting.equals(DATA) && value.endsWith(" "))) {
+            flaws.warn(setting + " has quotes, a comment or a final space, which count as part of its value");
         } else if (SettingNames.isDuration(name)
                 && WITHOUT_UNIT.matcher(value.strip()).matches()) {
             String message = setting + " has no unit, and is read as seconds; write " + value.strip() + "s";
@@ -85,6 +88,8 @@ final class SettingSources {
                         + source.getName().replaceFirst("^\\w+\\[source=(?:file:)?(.*)]$", "$1")
                         + " is ignored: save the file as UTF-8 without a byte order mark. If the node has data, also remove"
                         + " the setting, so that its settings stay the same");
+            } else if (!name.startsWith("PAXOSKV_") && visible.startsWith("PAXOSKV_")) {
+                flaws.warn(visible + " is ignored: save the file that sets it as UTF-8 without a byte order mark");
             }
         }
     }

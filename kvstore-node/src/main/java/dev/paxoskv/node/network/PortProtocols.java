@@ -83,6 +83,7 @@ public final class PortProtocols {
                     if (isGrpc) {
                         ChannelHandler before = http2.apply(context.channel(), connection);
                         EmptyFlushes.skip(context.channel());
+                        Refusals.watchHttp2(context.channel(), connection.connection());
                         Attributes shared = attributes.apply(
                                 InternalProtocolNegotiationEvent.getAttributes(begun), context.channel());
                         grpc.follow(
@@ -155,6 +156,7 @@ public final class PortProtocols {
         @Override
         public void handlerAdded(ChannelHandlerContext context) {
             waiting.schedule(context.executor(), Duration.ofSeconds(silenceSeconds), () -> {
+                Refusals.log(context.channel(), "the client sent no request for " + silenceSeconds + " seconds");
                 var _ = context.close();
             });
         }

@@ -55,6 +55,7 @@ final class AutoCompaction implements AutoCloseable {
      * @param storage keeps the ages of revisions
      * @param retention how long an old revision stays readable; zero for no limit
      * @param maxRevisions the number of revisions that stay readable; 0 for no limit
+     * @param revisionsInterval the time between two compactions by that number; zero for no fixed time
      * @param nanoTime a monotonic clock
      * @param millis the wall clock
      */
@@ -64,6 +65,7 @@ final class AutoCompaction implements AutoCloseable {
             NodeStorage storage,
             Duration retention,
             long maxRevisions,
+            Duration revisionsInterval,
             LongSupplier nanoTime,
             LongSupplier millis) {
         this.retention = retention;
@@ -72,7 +74,7 @@ final class AutoCompaction implements AutoCloseable {
         this.service = service;
         this.isFull = isFull;
         this.nanoTime = nanoTime;
-        this.policy = new CompactionPolicy(retention.toNanos(), maxRevisions, nanoTime.getAsLong());
+        this.policy = new CompactionPolicy(retention.toNanos(), maxRevisions, revisionsInterval.toNanos(), nanoTime.getAsLong());
         policy.resume(storage.revisionAges(), nanoTime.getAsLong());
     }
 

@@ -310,6 +310,7 @@ final class ClusterMember implements RenewalBackup {
                 opened,
                 config.retention(),
                 config.maxRevisions(),
+                config.revisionsInterval(),
                 System::nanoTime,
                 System::currentTimeMillis);
         compaction = compacting;

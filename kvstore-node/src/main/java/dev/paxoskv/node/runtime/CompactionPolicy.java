@@ -21,11 +21,13 @@ final class CompactionPolicy {
 
     private final long retentionNanos;
     private final long maxRevisions;
+    private final long intervalNanos;
 
     /** From old to new. Of those that are older than the retention time, only the newest is kept. */
     private final List<Observed> observed = new ArrayList<>();
 
     private long compactedAt;
+    private long countedAt;
 
     private record Observed(long nanos, long revision) {}
 
@@ -34,9 +36,12 @@ final class CompactionPolicy {
      *
      * @param retentionNanos how long an old revision stays readable, in nanoseconds; 0 for no limit
      * @param maxRevisions the number of revisions that stay readable; 0 for no limit
+     * @param intervalNanos the time between two compactions by that number; 0 for no fixed time
      * @param nowNanos the current time of a monotonic clock
      */
-    CompactionPolicy(long retentionNanos, long maxRevisions, long nowNanos) {
+    CompactionPolicy(long retentionNanos, long maxRevisions, long intervalNanos, long nowNanos) {
+        this.intervalNanos = intervalNanos;
+        this.countedAt = nowNanos;
         this.retentionNanos = retentionNanos;
         this.maxRevisions = maxRevisions;
         this.compactedAt = nowNanos;
@@ -72,7 +77,7 @@ final class CompactionPolicy {
      * @param oldEnough the revision that the store had the retention time ago, by the times of its revisions
      */
     OptionalLong due(long nowNanos, long current, long compacted, long oldEnough) {
-        long target = Math.max(Math.min(oldEnough, byAge(nowNanos, current)), byNumber(current, compacted));
+        long target = Math.max(Math.min(oldEnough, byAge(nowNanos, current)), byNumber(nowNanos, current, compacted));
         if (target <= compacted || target > current) {
             return OptionalLong.empty();
         }
@@ -98,8 +103,15 @@ final class CompactionPolicy {
         return nowNanos - observation.nanos >= retentionNanos;
     }
 
-    /** Waits for a quarter more revisions, so that there is not a compaction for every revision. */
-    private long byNumber(long current, long compacted) {
+    /** Waits for the interval or else for a quarter more revisions, so that there is not a compaction for every revision. */
+    private long byNumber(long nowNanos, long current, long compacted) {
+        if (intervalNanos > 0 && maxRevisions > 0) {
+            if (nowNanos - countedAt < intervalNanos) {
+                return 0;
+            }
+            countedAt = nowNanos;
+            return current - maxRevisions;
+        }
         boolean tooMany = maxRevisions > 0 && current - compacted >= maxRevisions + maxRevisions / 4;
         return tooMany ? current - maxRevisions : 0;
     }

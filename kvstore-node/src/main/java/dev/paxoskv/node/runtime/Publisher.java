@@ -30,19 +30,24 @@ final class Publisher implements AutoCloseable {
     private static final Logger LOG = Logger.getLogger(Publisher.class);
     private static final Duration PAUSE = Duration.ofMillis(100);
     private static final Duration PAUSE_FOR_UPGRADE = Duration.ofSeconds(2);
+    private static final int QUICK_RAISES = 100;
 
     private final ClusterAdmin cluster;
     private final Publication own;
     private final Path file;
     private final boolean replacesListed;
+    private final int level;
     private final CountDownLatch closed = new CountDownLatch(1);
+    private int raises;
 
     /**
      * Compares the addresses with those of the last start.
      *
      * @param advertises whether the settings say what the cluster must list
+     * @param level the feature level to ask for now, because it cannot rise later while a member is down
      */
-    Publisher(ClusterAdmin cluster, Publication own, boolean advertises, Path directory) {
+    Publisher(ClusterAdmin cluster, Publication own, boolean advertises, int level, Path directory) {
+        this.level = level;
         this.cluster = cluster;
         this.own = own;
         this.file = directory.resolve("client-addresses");
@@ -56,7 +61,8 @@ final class Publisher implements AutoCloseable {
         List<String> urls = config.clientUrls();
         boolean follows = urls.equals(List.of(scheme + "://" + line.grpc()));
         Publication own = new Publication(config.name(), line.http(), line.grpc(), follows ? List.of() : urls);
-        return new Publisher(cluster, own, !urls.isEmpty(), config.dataDirectory());
+        int level = config.preparesReservations() ? Member.RESERVATIONS_LEVEL : 0;
+        return new Publisher(cluster, own, !urls.isEmpty(), level, config.dataDirectory());
     }
 
     /**
@@ -93,21 +99,34 @@ final class Publisher implements AutoCloseable {
         if (!current || listed == null || !listed.isStarted()) {
             return PAUSE;
         }
+        boolean isLow = view.featureLevel() < level;
+        if (isLow && change(view, new Change.RaiseFeatures(level)) instanceof ChangeOutcome.Done) {
+            return PAUSE;
+        }
         Optional<Change> next = (replacesListed ? own : Publication.of(listed)).next(listed, view.featureLevel());
         if (next.isEmpty()) {
-            return null;
+            return isLow ? pauseForLevel() : null;
         }
-        ChangeOutcome outcome = cluster.change(view.epoch(), next.get())
-                .exceptionally(_ -> new ChangeOutcome.Unknown())
-                .join();
+        ChangeOutcome outcome = change(view, next.get());
         if (outcome instanceof ChangeOutcome.Rejected(Reason reason, String text)) {
             if (reason == Reason.ALREADY_MEMBER) {
                 LOG.warnf("cannot publish the name %s: %s", own.name(), text);
                 return null;
             }
-            return reason == Reason.FEATURE_LEVEL ? PAUSE_FOR_UPGRADE : PAUSE;
+            return reason == Reason.FEATURE_LEVEL ? pauseForLevel() : PAUSE;
         }
         return PAUSE;
+    }
+
+    /** The members of a new cluster connect within moments, but an upgrade can take days. */
+    private Duration pauseForLevel() {
+        return raises++ < QUICK_RAISES ? PAUSE : PAUSE_FOR_UPGRADE;
+    }
+
+    private ChangeOutcome change(ClusterView view, Change change) {
+        return cluster.change(view.epoch(), change)
+                .exceptionally(_ -> new ChangeOutcome.Unknown())
+                .join();
     }
 
     private String addresses() {

@@ -11,6 +11,7 @@ import dev.paxoskv.node.snapshot.SnapshotFormat;
 import dev.paxoskv.node.snapshot.SnapshotStream;
 import dev.paxoskv.node.statemachine.command.Operation.Compact;
 import dev.paxoskv.node.statemachine.command.Reply;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
@@ -20,8 +21,10 @@ public final class Maintenance {
     private final Access access;
     private final SnapshotService snapshots;
     private final NodeAdmin node;
+    private final Overview overview;
 
-    Maintenance(Access access, SnapshotService snapshots, NodeAdmin node) {
+    Maintenance(Access access, SnapshotService snapshots, NodeAdmin node, Overview overview) {
+        this.overview = overview;
         this.access = access;
         this.snapshots = snapshots;
         this.node = node;
@@ -49,10 +52,16 @@ public final class Maintenance {
         return access.node().status();
     }
 
-    /** Ends this node's alarm of the data quota, and returns whether there was one. */
-    public boolean disarm(RequestContext request) {
+    /** Asks all members whether they lack space. Only a member itself knows its alarm of the data quota. Needs no quorum. */
+    public CompletableFuture<List<MemberId>> membersWithoutSpace(RequestContext request) {
+        access.rights(request).requireLogin();
+        return overview.withoutSpace();
+    }
+
+    /** Ends a member's alarm of the data quota, and completes with whether there was one. */
+    public CompletableFuture<Boolean> disarm(RequestContext request, MemberId member) {
         access.rights(request).requireAdministrator();
-        return access.node().disarm();
+        return overview.disarm(request, member);
     }
 
     /** The identity and the addresses of this node. */

@@ -16,6 +16,7 @@ import dev.paxoskv.node.insight.Usage;
 import dev.paxoskv.node.insight.Vitals;
 import dev.paxoskv.node.memory.MemoryPlan;
 import dev.paxoskv.node.paxos.model.Member;
+import dev.paxoskv.node.paxos.model.MemberId;
 import dev.paxoskv.node.replica.ClusterAdmin;
 import dev.paxoskv.node.replica.ClusterView;
 import dev.paxoskv.node.replica.ReplicatedStore.Consistency;
@@ -73,8 +74,15 @@ public final class Overview {
                 new ObjectMapper().disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES);
     }
 
-    /** A question to another member: for its load, for its timeline, or else for its status. */
-    record Asked(@Nullable ForUsage usage, boolean past) {}
+    /** A question to another member: for its load, for its timeline, to end its alarm, or else for its status. */
+    record Asked(@Nullable ForUsage usage, boolean past, boolean disarm) {
+        Asked(@Nullable ForUsage usage, boolean past) {
+            this(usage, past, false);
+        }
+    }
+
+    /** An older version keeps its alarm, and answers with its status, which has no such field. */
+    record Disarmed(boolean disarmed) {}
 
     /** An older version answers with its status instead, which has no such field. */
     record Remembered(Timeline.@Nullable Past past) {}
@@ -189,6 +197,33 @@ public final class Overview {
                         thread);
     }
 
+    /** Returns the members that answer that they have no space. */
+    CompletableFuture<List<MemberId>> withoutSpace() {
+        return sharedStatus().thenApply(all -> all.members().stream()
+                .filter(each -> each.status() instanceof MemberStatus own && !own.space().state().equals("ok"))
+                .map(each -> each.member().id())
+                .toList());
+    }
+
+    /** Ends a member's alarm of the data quota, and completes with whether it has confirmed that there was one. */
+    CompletableFuture<Boolean> disarm(RequestContext request, MemberId member) {
+        CompletableFuture<Boolean> ended = member.equals(access.node().status().member())
+                ? CompletableFuture.completedFuture(access.node().disarm())
+                : request.await(collections.take())
+                        .thenCompose(_ -> disarmPeer(member).whenComplete((_, _) -> collections.release()));
+        // the client's next question must not join a collection that still has the alarm
+        return ended.thenCompose(result -> sharedStatus().handle((_, _) -> result));
+    }
+
+    private CompletableFuture<Boolean> disarmPeer(MemberId member) {
+        return thread.run(new RequestContext(), () -> encode(new Asked(null, false, true)))
+                .thenCompose(question -> peers.ask(member, question))
+                .thenApplyAsync(
+                        answer -> answer instanceof PeerReports.Report(byte[] bytes)
+                                && decode(bytes, Disarmed.class).disarmed(),
+                        thread);
+    }
+
     private static History history(ReadView view) {
         long oldest = Math.max(1, view.compactRevision());
         OptionalLong time = view.times().timeOf(Math.max(2, oldest)); // no write has created revision 1
@@ -299,6 +334,9 @@ public final class Overview {
     public CompletableFuture<byte[]> answer(byte[] question) {
         return thread.run(new RequestContext(), () -> {
             Asked asked = decode(question, Asked.class);
+            if (asked.disarm()) {
+                return encode(new Disarmed(access.node().disarm()));
+            }
             if (asked.past()) {
                 return encode(new Remembered(chronicle.since(0)));
             }

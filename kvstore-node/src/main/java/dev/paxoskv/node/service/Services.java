@@ -70,7 +70,7 @@ public final class Services implements AutoCloseable {
         pointsInTime = new PointsInTime(access, backend.log());
         reverts = new Reverts(access, pointsInTime);
         logPages = new LogPages(access, backend.log());
-        maintenance = new Maintenance(access, backend.snapshots(), backend.node());
+        maintenance = new Maintenance(access, backend.snapshots(), backend.node(), overview);
     }
 
     public Logins logins() {

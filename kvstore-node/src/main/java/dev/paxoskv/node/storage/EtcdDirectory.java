@@ -36,9 +36,14 @@ public final class EtcdDirectory {
      * @throws StorageException with the commands for a migration, if the directory has data of etcd and none of PaxosKV
      */
     public static void reject(Path directory, Successor node) {
-        if (hasDataOfEtcd(directory) && !Files.exists(directory.resolve(OWN_STORE))) {
+        if (hasDataOfEtcd(directory) && !hasOwnData(directory)) {
             throw new StorageException(steps(directory.toAbsolutePath().normalize(), node));
         }
+    }
+
+    /** Whether a directory has data of PaxosKV. */
+    public static boolean hasOwnData(Path directory) {
+        return Files.exists(directory.resolve(OWN_STORE));
     }
 
     /** Only etcd can replay its log, and only a quorum knows which of its entries are committed. */

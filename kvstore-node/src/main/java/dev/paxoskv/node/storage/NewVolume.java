@@ -1,5 +1,6 @@
 package dev.paxoskv.node.storage;
 
+import java.nio.file.Path;
 import java.util.Set;
 import java.util.regex.Pattern;
 
@@ -16,5 +17,12 @@ public final class NewVolume {
     public static boolean mayContain(String name) {
         return NAMES.contains(name)
                 || (name.startsWith(".") && !PARTIAL_COPY.matcher(name).matches());
+    }
+
+    /** Whether an entry looks like a part of a store, or holds one. An empty store beside it would look like a loss. */
+    public static boolean mayBeData(Path entry) {
+        return String.valueOf(entry.getFileName()).matches("db|\\.?journal.*|.*\\.mv\\b.*")
+                || EtcdDirectory.hasDataOfEtcd(entry)
+                || EtcdDirectory.hasOwnData(entry);
     }
 }

@@ -13,9 +13,10 @@ import java.util.function.LongSupplier;
  *     {@linkplain MemoryPlan#unsavedBytes memory plan} has less memory for checkpoints
  * @param listener receives events about writes and syncs
  * @param nanoTime a monotonic clock
+ * @param sharesDirectory whether a new directory may contain the files of other programs
  */
 public record StorageOptions(
-        int segmentBytes, int cacheMegabytes, int unsavedMegabytes, StorageListener listener, LongSupplier nanoTime) {
+        int segmentBytes, int cacheMegabytes, int unsavedMegabytes, StorageListener listener, LongSupplier nanoTime, boolean sharesDirectory) {
 
     /** The smallest segment. */
     public static final int MIN_SEGMENT_BYTES = 64 << 10;
@@ -24,6 +25,12 @@ public record StorageOptions(
     public static StorageOptions defaults() {
         return new StorageOptions(
                 16 << 20, (int) (MemoryPlan.ofProcess().defaultCacheBytes() >> 20), StorageListener.NONE);
+    }
+
+    /** Creates options for a directory that must be empty at first. */
+    public StorageOptions(
+            int segmentBytes, int cacheMegabytes, int unsavedMegabytes, StorageListener listener, LongSupplier nanoTime) {
+        this(segmentBytes, cacheMegabytes, unsavedMegabytes, listener, nanoTime, false);
     }
 
     /** Creates options with the system clock. */
@@ -57,6 +64,10 @@ public record StorageOptions(
 
     /** Returns the same options with another listener. */
     public StorageOptions withListener(StorageListener other) {
-        return new StorageOptions(segmentBytes, cacheMegabytes, unsavedMegabytes, other, nanoTime);
+        return new StorageOptions(segmentBytes, cacheMegabytes, unsavedMegabytes, other, nanoTime, sharesDirectory);
+    }
+
+    public StorageOptions withSharedDirectory(boolean shared) {
+        return new StorageOptions(segmentBytes, cacheMegabytes, unsavedMegabytes, listener, nanoTime, shared);
     }
 }

@@ -1,6 +1,8 @@
 package dev.paxoskv.node.tls;
 
+import dev.paxoskv.node.network.Refusals;
 import io.grpc.Attributes;
+import io.grpc.Grpc;
 import io.grpc.Metadata;
 import io.grpc.ServerCall;
 import io.grpc.ServerCallHandler;
@@ -23,6 +25,10 @@ record CallGuard(Function<Attributes, Optional<String>> rejection) implements Se
         if (reason.isEmpty()) {
             return next.startCall(call, headers);
         }
+        Refusals.log(
+                call.getAttributes().get(Grpc.TRANSPORT_ATTR_REMOTE_ADDR),
+                call.getAttributes().get(Grpc.TRANSPORT_ATTR_LOCAL_ADDR),
+                reason.get());
         call.close(Status.UNAUTHENTICATED.withDescription(reason.get()), new Metadata());
         return new ServerCall.Listener<>() {};
     }

@@ -2,6 +2,7 @@ package dev.paxoskv.node.transport;
 
 import com.google.protobuf.ByteString;
 import dev.paxoskv.node.codec.MalformedException;
+import dev.paxoskv.node.network.Refusals;
 import dev.paxoskv.node.paxos.model.MemberId;
 import dev.paxoskv.node.replica.peers.InboundHandler;
 import dev.paxoskv.node.replica.peers.MemberSpace;
@@ -157,9 +158,12 @@ final class InboundStreams {
             room = !stopped && strangers.size() < MAX_STRANGERS;
             if (room) {
                 strangers.add(stream);
+            } else if (!stopped) {
+                Refusals.log(caller.address(), null, "too many peers have sent no handshake yet");
             }
         }
         for (InboundStream stranger : silent) {
+            Refusals.log(stranger.caller().address(), null, "the peer sent no handshake in time");
             stranger.close(Status.DEADLINE_EXCEEDED.withDescription("no handshake received in time"));
         }
         if (!room) {

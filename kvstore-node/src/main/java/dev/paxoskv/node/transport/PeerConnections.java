@@ -2,6 +2,7 @@ package dev.paxoskv.node.transport;
 
 import dev.paxoskv.node.network.EmptyFlushes;
 import dev.paxoskv.node.network.LargeFrames;
+import dev.paxoskv.node.network.Refusals;
 import io.grpc.Attributes;
 import io.grpc.Grpc;
 import io.netty.channel.Channel;
@@ -49,7 +50,8 @@ final class PeerConnections extends ChannelInboundHandlerAdapter {
     @Override
     public void channelRead(ChannelHandlerContext context, Object accepted) {
         Connection added = new Connection((Channel) accepted);
-        replaced(added).ifPresent(Connection::close);
+        replaced(added).ifPresent(oldest -> oldest.close("the peer port has too many connections"));
+        Refusals.watchTls(added.channel);
         var _ = added.channel.closeFuture().addListener(_ -> remove(added));
         context.fireChannelRead(accepted);
     }
@@ -121,13 +123,14 @@ final class PeerConnections extends ChannelInboundHandlerAdapter {
 
         /** Closes it after this time, unless the result is canceled. */
         ScheduledFuture<?> closeAfter(int seconds) {
-            return channel.eventLoop().schedule(this::close, seconds, TimeUnit.SECONDS);
+            return channel.eventLoop().schedule(() -> close("the caller did not introduce itself in time"), seconds, TimeUnit.SECONDS);
         }
 
         /** Closes it at once. HTTP/2 would wait for the calls. */
-        private void close() {
+        private void close(String cause) {
             ChannelHandlerContext first = channel.pipeline().firstContext();
             if (first != null) { // a connection that has ended has no handlers
+                Refusals.log(channel, cause);
                 var _ = first.close();
             }
         }

@@ -3,6 +3,7 @@ package dev.paxoskv.node.transport;
 import com.google.protobuf.ByteString;
 import dev.paxoskv.node.codec.IntroductionCodec;
 import dev.paxoskv.node.codec.MalformedException;
+import dev.paxoskv.node.network.Refusals;
 import dev.paxoskv.node.paxos.formation.Introduction;
 import dev.paxoskv.node.paxos.formation.ListedPeer;
 import dev.paxoskv.node.replica.peers.RenewalBackup;
@@ -191,8 +192,10 @@ public final class PeerEndpoint extends PeerGrpc.PeerImplBase {
         try {
             Introduction asker = IntroductionCodec.decode(request);
             if (!isGenuine(asker)) {
+                String cause = "the caller's certificate is not valid for the address in its introduction";
+                Refusals.log(Caller.current().address(), null, cause);
                 replies.onError(Status.PERMISSION_DENIED
-                        .withDescription("the caller's certificate is not valid for the address in its introduction")
+                        .withDescription(cause)
                         .asRuntimeException());
                 return;
             }

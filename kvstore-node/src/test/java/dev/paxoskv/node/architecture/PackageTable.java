@@ -96,7 +96,7 @@ final class PackageTable {
                             "replica.peers")),
             entry("replica.peers", Set.of("paxos.model", "paxos.message", "snapshot")),
             entry("service.metrics", Set.of()),
-            entry("admission", Set.of("memory", "scope", "replica", "tls")),
+            entry("admission", Set.of("memory", "network", "scope", "replica", "tls")),
             entry("api.probes", Set.of("paxos.model", "replica")),
             entry(
                     "port",
@@ -286,7 +286,7 @@ final class PackageTable {
             entry("com.google.protobuf.", Set.of("codec", "transport", "api.etcd", "cli", "snapshot.etcd", "port")),
             entry("io.grpc.", Set.of("network", "tls", "transport", "api.etcd", "cli", "port", "admission")),
             entry("dev.paxoskv.etcd.", Set.of("api.etcd", "cli", "snapshot.etcd", "port")),
-            entry("io.quarkus.", Set.of("runtime", "network", "api.rest", "cli", "port")),
+            entry("io.quarkus.", Set.of("config", "runtime", "network", "api.rest", "cli", "port")),
             entry("jakarta.", Set.of("runtime", "network", "service.metrics", "api.rest", "port")),
             entry("org.graalvm.", Set.of("executable")),
             entry("org.h2.", Set.of("storage.mvstore")),

@@ -85,6 +85,13 @@ class SettingSourcesTest {
                         "paxoskv.data is ignored, because \"/data/${UNSET}\" names a variable that is not set");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"\"d\"", "d # mine", "d "})
+    void warnsOfWhatOnlyAShellWouldRemove(String value) {
+        assertThat(config("DATA=" + value).dataDirectory()).isEqualTo(Path.of(value));
+        assertThat(warnings).singleElement().asString().contains("part of its value");
+    }
+
     @Test
     void zeroNeedsNoUnit() {
         assertThat(config("COMPACTION_RETENTION=0").retention()).isZero();

@@ -39,7 +39,7 @@ class AutoCompactionTest {
         storage = StorageEngines.named(StorageEngines.DEFAULT)
                 .open(directory, new StorageOptions(StorageOptions.MIN_SEGMENT_BYTES, 1, StorageListener.NONE));
         compaction = new AutoCompaction(
-                service, () -> full, storage, Duration.ofMinutes(RETENTION_MINUTES), 0, () -> nanoTime, () -> millis);
+                service, () -> full, storage, Duration.ofMinutes(RETENTION_MINUTES), 0, Duration.ZERO, () -> nanoTime, () -> millis);
     }
 
     @AfterEach

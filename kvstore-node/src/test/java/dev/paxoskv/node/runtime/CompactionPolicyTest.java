@@ -12,7 +12,7 @@ class CompactionPolicyTest {
 
     @Test
     void compactsRevisionsAfterRetentionTime() {
-        CompactionPolicy policy = new CompactionPolicy(RETENTION, 0, 0);
+        CompactionPolicy policy = new CompactionPolicy(RETENTION, 0, 0, 0);
         assertThat(policy.isOn()).isTrue();
         for (long now = 0; now < RETENTION; now += 100) {
             assertThat(policy.due(now, 10 + now, 0, UNDATED)).as("at %d", now).isEmpty();
@@ -25,15 +25,15 @@ class CompactionPolicyTest {
 
     @Test
     void resumedPolicyCompactsAtOnceButObeysItsOwnRetention() {
-        CompactionPolicy before = new CompactionPolicy(RETENTION, 0, 0);
+        CompactionPolicy before = new CompactionPolicy(RETENTION, 0, 0, 0);
         assertThat(before.due(0, 10, 0, UNDATED)).isEmpty();
         assertThat(before.due(RETENTION, 20, 0, UNDATED)).hasValue(10);
 
-        CompactionPolicy same = new CompactionPolicy(RETENTION, 0, 77);
+        CompactionPolicy same = new CompactionPolicy(RETENTION, 0, 0, 77);
         same.resume(before.ages(RETENTION), 77);
         assertThat(same.due(77, 20, 0, UNDATED)).hasValue(10);
 
-        CompactionPolicy longer = new CompactionPolicy(2 * RETENTION, 0, 0);
+        CompactionPolicy longer = new CompactionPolicy(2 * RETENTION, 0, 0, 0);
         longer.resume(before.ages(RETENTION), 0);
         assertThat(longer.due(RETENTION - 1, 20, 0, UNDATED)).isEmpty();
         assertThat(longer.due(RETENTION, 20, 0, UNDATED)).hasValue(10);
@@ -41,7 +41,7 @@ class CompactionPolicyTest {
 
     @Test
     void doesNotCompactAgainWithoutWrites() {
-        CompactionPolicy policy = new CompactionPolicy(RETENTION, 0, 0);
+        CompactionPolicy policy = new CompactionPolicy(RETENTION, 0, 0, 0);
         OptionalLong first = OptionalLong.empty();
         for (long now = 0; now <= 3 * RETENTION; now += 100) {
             OptionalLong due = policy.due(now, 7, first.orElse(0), UNDATED);
@@ -55,7 +55,7 @@ class CompactionPolicyTest {
 
     @Test
     void compactsTooManyRevisionsRegardlessOfAge() {
-        CompactionPolicy policy = new CompactionPolicy(0, 100, 0);
+        CompactionPolicy policy = new CompactionPolicy(0, 100, 0, 0);
         assertThat(policy.due(1, 124, 0, UNDATED)).isEmpty();
         assertThat(policy.due(2, 125, 0, UNDATED)).hasValue(25);
         assertThat(policy.due(3, 149, 25, UNDATED)).isEmpty();
@@ -64,8 +64,18 @@ class CompactionPolicyTest {
 
     @Test
     void neverCompactsIfOff() {
-        CompactionPolicy policy = new CompactionPolicy(0, 0, 0);
+        CompactionPolicy policy = new CompactionPolicy(0, 0, 0, 0);
         assertThat(policy.isOn()).isFalse();
         assertThat(policy.due(Long.MAX_VALUE, Long.MAX_VALUE, 0, UNDATED)).isEmpty();
+    }
+
+    @Test
+    void anIntervalSetsThePaceOfCompactionsByNumber() {
+        CompactionPolicy policy = new CompactionPolicy(0, 100, 300, 0);
+        assertThat(policy.due(299, 1500, 0, UNDATED)).isEmpty();
+        assertThat(policy.due(300, 1500, 0, UNDATED)).hasValue(1400);
+        assertThat(policy.due(600, 1500, 1400, UNDATED)).isEmpty();
+        assertThat(policy.due(899, 3000, 1400, UNDATED)).isEmpty();
+        assertThat(policy.due(900, 3000, 1400, UNDATED)).hasValue(2900);
     }
 }

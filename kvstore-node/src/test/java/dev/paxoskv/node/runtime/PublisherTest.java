@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.paxoskv.node.api.LocalClusterAdmin;
 import dev.paxoskv.node.api.LocalKeyValueService;
 import dev.paxoskv.node.paxos.formation.Publication;
+import dev.paxoskv.node.paxos.model.Member;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -20,7 +21,7 @@ class PublisherTest {
     Path directory;
 
     private Publication listedAfterStart(Publication own, boolean advertises) {
-        new Publisher(cluster, own, advertises, directory).run(true);
+        new Publisher(cluster, own, advertises, 0, directory).run(true);
         return Publication.of(cluster.view().node().members().getFirst());
     }
 
@@ -42,5 +43,12 @@ class PublisherTest {
         assertThat(listedAfterStart(own, true)).isEqualTo(own);
         listedAfterStart(own, true);
         assertThat(cluster.requests()).containsExactly("1 Update", "2 RaiseFeatures", "3 Update");
+    }
+
+    @Test
+    void raisesTheLevelInAdvanceAndOnce() {
+        new Publisher(cluster, HERE, false, Member.RESERVATIONS_LEVEL, directory).run(true);
+        new Publisher(cluster, HERE, false, Member.RESERVATIONS_LEVEL, directory).run(true);
+        assertThat(cluster.requests()).containsExactly("1 RaiseFeatures");
     }
 }

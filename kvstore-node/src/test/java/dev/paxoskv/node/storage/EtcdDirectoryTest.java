@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class EtcdDirectoryTest {
     private static final StorageEngine ENGINE = StorageEngines.named(StorageEngines.DEFAULT);
@@ -85,5 +86,21 @@ class EtcdDirectoryTest {
 
         assertThatThrownBy(() -> ENGINE.open(directory, StorageOptions.defaults()))
                 .hasMessageContaining("is not empty");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"db", ".paxoskv.mv.Ab3dE9", "journal-1", "data/paxoskv.mv", "default.etcd/member"})
+    void aSharedDirectoryMayContainAnythingButData(String data) throws IOException {
+        StorageOptions shared = StorageOptions.defaults().withSharedDirectory(true);
+        for (String name : List.of("wal", "data", "default.etcd")) {
+            Files.createDirectory(directory.resolve(name));
+        }
+        Files.writeString(directory.resolve("config"), "kept");
+        Path file = Files.createFile(directory.resolve(data));
+        assertThatThrownBy(() -> ENGINE.open(directory, shared)).isInstanceOf(StorageException.class);
+
+        Files.delete(file);
+        ENGINE.open(directory, shared).close();
+        assertThat(directory.resolve("config")).hasContent("kept");
     }
 }

@@ -29,6 +29,7 @@ final class OldMembers {
             AFTER_THIRD_RELEASE,
             Pattern.compile(
                     "advertise-client-urls|cluster-(exit-when-excluded|founding-delay|members|strict-reconfig-check)"
+                            + "|cluster-prepare-reservations|compaction-revisions-interval|storage-shared-directory"
                             + "|decompress-bodies|grpc-on-http-port|leader-priority|listen-|login-|max-request-bytes"
                             + "|max-txn-ops|member-|memory-limit|peer-tls-|storage-data-quota|watch-progress-interval"));
 

@@ -13,16 +13,17 @@ final class Alarms {
     private Alarms() {}
 
     /** Returns the requested alarms: of one member or, for 0, of all members; of one type or, for {@code NONE}, of all types. */
-    static List<AlarmMember> listed(NodeStatus status, AlarmRequest request) {
-        return all(status)
+    static List<AlarmMember> listed(NodeStatus status, List<MemberId> reported, AlarmRequest request) {
+        return all(status, reported)
                 .filter(alarm -> request.getAlarm() == AlarmType.NONE || request.getAlarm() == alarm.getAlarm())
                 .filter(alarm -> request.getMemberID() == 0 || request.getMemberID() == alarm.getMemberID())
                 .toList();
     }
 
-    private static Stream<AlarmMember> all(NodeStatus status) {
+    /** Joins what this node knows with the members that have reported a lack of space. */
+    private static Stream<AlarmMember> all(NodeStatus status, List<MemberId> reported) {
         return Stream.concat(
-                status.space().fullMembers().stream().map(member -> alarm(member, AlarmType.NOSPACE)),
+                Stream.concat(status.space().fullMembers().stream(), reported.stream()).distinct().map(member -> alarm(member, AlarmType.NOSPACE)),
                 status.corruptMembers().stream().map(member -> alarm(member, AlarmType.CORRUPT)));
     }
 
@@ -34,8 +35,8 @@ final class Alarms {
     }
 
     /** Returns the alarms as etcd's status lists them among its errors. */
-    static List<String> texts(NodeStatus status) {
-        return all(status)
+    static List<String> texts(NodeStatus status, List<MemberId> reported) {
+        return all(status, reported)
                 .map(alarm -> "memberID:" + Long.toUnsignedString(alarm.getMemberID()) + " alarm:"
                         + alarm.getAlarm().name())
                 .toList();

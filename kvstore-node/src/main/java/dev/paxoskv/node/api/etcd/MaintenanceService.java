@@ -33,11 +33,13 @@ import dev.paxoskv.node.replica.ReplicatedStore.Consistency;
 import dev.paxoskv.node.replica.request.RequestException;
 import dev.paxoskv.node.service.Maintenance;
 import dev.paxoskv.node.service.Members;
+import dev.paxoskv.node.service.RequestContext;
 import dev.paxoskv.node.service.members.MemberChanges;
 import dev.paxoskv.node.snapshot.SnapshotFormat;
 import io.grpc.Status;
 import io.grpc.stub.StreamObserver;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.regex.Pattern;
 
 /**
@@ -83,7 +85,14 @@ final class MaintenanceService extends MaintenanceGrpc.MaintenanceImplBase {
 
     @Override
     public void status(StatusRequest request, StreamObserver<StatusResponse> observer) {
-        statuses.begin(observer).answerNow(context -> response(unlessEarly(maintenance.status(context))));
+        statuses.begin(observer).answer(context -> {
+            NodeStatus status = unlessEarly(maintenance.status(context));
+            long quota = status.space().quotaBytes();
+            // members have the same data, so a status need not wait for the others while there is room
+            return quota > 0 && status.space().usedBytes() >= quota
+                    ? maintenance.membersWithoutSpace(context).thenApply(full -> response(status, full))
+                    : CompletableFuture.completedFuture(response(status, List.of()));
+        });
     }
 
     /** A node opens its session through the log, so it has then applied all that was committed before its start. */
@@ -117,28 +126,35 @@ final class MaintenanceService extends MaintenanceGrpc.MaintenanceImplBase {
     }
 
     /**
-     * Lists the {@link Alarms}. Clients cannot raise alarms, and can disarm only this node's alarm of the data quota.
+     * Lists the {@link Alarms}. Clients cannot raise alarms, and can disarm only those of the data quota.
      * The others are measurements, which end with their cause.
      */
     @Override
     public void alarm(AlarmRequest request, StreamObserver<AlarmResponse> observer) {
         boolean lists = request.getAction() == AlarmRequest.AlarmAction.GET;
-        alarms.begin(observer).answerNow(context -> {
+        alarms.begin(observer).answer(context -> {
             NodeStatus status = lists ? maintenance.status(context) : maintenance.statusForAdministrator(context);
             if (request.getAction() == AlarmRequest.AlarmAction.ACTIVATE) {
                 throw invalid("clients cannot activate alarms");
             }
-            AlarmMember own = Alarms.alarm(status.member(), AlarmType.NOSPACE);
-            boolean disarmed = request.getAction() == AlarmRequest.AlarmAction.DEACTIVATE
-                    && request.getMemberID() == own.getMemberID()
-                    && request.getAlarm() == own.getAlarm()
-                    && maintenance.disarm(context);
-            List<AlarmMember> ended = disarmed ? List.of(own) : List.of();
-            return AlarmResponse.newBuilder()
+            CompletableFuture<List<AlarmMember>> found = lists
+                    ? maintenance.membersWithoutSpace(context).thenApply(full -> Alarms.listed(status, full, request))
+                    : disarm(context, request);
+            return found.thenApply(all -> AlarmResponse.newBuilder()
                     .setHeader(headers.at(status.revision()))
-                    .addAllAlarms(lists ? Alarms.listed(status, request) : ended)
-                    .build();
+                    .addAllAlarms(all)
+                    .build());
         });
+    }
+
+    private CompletableFuture<List<AlarmMember>> disarm(RequestContext context, AlarmRequest request) {
+        if (request.getAction() != AlarmRequest.AlarmAction.DEACTIVATE || request.getAlarm() != AlarmType.NOSPACE) {
+            return CompletableFuture.completedFuture(List.of());
+        }
+        MemberId member = new MemberId(request.getMemberID());
+        return maintenance
+                .disarm(context, member)
+                .thenApply(ended -> ended ? List.of(Alarms.alarm(member, AlarmType.NOSPACE)) : List.of());
     }
 
     /** Returns immediately: the storage compacts its file all the time. */
@@ -209,7 +225,7 @@ final class MaintenanceService extends MaintenanceGrpc.MaintenanceImplBase {
                                 .build());
     }
 
-    private static StatusResponse response(NodeStatus status) {
+    private static StatusResponse response(NodeStatus status, List<MemberId> full) {
         StatusResponse.Builder response = StatusResponse.newBuilder()
                 .setHeader(Headers.of(status, status.revision()))
                 .setVersion(EtcdProbe.API_VERSION)
@@ -226,7 +242,7 @@ final class MaintenanceService extends MaintenanceGrpc.MaintenanceImplBase {
         if (!status.isReady()) {
             response.addErrors(status.detail().isEmpty() ? "etcdserver: no leader" : status.detail());
         }
-        return response.addAllErrors(Alarms.texts(status)).build();
+        return response.addAllErrors(Alarms.texts(status, full)).build();
     }
 
     /**

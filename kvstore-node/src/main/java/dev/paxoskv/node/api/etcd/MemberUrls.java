@@ -4,6 +4,7 @@ import dev.paxoskv.node.paxos.model.Member;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.jboss.logging.Logger;
 
 /** Converts between addresses and the URLs of etcd's clients. Members have exactly one address for peers. */
 final class MemberUrls {
@@ -25,15 +26,20 @@ final class MemberUrls {
     }
 
     /**
-     * Returns the only address of a request.
+     * Returns the first address of a request.
      *
-     * @throws io.grpc.StatusRuntimeException if there is none or several, or if it is not a URL with host and port
+     * @throws io.grpc.StatusRuntimeException if there is none, or if one is not a URL with host and port
      */
     static String address(List<String> urls) {
-        Matcher url = URL.matcher(urls.size() == 1 ? urls.getFirst().strip() : "");
-        if (url.matches()) {
-            return url.group(1);
+        List<Matcher> parsed = urls.stream().map(url -> URL.matcher(url.strip())).toList();
+        if (parsed.isEmpty() || !parsed.stream().allMatch(Matcher::matches)) {
+            throw EtcdErrors.invalid("given member URLs are invalid");
         }
-        throw EtcdErrors.invalid("given member URLs are invalid");
+        String first = parsed.getFirst().group(1);
+        if (parsed.size() > 1) {
+            Logger.getLogger(MemberUrls.class)
+                    .warnf("a member has one peer address; of %d given URLs, it uses %s", parsed.size(), first);
+        }
+        return first;
     }
 }

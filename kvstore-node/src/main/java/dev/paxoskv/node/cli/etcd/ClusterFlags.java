@@ -2,12 +2,15 @@ package dev.paxoskv.node.cli.etcd;
 
 import dev.paxoskv.client.internal.input.Hosts;
 import dev.paxoskv.node.config.ConfigException;
+import java.net.InetAddress;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -20,7 +23,7 @@ final class ClusterFlags {
 
     private ClusterFlags() {}
 
-    static void translate(FlagValues flags, Settings settings, Consumer<String> warnings) {
+    static void translate(FlagValues flags, Settings settings, Function<String, List<InetAddress>> resolver, Consumer<String> warnings) {
         String name = settings.set("name", flags.given("name"), "default");
         settings.set("data", flags.given("data-dir"), name + ".etcd");
         String clients = settings.set("listen-client-urls", flags.given("listen-client-urls"), "http://localhost:2379");
@@ -29,6 +32,10 @@ final class ClusterFlags {
         settings.set("cluster.strict-reconfig-check", flags.given("strict-reconfig-check"), true);
 
         Map<String, List<String>> members = members(flags);
+        if (!name.equals("default") && flags.text("initial-cluster").equals("default=http://" + DEFAULT_PEER)) {
+            members.clear(); // etcd takes its default value for no list
+        }
+        boolean founds = !flags.text("initial-cluster-state").equals("existing");
         List<String> listed = members.getOrDefault(name, List.of());
         List<String> advertised = flags.list(ADVERTISED).stream()
                 .map(url -> address(url, ADVERTISED))
@@ -37,12 +44,20 @@ final class ClusterFlags {
         Optional<String> first = listed.stream()
                 .filter(address -> advertised.isEmpty() || advertised.contains(address))
                 .findFirst()
+                .or(() -> listed.stream()
+                        .filter(address -> founds && advertised.stream().anyMatch(other -> isSame(address, other, resolver)))
+                        .findFirst())
                 .or(() -> advertised.stream().findFirst());
         String own = settings.set("peer-addr", first, listening(flags));
         if (advertised.size() > 1 || listed.size() > 1) {
             warnings.accept("a member has one peer address; this one uses " + own);
         }
         formation(flags, settings, members, own);
+    }
+
+    private static boolean isSame(String one, String other, Function<String, List<InetAddress>> resolver) {
+        return other.endsWith(one.substring(one.lastIndexOf(':')))
+                && !Collections.disjoint(resolver.apply(Hosts.of(one)), resolver.apply(Hosts.of(other)));
     }
 
     private static void formation(FlagValues flags, Settings settings, Map<String, List<String>> members, String own) {

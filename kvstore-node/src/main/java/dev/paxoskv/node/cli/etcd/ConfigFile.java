@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -30,6 +31,7 @@ final class ConfigFile {
     private static final int MAX_CHARACTERS = 1 << 20;
     private static final String CLIENTS = "client-transport-security";
     private static final String PEERS = "peer-transport-security";
+    private static final String OLD_CA = "ca-file";
     private static final Set<String> SECTIONS = Set.of(CLIENTS, PEERS, "socket-options", "discovery-config");
 
     private final Path file;
@@ -79,7 +81,10 @@ final class ConfigFile {
 
     private void readSection(String section, Node node) {
         if (node instanceof MappingNode mapping) {
-            mapping.getValue().forEach(entry -> readEntry(section, entry));
+            // the obsolete key comes last, because it depends on its successor
+            mapping.getValue().stream()
+                    .sorted(Comparator.comparing(entry -> scalar(entry.getKeyNode()).equalsIgnoreCase(OLD_CA)))
+                    .forEach(entry -> readEntry(section, entry));
         } else if (!node.getTag().equals(Tag.NULL)) {
             throw new ConfigException("expected lines of the form \"key: value\"" + at(node));
         }
@@ -94,6 +99,11 @@ final class ConfigFile {
             readSection(key, value);
         } else if (flag.isPresent()) {
             set(flag.get(), text(value), source);
+        } else if (key.equals(OLD_CA) && (section.equals(CLIENTS) || section.equals(PEERS))) {
+            if (!text(value).isEmpty() && values.given(flagName(section, "trusted-ca-file")).isEmpty()) {
+                throw new ConfigException(source + " is obsolete, and protects nothing; write trusted-ca-file, or remove it");
+            }
+            warnings.accept("the obsolete key " + source + " is ignored");
         } else if (!section.isEmpty() || mayBeForSecurity(key, value)) {
             throw new ConfigException("unknown key " + source + "; check its spelling and indentation");
         } else {

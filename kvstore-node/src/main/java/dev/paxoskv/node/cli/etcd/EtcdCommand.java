@@ -8,12 +8,14 @@ import dev.paxoskv.node.cli.node.NodeCommand;
 import dev.paxoskv.node.config.ConfigException;
 import dev.paxoskv.node.config.NodeConfig;
 import dev.paxoskv.node.storage.EtcdDirectory;
-import io.quarkus.runtime.configuration.ConfigUtils;
 import io.smallrye.config.SmallRyeConfig;
+import java.net.InetAddress;
+import java.net.UnknownHostException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -74,17 +76,43 @@ public final class EtcdCommand implements Callable<Integer> {
     }
 
     private int run(FlagValues flags, boolean onlyPrints) {
-        SmallRyeConfig ordinary =
-                ConfigUtils.configBuilder().addDefaultSources().build();
+        SmallRyeConfig ordinary = NodeCommand.sources().build();
         Map<String, String> settings =
-                Translation.of(flags, name -> ordinary.getOptionalValue(name, String.class), this::warn);
+                Translation.of(flags, name -> ordinary.getOptionalValue(name, String.class), EtcdCommand::resolve, this::warn);
         if (onlyPrints) {
             settings.forEach((name, value) -> console.out()
                     .println(name + "=" + value.replace("\\", "\\\\").replace("\n", "\\n")));
             return ExitCode.OK;
         }
         settings.forEach(System::setProperty);
-        return NodeCommand.run(config -> rejectDataOfEtcd(flags, config));
+        return NodeCommand.run(config -> {
+            rejectDataOfEtcd(flags, config);
+            if (flags.given("data-dir").isEmpty()) {
+                checkWorkingDirectory(Path.of("").toAbsolutePath(), config.dataDirectory(), this::warn);
+            }
+        });
+    }
+
+    private static List<InetAddress> resolve(String host) {
+        try {
+            return List.of(InetAddress.getAllByName(host));
+        } catch (UnknownHostException _) {
+            return List.of();
+        }
+    }
+
+    /** Units start etcd in its data directory. A node without {@code --data-dir} there has probably lost all its flags. */
+    static void checkWorkingDirectory(Path working, Path data, Consumer<String> warnings) {
+        if (!EtcdDirectory.hasDataOfEtcd(working.resolve("member"))) {
+            return;
+        }
+        String problem = "the working directory " + working + " has data of etcd, and --data-dir is not set";
+        if (!EtcdDirectory.hasOwnData(data)) {
+            throw new CommandFailure(
+                    ExitCode.ERROR,
+                    problem + ". Pass all arguments that etcd had, and migrate its data. Nothing was changed");
+        }
+        warnings.accept(problem + "; this node serves " + data);
     }
 
     /** Looks wherever etcd would with these flags, even if {@code PAXOSKV_DATA} names another directory. */

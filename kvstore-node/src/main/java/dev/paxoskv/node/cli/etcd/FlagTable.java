@@ -112,7 +112,7 @@ final class FlagTable {
                             + " peer-election-timeout=? retry-interval=? snapshot=? v=? vv=?",
                     "obsolete in etcd too"));
 
-    /** None of these is ever ignored. */
+    /** None of these is ignored if that would weaken a protection. */
     static final List<Row> SECURITY = List.of(
             row(COPIED, "cert-file", "tls.cert-file"),
             row(COPIED, "key-file", "tls.key-file"),
@@ -139,15 +139,15 @@ final class FlagTable {
             row(COPIED, "tls-min-version", "tls.min-version"),
             row(COPIED, "tls-max-version", "tls.max-version"),
             row(MAPPED, "host-whitelist=*", "sets `allowed-hosts`; default `*`"),
-            row(MAPPED, "auth-token=simple", "`jwt` sets `login.*`, and needs `pub-key`"),
+            row(MAPPED, "auth-token=simple", "`jwt` sets `login.*`, and needs `priv-key` or `pub-key`"),
             row(MAPPED, "auth-token-ttl=300", "sets `login.ttl` for `simple` tokens"),
-            row(REJECTED, "bcrypt-cost=10", "passwords are hashed with PBKDF2 at a fixed cost"),
-            row(REJECTED, "cors=*", "a node accepts no requests from web pages of other origins"),
-            row(REJECTED, "client-cert-file client-key-file", "a node is never a client of its own ports"),
+            row(MAPPED, "bcrypt-cost=10", "has no effect, and is rejected above 10: passwords are hashed with PBKDF2 at a fixed cost"),
+            row(MAPPED, "cors=*", "has no effect: a node accepts no requests from web pages of other origins"),
+            row(MAPPED, "client-cert-file client-key-file", "has no effect: a node is never a client of its own ports"),
             row(
-                    REJECTED,
+                    MAPPED,
                     "peer-client-cert-file peer-client-key-file",
-                    "use one peer certificate with the usages serverAuth and clientAuth"),
+                    "has no effect: the peer certificate serves both directions, and needs the usage clientAuth"),
             row(
                     REJECTED,
                     "discovery-cacert discovery-cert discovery-key discovery-user discovery-password"

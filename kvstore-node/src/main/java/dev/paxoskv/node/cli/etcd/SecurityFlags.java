@@ -3,12 +3,14 @@ package dev.paxoskv.node.cli.etcd;
 import dev.paxoskv.node.config.ConfigException;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
-/** Translates the flags for TLS and logins. Where etcd would ignore one, for example without an https URL, this fails. */
+/** Translates the flags for TLS and logins. It fails if a protection would be missing, for example without an https URL. */
 final class SecurityFlags {
     private static final int DAYS_PER_YEAR = 365;
     private static final int MOST_YEARS = 200;
+    private static final int USUAL_BCRYPT_COST = 10;
     private static final Map<String, String> OF_JWT = Map.of(
             "pub-key", "login.public-key-file",
             "priv-key", "login.private-key-file",
@@ -17,7 +19,7 @@ final class SecurityFlags {
 
     private SecurityFlags() {}
 
-    static void translate(FlagValues flags, Settings settings) {
+    static void translate(FlagValues flags, Settings settings, Consumer<String> warnings) {
         settings.setDefault("insecure", true); // the scheme of each URL says whether plain text is wanted
         settings.set("allowed-hosts", flags.given("host-whitelist"), "*");
         clients(flags, settings);
@@ -26,7 +28,18 @@ final class SecurityFlags {
             int years = Math.clamp(flags.number("self-signed-cert-validity"), 1, MOST_YEARS);
             settings.set("tls.self-signed-validity", years * DAYS_PER_YEAR + "d");
         }
-        tokens(flags, settings);
+        tokens(flags, settings, warnings);
+        needless(flags, warnings);
+    }
+
+    /** Without these flags, a node admits nobody whom etcd would refuse. */
+    private static void needless(FlagValues flags, Consumer<String> warnings) {
+        if (flags.number("bcrypt-cost") > USUAL_BCRYPT_COST) {
+            throw new ConfigException("--bcrypt-cost above 10 is not supported: PBKDF2 hashes passwords at a fixed cost");
+        }
+        Stream.of("bcrypt-cost", "cors", "client-cert-file", "client-key-file", "peer-client-cert-file", "peer-client-key-file")
+                .filter(name -> flags.isActive(name) || (name.equals("cors") && flags.given(name).isPresent()))
+                .forEach(name -> warnings.accept("--" + name + " " + FlagTable.find(name).orElseThrow().effect()));
     }
 
     private static void clients(FlagValues flags, Settings settings) {
@@ -61,7 +74,7 @@ final class SecurityFlags {
 
     private static void peers(FlagValues flags, Settings settings) {
         require(flags, "peer-key-file", "peer-cert-file");
-        require(flags, "peer-cert-file", "peer-key-file", "peer-trusted-ca-file");
+        require(flags, "peer-cert-file", "peer-key-file", "peer-trusted-ca-file", "peer-client-cert-file");
         require(
                 flags,
                 "peer-trusted-ca-file",
@@ -77,13 +90,15 @@ final class SecurityFlags {
             settings.set("peer-tls.enabled", false);
         } else if (!hasTls(flags, "listen-peer-urls")
                 || flags.text("listen-peer-urls").contains("http://")) {
-            throw new ConfigException("--peer-cert-file and --peer-auto-tls need https in all --listen-peer-urls");
+            throw new ConfigException("--peer-cert-file and --peer-auto-tls need https in all --listen-peer-urls."
+                    + " To move a running cluster to TLS, also set PAXOSKV_TLS_MODE=optional until all members have"
+                    + " certificates");
         } else if (!flags.isActive("peer-cert-file")) {
             settings.set("peer-tls.self-signed", true);
         }
     }
 
-    private static void tokens(FlagValues flags, Settings settings) {
+    private static void tokens(FlagValues flags, Settings settings, Consumer<String> warnings) {
         List<String> words = flags.list("auth-token");
         if (words.equals(List.of("simple"))) {
             if (flags.given("auth-token-ttl").isPresent() && flags.number("auth-token-ttl") != 0) {
@@ -91,11 +106,11 @@ final class SecurityFlags {
             }
             return;
         }
-        if (words.indexOf("jwt") != 0 || words.stream().noneMatch(word -> word.startsWith("pub-key="))) {
+        if (words.indexOf("jwt") != 0 || words.stream().noneMatch(word -> word.matches("(pub|priv)-key=.*"))) {
             throw invalidToken(flags);
         }
         if (flags.isActive("auth-token-ttl")) {
-            throw new ConfigException("--auth-token-ttl is only for simple tokens; add ttl=DURATION to --auth-token");
+            warnings.accept("--auth-token-ttl is only for simple tokens; add ttl=DURATION to --auth-token");
         }
         for (String option : words.subList(1, words.size())) {
             String[] parts = option.split("=", 2);
@@ -109,7 +124,7 @@ final class SecurityFlags {
 
     private static ConfigException invalidToken(FlagValues flags) {
         return new ConfigException("invalid --auth-token \"" + flags.text("auth-token")
-                + "\": expected simple, or jwt,pub-key=FILE[,priv-key=FILE][,sign-method=RS256][,ttl=5m]");
+                + "\": expected simple, or jwt[,pub-key=FILE][,priv-key=FILE][,sign-method=RS256][,ttl=5m] with a key");
     }
 
     private static boolean hasTls(FlagValues flags, String... lists) {

@@ -1,6 +1,8 @@
 package dev.paxoskv.node.cli.etcd;
 
 import dev.paxoskv.node.config.ConfigException;
+import java.net.InetAddress;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -20,10 +22,11 @@ final class Translation {
      * Returns the properties for a node.
      *
      * @param ordinary returns the value that a property has in the ordinary sources
+     * @param resolver returns the addresses of a host; none if it is unknown
      * @throws ConfigException if a flag is rejected, or contradicts another one
      */
     static SortedMap<String, String> of(
-            FlagValues flags, Function<String, Optional<String>> ordinary, Consumer<String> warnings) {
+            FlagValues flags, Function<String, Optional<String>> ordinary, Function<String, List<InetAddress>> resolver, Consumer<String> warnings) {
         Settings settings = new Settings(ordinary);
         for (Flag flag : flags.active()) {
             switch (flag.treatment()) {
@@ -33,11 +36,13 @@ final class Translation {
                 case MAPPED -> {}
             }
         }
-        ClusterFlags.translate(flags, settings, warnings);
-        SecurityFlags.translate(flags, settings);
+        ClusterFlags.translate(flags, settings, resolver, warnings);
+        SecurityFlags.translate(flags, settings, warnings);
         settings.setDefault("cluster.exit-when-excluded", true);
+        settings.setDefault("cluster.prepare-reservations", true);
+        settings.setDefault("storage.shared-directory", true);
         timing(flags, settings);
-        compaction(flags, settings);
+        compaction(flags, settings, warnings);
         if (flags.number("quota-backend-bytes") > 0) {
             settings.set("storage.data-quota", flags.number("quota-backend-bytes"));
         }
@@ -64,7 +69,7 @@ final class Translation {
         }
     }
 
-    private static void compaction(FlagValues flags, Settings settings) {
+    private static void compaction(FlagValues flags, Settings settings, Consumer<String> warnings) {
         String mode = flags.given("auto-compaction-mode").orElse("periodic");
         if (!mode.matches("periodic|revision")) {
             throw new ConfigException("invalid --auto-compaction-mode \"" + mode + "\": expected periodic or revision");
@@ -72,7 +77,16 @@ final class Translation {
         Optional<String> retention = flags.given("auto-compaction-retention");
         Optional<String> time = retention.filter(_ -> mode.equals("periodic"));
         settings.set("compaction.retention", time.map(text -> text.matches("\\+?[\\d.]+") ? text + "h" : text), 0);
-        settings.set("compaction.max-revisions", retention.filter(_ -> time.isEmpty()), 0);
+        Optional<String> number = retention.filter(_ -> time.isEmpty());
+        if (number.filter(text -> text.matches("([\\d.]+[hms])+")).isPresent()) {
+            // etcd keeps a revision for each nanosecond
+            warnings.accept("--auto-compaction-retention is a time, but the mode is revision, so only clients compact");
+            number = Optional.of("0");
+        }
+        settings.set("compaction.max-revisions", number, 0);
+        if (number.isPresent()) {
+            settings.setDefault("compaction.revisions-interval", "5m");
+        }
     }
 
     private static void logLevel(String text, Settings settings) {

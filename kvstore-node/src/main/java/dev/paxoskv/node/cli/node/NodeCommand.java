@@ -4,6 +4,7 @@ import dev.paxoskv.node.cli.common.CommandFailure;
 import dev.paxoskv.node.cli.common.ExitCode;
 import dev.paxoskv.node.config.ConfigException;
 import dev.paxoskv.node.config.NodeConfig;
+import dev.paxoskv.node.config.SettingFiles;
 import dev.paxoskv.node.config.Topology;
 import dev.paxoskv.node.network.EpollLibrary;
 import dev.paxoskv.node.network.Listener;
@@ -16,6 +17,7 @@ import dev.paxoskv.node.storage.StorageException;
 import io.quarkus.runtime.ImageMode;
 import io.quarkus.runtime.LaunchMode;
 import io.quarkus.runtime.configuration.ConfigUtils;
+import io.smallrye.config.SmallRyeConfigBuilder;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -282,11 +284,16 @@ public final class NodeCommand implements Callable<Integer> {
         }
     }
 
+    /** Returns the sources of the settings. The native executable would not find their guard as a service. */
+    public static SmallRyeConfigBuilder sources() {
+        return ConfigUtils.configBuilder().addDefaultSources().withCustomizers(new SettingFiles());
+    }
+
     /** Returns the node's configuration, to validate it before anything is started. */
     private static NodeConfig config() {
         Logger log = Logger.getLogger(NodeCommand.class.getName());
         try {
-            return NodeConfig.read(ConfigUtils.configBuilder().addDefaultSources(), System.getenv(), log::warning);
+            return NodeConfig.read(sources(), System.getenv(), log::warning);
         } catch (ConfigException wrong) {
             throw new CommandFailure(ExitCode.USAGE, String.valueOf(wrong.getMessage()));
         }

@@ -49,6 +49,7 @@ final class CertificateGuard {
         if (rejection.isEmpty() || OPEN.contains(RequestTarget.pathOf(request.uri()))) {
             routing.next();
         } else {
+            exchange.connection().refused(rejection.get());
             Problem problem = Problem.certificateRejected(rejection.get());
             exchange.measuredBy(logins).end(problem);
         }

@@ -17,6 +17,8 @@ import dev.paxoskv.node.api.rest.request.RequestTarget;
 import dev.paxoskv.node.memory.MemoryPlan;
 import dev.paxoskv.node.network.GrpcRequests;
 import dev.paxoskv.node.network.HttpChannels;
+import dev.paxoskv.node.network.Refusals;
+import dev.paxoskv.node.replica.request.Limit;
 import dev.paxoskv.node.scope.Scope;
 import dev.paxoskv.node.service.Services;
 import dev.paxoskv.node.service.metrics.RequestMetrics;
@@ -102,6 +104,7 @@ public final class RequestLimits {
         ChannelHandlerContext http2 = channel.pipeline().context(Http2ConnectionHandler.class);
         if (connection.intake() == null && http2 != null) {
             CanceledWrites.ignore(channel);
+            Refusals.watchHttp2(channel, ((Http2ConnectionHandler) http2.handler()).connection());
             Http2Intake intake = new Http2Intake(channel, (Http2ConnectionHandler) http2.handler(), memory, false);
             channel.pipeline().addBefore(http2.name(), null, intake.turns());
             intake.begin(
@@ -122,6 +125,7 @@ public final class RequestLimits {
         if (UnreadAnswers.isLarge(bytes)
                 && memory.answers().add(connection, stream, bytes) == null
                 && !stream.hasEnded()) {
+            connection.refused(Limit.UNREAD_BYTES.cause());
             connection.close();
         }
     }

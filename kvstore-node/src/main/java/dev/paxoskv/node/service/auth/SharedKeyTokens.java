@@ -47,13 +47,17 @@ final class SharedKeyTokens {
         this.millis = millis;
     }
 
-    /** Throws an {@link IllegalArgumentException} unless the keys fit each other and their algorithm. */
-    static void check(Keys keys) {
-        if (!keys.algorithm().matches("[RPE]S(256|384|512)|EdDSA")) {
+    static void checkAlgorithm(String name) {
+        if (!name.matches("[RPE]S(256|384|512)|EdDSA")) {
             throw new IllegalArgumentException(
                     "the algorithm for tokens must be one for key pairs, such as RS256, PS256,"
-                            + " ES256 or EdDSA, got \"" + keys.algorithm() + "\"");
+                            + " ES256 or EdDSA, got \"" + name + "\"");
         }
+    }
+
+    /** Throws an {@link IllegalArgumentException} unless the keys fit each other and their algorithm. */
+    static void check(Keys keys) {
+        checkAlgorithm(keys.algorithm());
         try {
             JsonWebSignatureAlgorithm algorithm = signature(keys).getAlgorithm();
             String type =

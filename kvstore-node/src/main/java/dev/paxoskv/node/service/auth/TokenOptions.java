@@ -3,6 +3,8 @@ package dev.paxoskv.node.service.auth;
 import dev.paxoskv.client.internal.tls.Pem;
 import dev.paxoskv.client.internal.tls.TlsException;
 import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.KeyPair;
 import java.security.PrivateKey;
 import java.security.PublicKey;
 import java.time.Duration;
@@ -52,6 +54,20 @@ public record TokenOptions(Duration life, @Nullable Keys keys, boolean loginRequ
             } catch (TlsException unusable) {
                 throw new IllegalArgumentException(
                         "cannot use the keys for tokens: " + unusable.getMessage(), unusable);
+            }
+        }
+
+        /** The same for a private key alone, from which the public key follows. */
+        public static Keys derive(String algorithm, Path privateKey) {
+            SharedKeyTokens.checkAlgorithm(algorithm);
+            try {
+                KeyPair pair = KeyPairs.read(algorithm, privateKey);
+                Keys keys = new Keys(algorithm, pair.getPublic(), pair.getPrivate());
+                SharedKeyTokens.check(keys);
+                return keys;
+            } catch (TlsException | GeneralSecurityException unusable) {
+                throw new IllegalArgumentException(
+                        "cannot use the key for tokens with " + algorithm + ": " + unusable.getMessage(), unusable);
             }
         }
 

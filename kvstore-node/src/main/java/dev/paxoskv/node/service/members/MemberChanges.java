@@ -190,10 +190,15 @@ public final class MemberChanges {
      * @param newAddress is not asked for an unknown member, so that this error comes before one of the address
      */
     public CompletableFuture<ClusterView> update(MemberId member, Supplier<String> newAddress) {
-        if (!has(membership.view(), member)) {
-            throw new Rejection(Reason.NO_SUCH_MEMBER);
-        }
-        String address = newAddress.get();
+        return membership.confirmed().thenCompose(view -> {
+            if (!has(view, member)) {
+                throw new Rejection(Reason.NO_SUCH_MEMBER);
+            }
+            return move(member, newAddress.get());
+        });
+    }
+
+    private CompletableFuture<ClusterView> move(MemberId member, String address) {
         MemberDetails changed = new MemberDetails(member, "", address, "", "");
         return make(new Wanted(
                 view -> membership.update(view.epoch(), changed, false),

@@ -14,6 +14,7 @@ import dev.paxoskv.node.storage.mvstore.disk.SpaceReserve;
 import dev.paxoskv.node.storage.mvstore.disk.WaitForSpaceDisk;
 import dev.paxoskv.node.storage.mvstore.journal.Segment;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.Set;
 import java.util.SortedSet;
@@ -63,7 +64,7 @@ final class DataDirectory {
             // a process that was killed may have renamed or deleted files without syncing the directory
             disk.syncDirectory();
             if (!disk.list().contains(StoreFile.NAME)) {
-                requireEmpty(disk);
+                requireEmpty(disk, options.sharesDirectory() ? unrelated(disk) : new String[0]);
                 format(disk, factory);
             } else if (disk.list().contains(Segment.NEW)) {
                 disk.delete(Segment.NEW); // incomplete, and a full volume needs its space
@@ -123,6 +124,13 @@ final class DataDirectory {
         } catch (RuntimeException e) {
             throw closing(lock, e);
         }
+    }
+
+    private static String[] unrelated(Disk disk) throws IOException {
+        return disk.list().stream()
+                .filter(name -> !OFFLINE_WORK.contains(name) && !name.equals(NewestChunk.FILE))
+                .filter(name -> !NewVolume.mayBeData(Path.of(disk.path(name))))
+                .toArray(String[]::new);
     }
 
     /** Rejects a directory that contains files, except those of a new volume and these names. */

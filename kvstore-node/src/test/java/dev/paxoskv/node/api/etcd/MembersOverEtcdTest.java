@@ -331,6 +331,16 @@ class MembersOverEtcdTest {
     }
 
     @Test
+    void usesTheFirstOfSeveralUrls() {
+        MemberAddRequest request = MemberAddRequest.newBuilder()
+                .addPeerURLs("http://127.0.0.1:3001")
+                .addPeerURLs("http://[::1]:3001")
+                .setIsLearner(true)
+                .build();
+        assertThat(cluster().memberAdd(request).getMember().getPeerURLsList()).containsExactly("http://127.0.0.1:3001");
+    }
+
+    @Test
     void reportsWhyAMemberCannotBeAdded() {
         assertThat(failure(() -> cluster()
                         .memberAdd(MemberAddRequest.newBuilder()
@@ -340,7 +350,7 @@ class MembersOverEtcdTest {
         assertThat(failure(() -> cluster()
                         .memberAdd(MemberAddRequest.newBuilder()
                                 .addPeerURLs("http://h:1")
-                                .addPeerURLs("http://h:2")
+                                .addPeerURLs("h:2")
                                 .build())))
                 .isEqualTo("INVALID_ARGUMENT: etcdserver: given member URLs are invalid");
 

@@ -73,6 +73,7 @@ class ConfigFileTest {
         {name: a, name: b}                                | another value
         max-txn-ops: many                                 | invalid max-txn-ops in line 1
         client-transport-security: {trusted-ca: ca}       | unknown key trusted-ca
+        client-transport-security: {ca-file: ca}          | write trusted-ca-file
         client-security: {trusted-ca-file: ca}            | unknown key client-security
         allowed-cn: a                                     | indentation
         discovery-config: {endpoints: [a]}                | not supported
@@ -82,5 +83,17 @@ class ConfigFileTest {
         assertThatExceptionOfType(ConfigException.class)
                 .isThrownBy(() -> Translated.of(file))
                 .withMessageContaining(message);
+    }
+
+    @Test
+    void ignoresTheObsoleteCaIfItIsEmptyOrHasASuccessor() throws IOException {
+        Translated result = Translated.of(file("""
+            listen-client-urls: https://a:1
+            client-transport-security: {ca-file: old, cert-file: c, key-file: k, trusted-ca-file: ca}
+            peer-transport-security:
+              ca-file:
+            """));
+        assertThat(result.settings()).containsEntry("paxoskv.tls.client-ca-file", "ca");
+        assertThat(result.warnings()).hasSize(2);
     }
 }

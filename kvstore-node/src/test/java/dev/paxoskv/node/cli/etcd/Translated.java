@@ -6,6 +6,7 @@ import dev.paxoskv.node.tls.TestAuthority;
 import io.smallrye.config.PropertiesConfigSource;
 import io.smallrye.config.SmallRyeConfigBuilder;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -26,7 +27,11 @@ public record Translated(Map<String, String> settings, List<String> warnings) {
                 Stream.of(line.split("\\s+")).filter(word -> !word.isEmpty()).toList();
         FlagValues flags = new Invocation(words).values(surroundings, warnings::add);
         return new Translated(
-                Translation.of(flags, name -> Optional.ofNullable(surroundings.get(name)), warnings::add), warnings);
+                Translation.of(flags, name -> Optional.ofNullable(surroundings.get(name)), Translated::resolve, warnings::add), warnings);
+    }
+
+    private static List<InetAddress> resolve(String host) {
+        return List.of("known", "127.0.0.1").contains(host) ? List.of(InetAddress.getLoopbackAddress()) : List.of();
     }
 
     /** Returns the flags for clients with TLS, without a CA. */

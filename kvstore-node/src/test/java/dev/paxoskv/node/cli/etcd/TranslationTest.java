@@ -2,6 +2,7 @@ package dev.paxoskv.node.cli.etcd;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.paxoskv.node.config.ConfigException;
 import dev.paxoskv.node.config.NodeConfig;
@@ -10,7 +11,10 @@ import dev.paxoskv.node.paxos.formation.ListedPeer;
 import dev.paxoskv.node.tls.TestAuthority;
 import dev.paxoskv.node.tls.TlsOptions;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -30,6 +34,8 @@ class TranslationTest {
         assertThat(config.retention()).isZero();
         assertThat(config.maxRevisions()).isZero();
         assertThat(config.isStrictReconfig()).isTrue();
+        assertThat(config.preparesReservations()).isTrue();
+        assertThat(config.storage().sharesDirectory()).isTrue();
         assertThat(plain.warnings()).isEmpty();
     }
 
@@ -42,6 +48,10 @@ class TranslationTest {
         --auto-compaction-retention 1h30m                               | compaction.retention    | 1h30m
         --auto-compaction-mode=revision --auto-compaction-retention=100 | compaction.max-revisions | 100
         --auto-compaction-mode=revision --auto-compaction-retention=100 | compaction.retention    | 0
+        --auto-compaction-mode=revision --auto-compaction-retention=100 | compaction.revisions-interval | 5m
+        --auto-compaction-mode=revision --auto-compaction-retention=1h  | compaction.max-revisions | 0
+        --name=a --initial-cluster=default=http://localhost:2380        | peer-addr               | localhost:2380
+        --initial-cluster=default=http://known:1 --initial-advertise-peer-urls=http://127.0.0.1:1 | peer-addr | known:1
         --quota-backend-bytes=8.589934592e+09                           | storage.data-quota      | 8589934592
         --max-txn-ops=0x100                                             | max-txn-ops             | 256
         --max-request-bytes=2_000_000                                   | max-request-bytes       | 2000000
@@ -81,12 +91,13 @@ class TranslationTest {
         --client-cert-auth                             | needs --trusted-ca-file
         --trusted-ca-file=ca                           | needs --cert-file
         --cert-file=c --key-file=k                     | need an https URL
-        --peer-auto-tls                                | need https
+        --peer-auto-tls                                | PAXOSKV_TLS_MODE=optional
         --peer-auto-tls --peer-client-cert-auth        | needs --peer-trusted-ca-file
         --peer-auto-tls --peer-cert-allowed-cn=a       | needs --peer-trusted-ca-file
         --cipher-suites=TLS_RSA_WITH_RC4_128_SHA       | no usable suite
         --tls-min-version=TLS1.1                       | TLS1.2 or TLS1.3
-        --auth-token=jwt,priv-key=k,sign-method=HS256  | pub-key=FILE
+        --auth-token=jwt,priv-key=k,sign-method=HS256  | for key pairs
+        --auth-token=jwt,sign-method=RS256             | with a key
         --bcrypt-cost=14                               | not supported
         """)
     void rejects(String line, String message) {
@@ -160,5 +171,30 @@ class TranslationTest {
         assertThat(config.clientUrls()).containsExactly("https://10.0.0.1:2379");
         assertThat(config.progressInterval()).hasSeconds(5);
         assertThat(result.warnings()).hasSize(2).allMatch(warning -> warning.contains("is ignored"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"cors,*", "cors,https://a", "bcrypt-cost,4", "client-cert-file,c"})
+    void warnsOfASecurityFlagThatNeedsNoRefusal(String flag, String value) {
+        assertThat(Translated.of("--" + flag + "=" + value).warnings())
+                .singleElement()
+                .asString()
+                .startsWith("--" + flag + " has no effect");
+    }
+
+    @Test
+    void onlyAMemberStartsWithoutFlagsInTheDirectoryOfEtcd(@TempDir Path working) throws IOException {
+        List<String> warnings = new ArrayList<>();
+        Path data = Files.createDirectory(working.resolve("default.etcd"));
+        Files.createDirectory(working.resolve("member"));
+        EtcdCommand.checkWorkingDirectory(working, data, warnings::add);
+
+        Files.createDirectory(working.resolve("member/wal"));
+        assertThatThrownBy(() -> EtcdCommand.checkWorkingDirectory(working, data, warnings::add))
+                .hasMessageContaining("Pass all arguments");
+
+        Files.createFile(data.resolve("paxoskv.mv"));
+        EtcdCommand.checkWorkingDirectory(working, data, warnings::add);
+        assertThat(warnings).hasSize(1);
     }
 }

@@ -1,0 +1,104 @@
+package dev.paxoskv.node.config;
+
+import io.quarkus.runtime.annotations.StaticInitSafe;
+import io.smallrye.config.EnvConfigSource;
+import io.smallrye.config.SmallRyeConfigBuilder;
+import io.smallrye.config.SmallRyeConfigBuilderCustomizer;
+import io.smallrye.config.SysPropConfigSource;
+import java.io.IOException;
+import java.io.StringReader;
+import java.net.URLDecoder;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.Properties;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.eclipse.microprofile.config.spi.ConfigSource;
+
+/**
+ * Guards the files that Quarkus reads from the working directory, which other programs may share. Quarkus loads this class as
+ * a service, because it reads them again when it starts.
+ */
+@StaticInitSafe
+public final class SettingFiles implements SmallRyeConfigBuilderCustomizer {
+    private static final Pattern SOURCE = Pattern.compile("PropertiesConfigSource\\[source=file:(/.*)]");
+    private static final Pattern OWN_SETTING = Pattern.compile("(?im)^\\W*(paxoskv|quarkus)[._]");
+
+    /**
+     * Leaves out a {@code .env} that cannot be parsed and belongs to another program.
+     *
+     * @throws ConfigException if another file cannot be parsed
+     */
+    @Override
+    public void configBuilder(SmallRyeConfigBuilder builder) {
+        guard(builder, Path.of(System.getProperty("user.dir")));
+    }
+
+    /** Runs after the customizers of Quarkus, which add the default sources. */
+    @Override
+    public int priority() {
+        return Integer.MAX_VALUE;
+    }
+
+    static void guard(SmallRyeConfigBuilder builder, Path directory) {
+        Path properties = directory.resolve("config/application.properties");
+        if (parse(text(properties)).isEmpty()) {
+            throw malformed(properties);
+        }
+        String variables = text(directory.resolve(".env"));
+        if (parse(variables).isPresent()) {
+            return;
+        }
+        if (OWN_SETTING.matcher(variables).find()) {
+            throw malformed(directory.resolve(".env"));
+        }
+        builder.setAddDefaultSources(false)
+                .setAddSystemSources(false)
+                .addPropertiesSources()
+                .withSources(new SysPropConfigSource(), new EnvConfigSource(System.getenv(), EnvConfigSource.ORDINAL));
+    }
+
+    private static ConfigException malformed(Path file) {
+        return new ConfigException(
+                "cannot read the settings in " + file + ": a backslash before u begins an escape; write it twice");
+    }
+
+    /** Quarkus' parser can lose a line after one that ends with a carriage return alone. Java's does not. */
+    static void checkLineEnds(ConfigSource source, Flaws.Collector flaws) {
+        Matcher name = SOURCE.matcher(source.getName());
+        if (!name.matches()) {
+            return;
+        }
+        Path file = Path.of(URLDecoder.decode(name.group(1).replaceAll("%(?!\\p{XDigit}{2})", "%25").replace("+", "%2B"), StandardCharsets.UTF_8));
+        List<String> lost = parse(text(file)).orElseGet(Properties::new).stringPropertyNames().stream()
+                .filter(key -> key.startsWith(SettingNames.PREFIX) && source.getValue(key) == null)
+                .sorted()
+                .toList();
+        if (!lost.isEmpty()) {
+            flaws.add("the settings " + lost + " in " + file + " are ignored: save the file with Unix line ends."
+                    + " If the node has data, also remove them, so that its settings stay the same");
+        }
+    }
+
+    /** Empty unless it is a readable file. A pipe could be read only once. */
+    private static String text(Path file) {
+        try {
+            return Files.isRegularFile(file) ? new String(Files.readAllBytes(file), StandardCharsets.UTF_8) : "";
+        } catch (IOException _) {
+            return "";
+        }
+    }
+
+    private static Optional<Properties> parse(String text) {
+        try {
+            Properties properties = new Properties();
+            properties.load(new StringReader(text));
+            return Optional.of(properties);
+        } catch (IOException | IllegalArgumentException _) {
+            return Optional.empty();
+        }
+    }
+}
