@@ -60,7 +60,7 @@ class CutoverIT {
                 case "values" -> b.setValue(bytes("now"));
                 case "lease" -> b.setLease(stores.etcd.grant(3600));
                 case "version" -> b.setVersion(3);
-                case "create revision" -> b.setCreateRevision(2);
+                case "create revision" -> b.setCreateRevision(5);
                 case "mod revision" -> fifth.add(fourth.removeFirst());
                 case "only in the source" -> fourth.removeLast();
                 default -> fifth.add(copied("e", 5, 1));
